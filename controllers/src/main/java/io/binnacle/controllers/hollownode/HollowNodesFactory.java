@@ -1,12 +1,19 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.model.Quantity;
 import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Creates the controller `hollow-nodes`. It is off by default, since clusters with real nodes do
 /// not need it.
@@ -35,32 +42,71 @@ final class HollowNodesFactory implements ControllerFactory<HollowNodesSettings>
     return "binnacle-" + NAME;
   }
 
+  /// Reports mistakes only, since the rest of the server works without hollow nodes.
+  @Override
+  public ConfigurationReport check(HollowNodesSettings settings) {
+    return new ConfigurationReport(
+        Stream.concat(errors(settings).stream(), nodeErrors(settings).stream())
+            .map(error -> "controllers." + NAME + "." + error)
+            .toList(),
+        List.of());
+  }
+
   @Override
   public Controller create(HollowNodesSettings settings, PluginContext context)
       throws SpiException {
+    List<String> errors = errors(settings);
+    if (!errors.isEmpty()) {
+      throw SpiException.misconfigured(errors.getFirst());
+    }
+    AddressRange pool = AddressRange.parse(settings.podCidr()).orElseThrow();
+    return new HollowNodesController(settings, pool, context);
+  }
+
+  /// Returns the errors with which the controller cannot run.
+  private static List<String> errors(HollowNodesSettings settings) {
+    List<String> errors = new ArrayList<>();
     if (settings.count() < 0) {
-      throw SpiException.misconfigured("count must not be negative");
+      errors.add("count must not be negative");
     }
     if (settings.port() < 0 || settings.port() > MAX_PORT) {
-      throw SpiException.misconfigured("port must be between 0 and " + MAX_PORT);
+      errors.add("port must be between 0 and " + MAX_PORT);
     }
-    for (Map.Entry<String, String> resource : settings.capacity().entrySet()) {
+    for (Map.Entry<String, String> resource : new TreeMap<>(settings.capacity()).entrySet()) {
       if (Quantity.parse(resource.getValue()).isEmpty()) {
-        throw SpiException.misconfigured(
-            "capacity." + resource.getKey() + ": " + Quantity.MALFORMED);
+        errors.add("capacity." + resource.getKey() + ": " + Quantity.MALFORMED);
       }
     }
     if (!isUsable(settings.address())) {
-      throw SpiException.misconfigured(
-          "address must be an IP address at which the API server reaches this host");
+      errors.add("address must be an IP address at which the API server reaches this host");
     }
-    AddressRange pool =
-        AddressRange.parse(settings.podCidr())
-            .orElseThrow(
-                () ->
-                    SpiException.misconfigured(
-                        "pod-cidr must be an IPv4 range such as 10.128.0.0/9"));
-    return new HollowNodesController(settings, pool, context);
+    if (AddressRange.parse(settings.podCidr()).isEmpty()) {
+      errors.add("pod-cidr must be an IPv4 range such as 10.128.0.0/9");
+    }
+    return errors;
+  }
+
+  /// Returns the errors for which the API server would reject a Node.
+  private static List<String> nodeErrors(HollowNodesSettings settings) {
+    List<String> errors = new ArrayList<>();
+    for (Map.Entry<String, String> label : new TreeMap<>(settings.labels()).entrySet()) {
+      addInvalid(errors, "labels", label.getKey(), NameRules.labelKey(label.getKey()));
+      String value = label.getValue();
+      addInvalid(errors, "labels." + label.getKey(), value, NameRules.labelValue(value));
+    }
+    settings.zones().forEach(zone -> addInvalid(errors, "zones", zone, NameRules.labelValue(zone)));
+    for (Map.Entry<String, String> resource : new TreeMap<>(settings.capacity()).entrySet()) {
+      if (Quantity.parse(resource.getValue()).orElse(Quantity.ZERO).amount().signum() < 0) {
+        errors.add("capacity." + resource.getKey() + ": must not be negative");
+      }
+    }
+    return errors;
+  }
+
+  private static void addInvalid(List<String> errors, String key, String value, List<String> why) {
+    for (String reason : why) {
+      errors.add(FieldError.invalid(key, FieldError.quote(value), reason).toString());
+    }
   }
 
   private static boolean isUsable(String address) {

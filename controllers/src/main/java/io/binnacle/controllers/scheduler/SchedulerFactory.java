@@ -1,14 +1,18 @@
 package io.binnacle.controllers.scheduler;
 
 import io.binnacle.controllers.scheduler.configuration.Profiles;
+import io.binnacle.controllers.scheduler.configuration.SchedulerFile;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Creates the scheduler. It shares upstream's Lease, so that a real kube-scheduler can take over.
 final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Settings> {
@@ -16,6 +20,10 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
 
   /// @param config a KubeSchedulerConfiguration file, as for kube-scheduler's `--config`
   record Settings(Optional<Path> config) {}
+
+  /// The files as they were at startup. The scheduler is created whenever this server becomes the
+  /// leader, and a file that was broken in the meantime must not stop it then.
+  private final Map<Path, ObjectValue> checkedFiles = new ConcurrentHashMap<>();
 
   @Override
   public String name() {
@@ -28,11 +36,24 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
   }
 
   @Override
+  public ConfigurationReport check(Settings settings) throws SpiException {
+    if (settings.config().isEmpty()) {
+      return ConfigurationReport.EMPTY;
+    }
+    SchedulerFile file = SchedulerFile.read(settings.config().get());
+    checkedFiles.put(settings.config().get(), file.content());
+    return file.report();
+  }
+
+  private ObjectValue contentOf(Path file) throws SpiException {
+    ObjectValue checked = checkedFiles.get(file);
+    return checked == null ? SchedulerFile.read(file).content() : checked;
+  }
+
+  @Override
   public Controller create(Settings settings, PluginContext context) throws SpiException {
     ObjectValue configuration =
-        settings.config().isPresent()
-            ? context.readFile(settings.config().get())
-            : ObjectValue.empty();
+        settings.config().isPresent() ? contentOf(settings.config().get()) : ObjectValue.empty();
     return new SchedulerController(Profiles.of(configuration, context), context);
   }
 

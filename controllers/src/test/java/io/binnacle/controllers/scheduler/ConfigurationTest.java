@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.value.ObjectValue;
@@ -58,5 +59,20 @@ class ConfigurationTest {
               + " are available: 3 Preemption is not helpful for scheduling.");
       assertThat(scheduling.nodeOf("careful")).isEmpty();
     }
+  }
+
+  @Test
+  void aServerDoesNotStartWithASchedulerThatCannotRun() throws Exception {
+    Path file =
+        Files.writeString(
+            directory.resolve("scheduler.yaml"),
+            """
+            apiVersion: kubescheduler.config.k8s.io/v1
+            kind: KubeSchedulerConfiguration
+            extenders: [{filterVerb: filter}]
+            """);
+    ObjectValue settings = ObjectValue.of("config", Value.of(file.toString()));
+    assertThatThrownBy(() -> TestCluster.start(directory, Map.of("scheduler", settings)).close())
+        .hasMessageContaining(file + ":3: extenders: scheduler extenders are not supported");
   }
 }

@@ -4,6 +4,8 @@ import io.binnacle.kernel.plugin.LoadedPlugin.ProvidedExtension;
 import io.binnacle.spi.ExtensionFactory;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ConfigurationReport;
+import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.storage.StorageFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -136,6 +138,26 @@ public final class PluginRegistry implements AutoCloseable {
     T instance =
         callPlugin(extension, choice, () -> factory.create(configuration, context), boundary);
     return boundary.wrap(extension.point().type(), instance);
+  }
+
+  /// Lets the factory of a controller check its configuration.
+  ///
+  /// @throws SpiException when the server must not start with it
+  public ConfigurationReport checkController(ExtensionChoice choice) throws SpiException {
+    Extension<?> extension = find(ExtensionPoint.CONTROLLERS, choice);
+    return extension.factory() instanceof ControllerFactory<?> factory
+        ? checkController(extension, factory, choice)
+        : ConfigurationReport.EMPTY;
+  }
+
+  private static <C extends Record> ConfigurationReport checkController(
+      Extension<?> extension, ControllerFactory<C> factory, ExtensionChoice choice)
+      throws SpiException {
+    C configuration = bind(extension, factory, choice);
+    return extension.boundary().isEmpty()
+        ? factory.check(configuration)
+        : callPlugin(
+            extension, choice, () -> factory.check(configuration), extension.boundary().get());
   }
 
   private static <T> void checkConfiguration(Extension<T> extension, ExtensionChoice choice)

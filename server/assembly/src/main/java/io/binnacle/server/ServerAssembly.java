@@ -4,6 +4,7 @@ import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.audit.AuditLog;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.extension.ControllerChecks;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.server.pki.ServerCertificates;
@@ -48,6 +49,7 @@ final class ServerAssembly {
 
   Result run() throws SpiException {
     List<ServiceIpRange> ranges = options.serviceRanges();
+    new ControllerChecks(options.controllers(), server.plugins()).atStartup();
     ServerKeys keys = origin.openKeys(server, ranges.getFirst());
     server.extensions().setTokenTrust(() -> tokenTrust(keys));
     Optional<PeerTls> peers = server.extensions().openPeers();

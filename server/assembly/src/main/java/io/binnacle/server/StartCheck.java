@@ -1,6 +1,8 @@
 package io.binnacle.server;
 
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.audit.AuditLogFactory;
+import io.binnacle.audit.AuditMetrics;
 import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.files.FileWatcher;
@@ -13,11 +15,13 @@ import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.server.authorization.ConfiguredAuthorizers;
 import io.binnacle.server.encryption.ConfiguredEncryption;
+import io.binnacle.server.extension.ControllerChecks;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.extension.UnstartedPeerNetwork;
 import io.binnacle.server.options.ServerEnvironment;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.server.pki.ServerCertificates;
+import io.binnacle.server.request.Tracing;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.TokenTrust;
@@ -25,6 +29,8 @@ import io.binnacle.spi.authorization.Decision;
 import io.binnacle.transport.tls.EtcdPki;
 import io.binnacle.transport.tls.FrontProxyTls;
 import io.binnacle.transport.tls.Pki;
+import io.binnacle.transport.webhook.CertificateDefectReporter;
+import io.binnacle.transport.webhook.EndpointServiceResolver;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -35,8 +41,10 @@ public final class StartCheck {
   private StartCheck() {}
 
   /// @param options the options of the server; the data directory need not exist
-  /// @throws SpiException with the error that the server would fail to start with
-  public static void run(ServerOptions options, PluginRegistry plugins) throws SpiException {
+  /// @return notes about settings that have no effect
+  /// @throws SpiException with the error that the server would fail to start with, or warn about
+  public static List<String> run(ServerOptions options, PluginRegistry plugins)
+      throws SpiException {
     // Only to see whether the ranges can be parsed.
     var _ = options.serviceRanges();
     if (!options.ephemeral()) {
@@ -52,17 +60,20 @@ public final class StartCheck {
     }
     ServerCertificates.check(options.certificates());
     options.kubelets().check();
+    Tracing.check(options.tracingFile());
     try (Metrics metrics = new Metrics();
         CachedObjectReader objects =
             new CachedObjectReader(BuiltInApis::catalog, ServerTime.system())) {
+      LoopbackClient client = new LoopbackClient(objects);
+      SecureRandom random = new SecureRandom();
       Extensions extensions =
           new Extensions(
               options,
               plugins,
               ServerEnvironment.ofProcess(),
-              new SecureRandom(),
+              random,
               metrics,
-              new LoopbackClient(objects),
+              client,
               new FileWatcher(metrics.meters("file")),
               (reason, cause) -> {});
       extensions.setTokenTrust(
@@ -90,6 +101,17 @@ public final class StartCheck {
           ExtensionPoint.ENCRYPTION,
           options.encryption().keyProvider().stream().toList());
       ConfiguredEncryption.check(options.encryption());
+      createAndCheck(extensions, ExtensionPoint.AUDIT, options.audit().sinks());
+      new AuditLogFactory(
+              new AuditMetrics(metrics.registry()),
+              new EndpointServiceResolver(client, random),
+              CertificateDefectReporter.ofWebhooks(metrics.kubernetesMeters()),
+              random,
+              Clock.systemUTC(),
+              System.out)
+          .check(options.audit());
+      return new ControllerChecks(options.controllers(), plugins)
+          .strictly(extensions, options.dataDirectory().resolve("pki"));
     }
   }
 

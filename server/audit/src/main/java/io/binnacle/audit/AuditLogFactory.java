@@ -14,6 +14,7 @@ import io.binnacle.transport.webhook.KubeconfigReviewClient;
 import io.binnacle.transport.webhook.ServiceResolver;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -80,6 +81,42 @@ public record AuditLogFactory(
     return Optional.of(new AuditLog(policy, backends, metrics, clock));
   }
 
+  /// Reads the files that [#open] reads, and writes nothing.
+  ///
+  /// @throws SpiException naming the setting or file that is at fault
+  public void check(AuditOptions options) throws SpiException {
+    if (options.policy().isEmpty()) {
+      return;
+    }
+    var _ = AuditPolicyReader.read(options.policy().get());
+    if (options.log().isPresent() && !options.log().get().path().equals(STANDARD_OUTPUT)) {
+      checkWritable(Path.of(options.log().get().path()));
+    }
+    if (options.webhook().isPresent()) {
+      var _ = client(options.webhook().get());
+    }
+  }
+
+  private static void checkWritable(Path file) throws SpiException {
+    if (Files.isDirectory(file)) {
+      throw unwritable(file, "it is a directory");
+    }
+    Path existing = file.toAbsolutePath();
+    while (!Files.exists(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    if (!Files.exists(file) && !Files.isDirectory(existing)) {
+      throw unwritable(file, existing + " is not a directory");
+    }
+    if (!Files.isWritable(existing)) {
+      throw unwritable(file, "no permission to write " + existing);
+    }
+  }
+
+  private static SpiException unwritable(Path file, String why) {
+    return SpiException.misconfigured("--audit-log-path: " + file + " cannot be written: " + why);
+  }
+
   private ConnectedBackend log(LogOptions options) throws SpiException {
     LogBackend log = new LogBackend(writer(options), options.legacyFormat(), lost("log"));
     return connect(log, options.batch(), 1, options.truncate());
@@ -98,21 +135,21 @@ public record AuditLogFactory(
     try {
       return new RotatingFile(file, options.rotation(), clock);
     } catch (IOException e) {
-      throw SpiException.misconfigured(
-          "--audit-log-path: " + file + " cannot be written: " + FileErrors.reason(e, file));
+      throw unwritable(file, FileErrors.reason(e, file));
+    }
+  }
+
+  private KubeconfigReviewClient client(WebhookOptions options) throws SpiException {
+    try {
+      return KubeconfigReviewClient.fromFile(options.kubeconfig(), services, certificates, random);
+    } catch (SpiException e) {
+      throw SpiException.misconfigured("--audit-webhook-config-file: " + e.getMessage());
     }
   }
 
   private ConnectedBackend webhook(WebhookOptions options) throws SpiException {
-    KubeconfigReviewClient client;
-    try {
-      client =
-          KubeconfigReviewClient.fromFile(options.kubeconfig(), services, certificates, random);
-    } catch (SpiException e) {
-      throw SpiException.misconfigured("--audit-webhook-config-file: " + e.getMessage());
-    }
     return connect(
-        new WebhookBackend(client, options.firstPause(), random, lost("webhook")),
+        new WebhookBackend(client(options), options.firstPause(), random, lost("webhook")),
         options.batch(),
         CONCURRENT_WEBHOOK_CALLS,
         options.truncate());

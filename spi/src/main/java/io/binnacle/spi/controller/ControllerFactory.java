@@ -1,11 +1,22 @@
 package io.binnacle.spi.controller;
 
 import io.binnacle.spi.ExtensionFactory;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 
 /// Creates a controller.
 public interface ControllerFactory<C extends Record> extends ExtensionFactory<C, Controller> {
+
+  /// Checks the configuration and the files that it names, and changes nothing. Only the leader
+  /// creates controllers, after startup; every server calls this method before it starts, and so
+  /// does `config check`. It is not called for a controller without any configured keys.
+  ///
+  /// @throws SpiException if the server must not start with this configuration
+  /// @since 1.3
+  default ConfigurationReport check(C config) throws SpiException {
+    return ConfigurationReport.EMPTY;
+  }
 
   /// Other names by which `--controllers` can select it.
   ///

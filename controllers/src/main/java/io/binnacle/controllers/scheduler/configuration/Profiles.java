@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 /// Creates the profiles that a `KubeSchedulerConfiguration` describes.
 public final class Profiles {
   private static final String DEFAULT_NAME = "default-scheduler";
-  private static final String KIND = "KubeSchedulerConfiguration";
-  private static final String GROUP = "kubescheduler.config.k8s.io/";
 
   private final PluginCatalog catalog;
   private final int percentageOfNodesToScore;
@@ -32,12 +30,11 @@ public final class Profiles {
 
   /// Returns the profiles by their `schedulerName`.
   ///
-  /// @param configuration the `KubeSchedulerConfiguration`; if it is empty, only the default
+  /// @param configuration the content of a [SchedulerFile]; if it is empty, only the default
   ///   profile exists
-  /// @throws SpiException when the configuration is invalid, or needs what this scheduler lacks
+  /// @throws SpiException when a plugin cannot be created
   public static Map<String, Profile> of(ObjectValue configuration, PluginContext context)
       throws SpiException {
-    check(configuration);
     Profiles profiles =
         new Profiles(
             new PluginCatalog(context),
@@ -46,23 +43,13 @@ public final class Profiles {
     Map<String, Profile> byName = new LinkedHashMap<>();
     for (ObjectValue value : configured.isEmpty() ? List.of(ObjectValue.empty()) : configured) {
       Profile profile = profiles.create(value);
-      if (byName.put(profile.schedulerName(), profile) != null) {
-        throw SpiException.misconfigured(
-            "two profiles have the schedulerName \"" + profile.schedulerName() + "\"");
-      }
+      byName.put(profile.schedulerName(), profile);
     }
     return byName;
   }
 
-  private static void check(ObjectValue configuration) throws SpiException {
-    if (configuration.isEmpty()) {
-      return;
-    }
-    if (!configuration.hasTextAt(KIND, "kind")
-        || !configuration.text("apiVersion").orElse("").startsWith(GROUP)) {
-      throw SpiException.misconfigured("the scheduler's configuration must be a " + KIND);
-    }
-    SupportedFields.check(configuration);
+  static String nameOf(ObjectValue profile) {
+    return profile.text("schedulerName").orElse(DEFAULT_NAME);
   }
 
   private Profile create(ObjectValue profile) throws SpiException {
@@ -79,7 +66,8 @@ public final class Profiles {
     Map<String, SchedulingPlugin> created = new HashMap<>();
     for (Map<String, Integer> names : List.of(filters, scores)) {
       for (String name : names.keySet()) {
-        if (!created.containsKey(name)) {
+        // A valid file can name plugins of kube-scheduler that are not implemented here.
+        if (!created.containsKey(name) && PluginCatalog.defaults().containsKey(name)) {
           catalog
               .plugin(name, arguments.getOrDefault(name, ObjectValue.empty()))
               .ifPresent(plugin -> created.put(name, plugin));
@@ -87,7 +75,7 @@ public final class Profiles {
       }
     }
     return new Profile(
-        profile.text("schedulerName").orElse(DEFAULT_NAME),
+        nameOf(profile),
         filters.keySet().stream().flatMap(name -> stream(created, name)).toList(),
         weighted(scores, created),
         postFilters(PluginSet.of(plugins, "postFilter").combinedWith(multiPoint)),

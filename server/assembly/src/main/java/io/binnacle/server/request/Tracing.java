@@ -6,6 +6,7 @@ import io.binnacle.observability.tracing.TracingConfiguration;
 import io.binnacle.server.lifecycle.BackgroundTasks;
 import io.binnacle.server.options.ObjectFile;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -28,17 +29,27 @@ public final class Tracing {
     if (file.isEmpty()) {
       return RequestTracer.off();
     }
-    TracingConfiguration configuration;
-    try {
-      configuration = TracingConfiguration.of(ObjectFile.read(file.get()));
-    } catch (SpiException e) {
-      String message = String.valueOf(e.getMessage());
-      throw message.startsWith(file.get().toString())
-          ? e
-          : SpiException.misconfigured(file.get() + ": " + message);
-    }
+    TracingConfiguration configuration = read(file.get());
     SpanExporter exporter = new SpanExporter(configuration.collector(), serverId);
     tasks.start("trace-export", exporter::run);
     return new RequestTracer(configuration.samplingRatePerMillion(), exporter::add, clock, random);
+  }
+
+  /// Reads the file without starting to trace.
+  ///
+  /// @throws SpiException naming the file, when it cannot be used
+  public static void check(Optional<Path> file) throws SpiException {
+    if (file.isPresent()) {
+      var _ = read(file.get());
+    }
+  }
+
+  private static TracingConfiguration read(Path file) throws SpiException {
+    ObjectValue content = ObjectFile.read(file);
+    try {
+      return TracingConfiguration.of(content);
+    } catch (SpiException e) {
+      throw SpiException.misconfigured(file + ": " + e.getMessage());
+    }
   }
 }

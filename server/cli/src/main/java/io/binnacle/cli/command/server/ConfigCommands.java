@@ -15,6 +15,7 @@ import io.binnacle.cli.settings.ServerSettings;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.StartCheck;
+import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -86,7 +87,7 @@ public final class ConfigCommands {
         ServerCommand.checkStore(configuration, extensions.storage(), plugins);
       }
       DataDirectoryCheck.run(configuration, extensions.storage().name());
-      StartCheck.run(
+      ServerOptions options =
           ServerSettings.of(
               configuration,
               Path.of(configuration.text(Setting.DATA_DIR)),
@@ -94,8 +95,8 @@ public final class ConfigCommands {
                   ? Optional.of(ServerCommand.peerSettings(configuration))
                   : Optional.empty(),
               extensions,
-              plugins),
-          plugins);
+              plugins);
+      StartCheck.run(options, plugins).forEach(note -> environment.out().println("note: " + note));
       environment.out().println("the configuration is valid");
       return ExitStatus.CLEAN;
     }

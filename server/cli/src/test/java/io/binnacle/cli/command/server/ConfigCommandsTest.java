@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ConfigCommandsTest {
@@ -143,6 +144,8 @@ class ConfigCommandsTest {
             "--encrypt-secrets: cannot be used with --store-only",
             "--store-only",
             "--encrypt-secrets"),
+        new RefusedStart("loading audit policy file: text: must be", "--audit-policy-file", "text"),
+        new RefusedStart("text: must be a map", "--tracing-config-file", "text"),
         new RefusedStart("--plugins-dir text: is not a directory", "--plugins-dir", "text"));
   }
 
@@ -163,6 +166,61 @@ class ConfigCommandsTest {
         .startsWith("binnacle: " + refused.complaint())
         .hasLineCount(1);
     assertThat(run.status()).isEqualTo(refused.status());
+  }
+
+  private CommandRun checkScheduler(String fields) throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("s.yaml"),
+            "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
+                + fields);
+    return check("controllers: {scheduler: {config: '" + file + "'}}");
+  }
+
+  private CommandRun check(String configuration) throws Exception {
+    Path file = Files.writeString(folder.resolve("b.yaml"), configuration);
+    return CommandRun.of(folder, "config", "check", "--config", file.toString());
+  }
+
+  private static void assertRejected(CommandRun run, String error) {
+    assertThat(run.err()).contains(error);
+    assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
+  }
+
+  @Test
+  void theSchedulersFileIsChecked() throws Exception {
+    assertRejected(
+        checkScheduler("profiles: {}"), "s.yaml:3: profiles: must be a list");
+    assertRejected(checkScheduler("```"), "line 3 is a Markdown code fence");
+    CommandRun valid = checkScheduler("parallelism: 4");
+    assertThat(valid.out()).startsWith("note: ").contains("s.yaml:3: parallelism: ignored");
+    assertThat(valid.status()).isEqualTo(ExitStatus.CLEAN);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          hollow-nodes: {capacity: {cpu: 64 cores}} | controllers.hollow-nodes.capacity.cpu: quantities must
+          hollow-nodes: {labels: {disk: fast ssd}}  | controllers.hollow-nodes.labels.disk: Invalid value
+          hollow-nodes: {zones: [zone a]}           | controllers.hollow-nodes.zones: Invalid value
+          root-ca-certificate-publisher-controller: {root-ca-file: none.crt} | root-ca-file: cannot read
+          """)
+  void theSettingsOfControllersAreChecked(String section, String error) throws Exception {
+    assertRejected(check("controllers: {" + section + "}"), error);
+  }
+
+  @Test
+  void controllersMayNeedKeysThatTheFirstStartupCreates() throws Exception {
+    Path ca = Files.writeString(folder.resolve("ca.crt"), "a bundle");
+    String sections =
+        """
+        controllers:
+          serviceaccount-token-controller: {root-ca-file: '%s'}
+          certificatesigningrequest-signing-controller: {cluster-signing-duration: 1h}
+        """;
+    assertThat(check(sections.formatted(ca)).err()).isEmpty();
   }
 
   @Test

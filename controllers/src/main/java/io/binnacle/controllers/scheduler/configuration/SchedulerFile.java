@@ -1,0 +1,71 @@
+package io.binnacle.controllers.scheduler.configuration;
+
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.ParsedDocument;
+import io.binnacle.apimachinery.codec.YamlLines;
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.files.TextFile;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ConfigurationReport;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+
+/// A `KubeSchedulerConfiguration` file with which the scheduler can run.
+///
+/// @param report the mistakes and notes, each with its file and line
+public record SchedulerFile(ObjectValue content, ConfigurationReport report) {
+
+  /// @throws SpiException with the file and line, if the scheduler cannot run with the file
+  public static SchedulerFile read(Path file) throws SpiException {
+    return parse(file.toString(), TextFile.read(file));
+  }
+
+  static SchedulerFile parse(String name, String text) throws SpiException {
+    byte[] yaml = text.getBytes(StandardCharsets.UTF_8);
+    try {
+      return validate(name, YamlReader.parseFile(yaml), YamlLines.of(yaml));
+    } catch (MalformedException e) {
+      throw SpiException.misconfigured(name + ": " + e.getMessage());
+    }
+  }
+
+  private static SchedulerFile validate(String name, ParsedDocument parsed, YamlLines lines)
+      throws SpiException {
+    if (!(NumberNormalizer.normalize(parsed.value()) instanceof ObjectValue content)) {
+      throw SpiException.misconfigured(
+          name + ":" + lines.lineOf("") + ": must contain a " + ConfigurationSchema.KIND);
+    }
+    Findings findings = new Findings();
+    for (String path : parsed.duplicates()) {
+      findings.error(new ConfigField(path, NullValue.NULL), "is specified twice");
+    }
+    ConfigField root = new ConfigField("", content);
+    ConfigurationSchema.check(root, findings);
+    if (findings.errors().isEmpty()) {
+      new ConfigurationRules(findings).check(root);
+    }
+    List<String> errors = describe(findings.errors(), name, lines);
+    if (!errors.isEmpty() && !(parsed.duplicates().isEmpty() && LenientCheck.accepts(content))) {
+      throw SpiException.misconfigured(String.join("; ", errors));
+    }
+    return new SchedulerFile(
+        content, new ConfigurationReport(errors, describe(findings.notes(), name, lines)));
+  }
+
+  private static List<String> describe(
+      List<Findings.Finding> findings, String name, YamlLines lines) {
+    return findings.stream()
+        .sorted(Comparator.comparingInt(finding -> lines.lineOf(finding.path())))
+        .map(
+            finding ->
+                "%s:%s: %s: %s"
+                    .formatted(
+                        name, lines.lineOf(finding.path()), finding.path(), finding.message()))
+        .toList();
+  }
+}

@@ -1,0 +1,143 @@
+package io.binnacle.controllers.scheduler.configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ConfigurationReport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SchedulerFileTest {
+  private static final String HEADER =
+      "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n";
+
+  private static ConfigurationReport report(String fields) throws SpiException {
+    return SchedulerFile.parse("s.yaml", HEADER + fields).report();
+  }
+
+  private static String withArguments(String plugin, String args) {
+    return "profiles:\n- pluginConfig:\n  - name: %s\n    args: %s".formatted(plugin, args);
+  }
+
+  @Test
+  void settingsThatTakeEffectNeedNoNote() throws Exception {
+    assertThat(
+            report(
+                """
+                percentageOfNodesToScore: 50.0
+                extenders: []
+                profiles:
+                - schedulerName: packing
+                  plugins:
+                    multiPoint:
+                      disabled: [{name: "*"}]
+                      enabled: [{name: PrioritySort}, {name: DefaultBinder}, {name: NodeResourcesFit}]
+                    reserve: {}
+                    score:
+                  pluginConfig:
+                  - name: NodeResourcesFit
+                    args: {kind: NodeResourcesFitArgs, ignoredResources: [example.com/a]}
+                """))
+        .isEqualTo(ConfigurationReport.EMPTY);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          clientConnection: {kubeconfig: /etc/a, qps: 0.5}                        | clientConnection
+          leaderElection: {leaderElect: false, resourceLock: endpoints}           | leaderElection
+          parallelism: 32                                                         | parallelism
+          podMaxBackoffSeconds: 5                                                 | podMaxBackoffSeconds
+          profiles: [{plugins: {preScore: {disabled: [{name: "*"}]}}}]            | profiles[0].plugins.preScore
+          profiles: [{plugins: {filter: {disabled: [{name: EBSLimits}]}}}]        | profiles[0].plugins.filter.disabled[0]
+          profiles: [{plugins: {multiPoint: {enabled: [{name: GangScheduling}]}}}] | profiles[0].plugins.multiPoint.enabled[0]
+          profiles: [{pluginConfig: [{name: Own, args: {a: 1}}]}]                 | profiles[0].pluginConfig[0]
+          profiles: [{pluginConfig: [{name: VolumeBinding, args: {bindTimeoutSeconds: 5}}]}] | profiles[0].pluginConfig[0].args.bindTimeoutSeconds
+          profiles: [{pluginConfig: [{name: NodeResourcesBalancedAllocation, args: {resources: [{name: cpu}]}}]}] | profiles[0].pluginConfig[0].args.resources
+          """)
+  void settingsWithoutEffectGetANote(String fields, String path) throws Exception {
+    ConfigurationReport report = report(fields);
+    assertThat(report.mistakes()).isEmpty();
+    assertThat(report.notes()).singleElement().asString().startsWith("s.yaml:3: " + path + ": ignored");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          profiles: {schedulerName: a}                                       | profiles: must be a list
+          percentageOfNodesToScore: 50%                                      | Invalid value: "50%": must be a 32-bit integer
+          profiles: [{plugins: {score: {disable: [{name: ImageLocality}]}}}] | unknown field "disable"
+          profiles: [{plugins: {score: {disabled: [ImageLocality]}}}]        | disabled[0]: must be a map
+          profiles: [{plugins: {score: {enabled: [{name: NodeAffinity, weight: "2"}]}}}] | weight: Invalid value: "2"
+          profiles: [{plugins: {score: {enabled: [{name: NodePorts}]}}}]     | "NodePorts" does not extend score
+          profiles: [{plugins: {filter: {enabled: [{name: NodeName}, {name: NodeName}]}}}] | enabled[1]: Duplicate value
+          profiles: [{plugins: {multiPoint: {disabled: [{name: "*"}]}}}]     | a queueSort plugin is required
+          profiles: [{schedulerName: a}, {}]                                 | profiles[1].schedulerName: Required value
+          """)
+  void mistakesThatTheSchedulerCanRunWithAreReported(String fields, String error) throws Exception {
+    assertThat(report(fields).mistakes()).first().asString().startsWith("s.yaml:3: ").contains(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          NodeResourcesFit  | {scoringStrategy: {type: MostAllocated, resource: []}} | unknown field "resource"
+          NodeResourcesFit  | {scoringStrategy: {type: MostAllocated, resources: [{name: cpu, weight: 1000}]}} | not in valid range [0, 100]
+          NodeResourcesFit  | {scoringStrategy: {resources: []}} | type: Unsupported value: ""
+          NodeResourcesFit  | {scoringStrategy: {type: RequestedToCapacityRatio, requestedToCapacityRatio: {shape: [{utilization: 9}, {utilization: 1}]}}} | must be sorted
+          NodeResourcesFit  | {ignoredResourceGroups: [a/b]} | can't contain '/'
+          InterPodAffinity  | {hardPodAffinityWeight: 101} | not in valid range [0, 100]
+          InterPodAffinity  | {kind: NodeAffinityArgs} | kind: Unsupported value
+          PodTopologySpread | {defaultingType: List, defaultConstraints: [{maxSkew: 1, topologyKey: a, whenUnsatisfiable: scheduleAnyway}]} | Unsupported value: "scheduleAnyway"
+          PodTopologySpread | {defaultConstraints: [{maxSkew: 1, topologyKey: a, whenUnsatisfiable: ScheduleAnyway}]} | must be List
+          NodeAffinity      | {addedAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: a, operator: In}]}]}}} | must not be empty
+          """)
+  void mistakesInArgumentsAreReported(String plugin, String args, String error) throws Exception {
+    assertThat(report(withArguments(plugin, args)).mistakes())
+        .singleElement()
+        .asString()
+        .startsWith("s.yaml:6: profiles[0].pluginConfig[0].args.")
+        .contains(error);
+  }
+
+  @Test
+  void anOldVersionIsAMistake() throws Exception {
+    assertThat(SchedulerFile.parse("s.yaml", HEADER.replace("v1", "v1beta1")).report().mistakes())
+        .singleElement()
+        .asString()
+        .startsWith("s.yaml:1: apiVersion: Unsupported value");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          extenders: [{urlPrefix: a}]                                   | extenders: scheduler extenders are not supported
+          extenders: {urlPrefix: a}                                     | extenders: must be a list
+          kind: KubeSchedulerConfiguration                              | kind: is specified twice
+          percentageOfNodesToScore: 101                                 | not in valid range [0, 100]
+          parallelism: 0                                                | not in valid range [1, inf)
+          podInitialBackoffSeconds: 11                                  | must be greater than or equal to
+          leaderElection: {leaseDuration: 15}                           | must be a duration
+          leaderElection: {leaseDuration: 5s}                           | must be greater than renewDeadline
+          profiles: [{scheduler: a}]                                    | unknown field "scheduler"
+          profiles: [{schedulerName: a}, {schedulerName: a}]            | profiles[1]: Duplicate value: "a"
+          profiles: [{plugins: {postFilter: {enabled: [{name: Own}]}}}] | plugin "Own" does not exist
+          profiles: [{plugins: {bind: {disabled: [{name: "*"}]}}}]      | a bind plugin is required
+          """)
+  void otherMistakesPreventStartup(String fields, String error) {
+    assertThatThrownBy(() -> report(fields))
+        .isInstanceOf(SpiException.class)
+        .hasMessageStartingWith("s.yaml:3: ")
+        .hasMessageContaining(error);
+  }
+}
