@@ -52,7 +52,7 @@ class LeaderCallsTest {
     calls.onLeaderElected("b");
     assertThat(call).isCompletedExceptionally();
     assertThat(call.exceptionNow())
-        .hasMessage("another member became the leader before a answered");
+        .hasMessage("another member became the leader before a responded");
   }
 
   @Test
