@@ -90,6 +90,6 @@ class StoreWithoutMembersTest {
     a.close();
     store.leader = Optional.of("b");
     assertThat(start("b").get("/readyz").code()).isEqualTo(200);
-    assertThatThrownBy(() -> start("a")).hasMessageContaining("the server \"b\" runs");
+    assertThatThrownBy(() -> start("a")).hasMessageContaining("the server \"b\" uses this store");
   }
 }

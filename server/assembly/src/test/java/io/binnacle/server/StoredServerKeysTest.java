@@ -99,6 +99,6 @@ class StoredServerKeysTest {
   @Test
   void anotherAuthorityIsRefused() throws Exception {
     write(AUTHORITY, "a\n" + OTHER_HASH);
-    assertThatThrownBy(() -> enforceAuthority("b")).hasMessageContaining("the server \"a\" runs");
+    assertThatThrownBy(() -> enforceAuthority("b")).hasMessageContaining("the server \"a\" uses this store");
   }
 }
