@@ -14,6 +14,7 @@ import io.binnacle.controllers.scheduler.framework.Victims;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.ObjectKey;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,9 @@ import java.util.random.RandomGenerator;
 /// Changes of objects are only queued when they happen, and applied before the next pod is
 /// scheduled.
 final class Scheduler {
+  /// The key that wakes a worker for periodic retries: one timer serves all unschedulable pods.
+  private static final ObjectKey PERIODIC_RETRY = new ObjectKey("", "periodic-retry");
+
   private final Map<String, Profile> profiles;
   private final Clock clock;
   private final ReconcileQueue wakeUps;
@@ -92,6 +96,7 @@ final class Scheduler {
       }
     } finally {
       updateWaitsForChanges();
+      schedulePeriodicRetry();
       lock.unlock();
     }
   }
@@ -114,6 +119,10 @@ final class Scheduler {
 
   private void updateWaitsForChanges() {
     waitsForChanges = queue.hasUnschedulable() || !suspended.isEmpty();
+  }
+
+  private void schedulePeriodicRetry() {
+    queue.nextPeriodicRetry().ifPresent(time -> wakeAt(time, PERIODIC_RETRY));
   }
 
   private Step schedule(QueuedPod queued) {
@@ -209,14 +218,14 @@ final class Scheduler {
   }
 
   private void retryLater(QueuedPod queued) {
-    wakeAt(queue.addFailed(queued), queued.pod());
+    wakeAt(queue.addFailed(queued), queued.pod().key());
   }
 
   /// Wakes a worker at a time, plus a small margin for a clock that is slowed down while it is
   /// corrected.
-  private void wakeAt(Instant time, PodInfo pod) {
+  private void wakeAt(Instant time, ObjectKey key) {
     Duration delay = Duration.between(clock.instant(), time);
-    wakeUps.addAfter(pod.key(), delay.plus(delay.dividedBy(100)).plusMillis(1));
+    wakeUps.addAfter(key, delay.plus(delay.dividedBy(100)).plusMillis(1));
   }
 
   /// Whether [#next] has something to do.
@@ -249,7 +258,7 @@ final class Scheduler {
       }
       suspended.add(step, seen);
       updateWaitsForChanges();
-      wakeAt(deadline, step.queued().pod());
+      wakeAt(deadline, step.queued().pod().key());
       return true;
     } finally {
       lock.unlock();
@@ -304,6 +313,7 @@ final class Scheduler {
       } else if (queue.release(uid, clock.instant())) {
         wakeUps.add(queued.pod().key());
       }
+      schedulePeriodicRetry();
     } finally {
       lock.unlock();
     }

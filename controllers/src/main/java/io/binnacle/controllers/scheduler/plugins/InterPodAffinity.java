@@ -131,34 +131,15 @@ public record InterPodAffinity(Informer namespaces, int requirementWeight)
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
+      // Any label can be the topology key of another pod's anti-affinity, and a node that leaves
+      // a domain takes its pods with it.
       case ClusterChange.OfNode(var before, var after) ->
-          after.filter(node -> mayBeSchedulableAfter(pod, before, node)).isPresent();
+          !before.map(Node::labels).equals(after.map(Node::labels));
       case ClusterChange.OfPod changed -> mayBeSchedulableAfter(pod, changed);
       case ClusterChange.OfObject(var resource, var before, var after) ->
           resource.equals(NAMESPACES)
               && !before.map(ObjectMeta::labels).equals(after.map(ObjectMeta::labels));
     };
-  }
-
-  private static boolean mayBeSchedulableAfter(PodInfo pod, Optional<Node> before, Node after) {
-    if (before.isEmpty()) {
-      return true;
-    }
-    return pod.affinity().required().stream()
-            .anyMatch(term -> changesDomain(term, before.get(), after) && has(after, term))
-        || pod.affinity().requiredAnti().stream()
-            .anyMatch(term -> changesDomain(term, before.get(), after) && has(before.get(), term));
-  }
-
-  private static boolean has(Node node, AffinityTerm term) {
-    return node.labels().has(term.topologyKey());
-  }
-
-  private static boolean changesDomain(AffinityTerm term, Node before, Node after) {
-    return !before
-        .labels()
-        .text(term.topologyKey())
-        .equals(after.labels().text(term.topologyKey()));
   }
 
   private boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange.OfPod change) {
@@ -173,7 +154,11 @@ public record InterPodAffinity(Informer namespaces, int requirementWeight)
         change.before().filter(other -> violatesAntiAffinity(pod, other)).isPresent();
     boolean violatesAntiAffinity =
         change.after().filter(other -> violatesAntiAffinity(pod, other)).isPresent();
-    return (!matchedAffinity && matchesAffinity) || (violatedAntiAffinity && !violatesAntiAffinity);
+    // A pod that matches its own affinity can run anywhere once the last other match is gone.
+    boolean mayBeFirst = matchedAffinity && !matchesAffinity && matchesAffinity(pod, pod);
+    return (!matchedAffinity && matchesAffinity)
+        || mayBeFirst
+        || (violatedAntiAffinity && !violatesAntiAffinity);
   }
 
   private boolean matchesAffinity(PodInfo pod, PodInfo other) {

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.NodeSelector;
 import io.binnacle.controllers.pod.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Keeps pods on the nodes that their `nodeSelector` and node affinity select.
 ///
@@ -101,7 +103,11 @@ public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlu
       return false;
     }
     RequiredNodes required = RequiredNodes.of(pod.object());
-    return after.filter(required::includes).isPresent()
-        && before.filter(required::includes).isEmpty();
+    Optional<NodeSelector> enforced = enforced();
+    Predicate<Node> matches =
+        node ->
+            required.includes(node)
+                && enforced.map(selector -> selector.selects(node)).orElse(true);
+    return after.filter(matches).isPresent() && before.filter(matches).isEmpty();
   }
 }

@@ -104,27 +104,40 @@ public record PodTopologySpread(
     List<SpreadConstraint> constraints = constraints(pod, SpreadConstraint.HARD);
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
-          !domains(before, constraints).equals(domains(after, constraints))
-              || (!domains(after, constraints).isEmpty()
-                  && !before.map(Node::taints).equals(after.map(Node::taints)));
+          !domains(before, pod, constraints).equals(domains(after, pod, constraints));
       case ClusterChange.OfPod changed ->
           changed.isOf(pod)
               || constraints.stream()
                   .anyMatch(
                       constraint ->
-                          changed.before().filter(constraint.pods()::selects).isPresent()
-                              != changed.after().filter(constraint.pods()::selects).isPresent());
+                          counts(changed.before(), constraint)
+                              != counts(changed.after(), constraint));
       case ClusterChange.OfObject _ -> false;
     };
   }
 
+  private static boolean counts(Optional<PodInfo> other, SpreadConstraint constraint) {
+    return other.filter(pod -> !pod.isBeingDeleted() && constraint.pods().selects(pod)).isPresent();
+  }
+
+  /// The domain of a node for one constraint.
+  ///
+  /// @param isCounted whether the constraint's node inclusion policies let the node count
+  private record Domain(String name, boolean isCounted) {}
+
   /// Returns the domains of a node; an empty list if it is in none.
-  private static List<String> domains(Optional<Node> node, List<SpreadConstraint> constraints) {
-    return node.filter(present -> SpreadConstraint.hasAllLabels(present, constraints)).stream()
-        .flatMap(
-            present ->
-                constraints.stream()
-                    .map(constraint -> present.labels().text(constraint.topologyKey()).orElse("")))
+  private static List<Domain> domains(
+      Optional<Node> node, PodInfo pod, List<SpreadConstraint> constraints) {
+    if (node.isEmpty() || !SpreadConstraint.hasAllLabels(node.get(), constraints)) {
+      return List.of();
+    }
+    RequiredNodes required = RequiredNodes.of(pod.object());
+    return constraints.stream()
+        .map(
+            constraint ->
+                new Domain(
+                    node.get().labels().text(constraint.topologyKey()).orElse(""),
+                    constraint.includes(node.get(), pod, required)))
         .toList();
   }
 }

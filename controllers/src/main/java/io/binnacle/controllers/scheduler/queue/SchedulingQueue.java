@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.queue;
 
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,8 +17,14 @@ import java.util.function.Predicate;
 /// The pods that wait for a node, those with the highest priority first. Not thread-safe.
 ///
 /// A pod for which no node was found waits for a change after which it may be schedulable. Then it
-/// also waits for the end of its backoff, unless no other pod can be tried.
+/// also waits for the end of its backoff, unless no other pod can be tried. In case a plugin
+/// overlooks such a change, the pod is also retried after five minutes, as in kube-scheduler.
 public final class SchedulingQueue {
+  private static final Duration MAX_UNSCHEDULABLE = Duration.ofMinutes(5);
+
+  /// Periodic retries rarely succeed, so they get only one turn in this many while other pods wait.
+  private static final int TURNS_PER_PERIODIC_RETRY = 10;
+
   /// The pods for which a node can be looked for.
   private final TreeSet<QueuedPod> active = new TreeSet<>(QueuedPod.BY_PRIORITY);
 
@@ -27,7 +34,7 @@ public final class SchedulingQueue {
   /// The pods that are tried again after an error. They always wait for the end of their backoff.
   private final TreeSet<QueuedPod> failed = new TreeSet<>(QueuedPod.BY_BACKOFF);
 
-  /// The pods that fit on no node until something changes, by their uids.
+  /// The pods that fit on no node until something changes, by their uids, the oldest first.
   private final Map<String, QueuedPod> unschedulable = new LinkedHashMap<>();
 
   /// The unschedulable pods that must not be tried at the moment, by their uids. The value says
@@ -36,6 +43,7 @@ public final class SchedulingQueue {
 
   private final Map<String, QueuedPod> byUid = new HashMap<>();
   private long nextPosition;
+  private long turns;
 
   /// Adds a pod that has not been tried yet.
   public void add(PodInfo pod) {
@@ -87,6 +95,14 @@ public final class SchedulingQueue {
     while (!backoff.isEmpty() && !backoff.first().backoffEnd().isAfter(now)) {
       active.add(backoff.removeFirst());
     }
+    if (!hasNext() || ++turns % TURNS_PER_PERIODIC_RETRY == 0) {
+      Optional<QueuedPod> overdue =
+          oldestUnschedulable().filter(queued -> !periodicRetry(queued).isAfter(now));
+      if (overdue.isPresent()) {
+        remove(overdue.get().pod().uid());
+        return Optional.of(overdue.get().tried(now));
+      }
+    }
     QueuedPod next = active.isEmpty() ? backoff.pollFirst() : active.pollFirst();
     if (next == null) {
       return Optional.empty();
@@ -95,7 +111,23 @@ public final class SchedulingQueue {
     return Optional.of(next.tried(now));
   }
 
-  /// Whether [#poll] has a pod now. Pods that are tried again after an error do not count.
+  private Optional<QueuedPod> oldestUnschedulable() {
+    return unschedulable.values().stream()
+        .filter(queued -> !held.containsKey(queued.pod().uid()))
+        .findFirst();
+  }
+
+  private static Instant periodicRetry(QueuedPod queued) {
+    return queued.lastAttempt().plus(MAX_UNSCHEDULABLE);
+  }
+
+  /// Returns when [#poll] next returns an unschedulable pod even if nothing changes.
+  public Optional<Instant> nextPeriodicRetry() {
+    return oldestUnschedulable().map(SchedulingQueue::periodicRetry);
+  }
+
+  /// Whether [#poll] has a pod now. Pods that are retried after an error or periodically do not
+  /// count.
   public boolean hasNext() {
     return !active.isEmpty() || !backoff.isEmpty();
   }

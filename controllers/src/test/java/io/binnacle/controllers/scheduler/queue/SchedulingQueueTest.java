@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SchedulingQueueTest {
@@ -46,6 +49,32 @@ class SchedulingQueueTest {
     queue.add(pod("fresh", 0));
     assertThat(next(NOW)).as("it was tried a moment ago").contains("fresh");
     assertThat(next(NOW)).as("there is nothing else to do").contains("a");
+  }
+
+  @Test
+  void anUnschedulablePodIsRetriedAfterFiveMinutesUnlessItIsHeld() {
+    for (String name : List.of("held", "a")) {
+      queue.add(pod(name, 0));
+      queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of("NodeName"));
+    }
+    queue.hold("held");
+    assertThat(queue.nextPeriodicRetry()).contains(NOW.plusSeconds(300));
+    assertThat(next(NOW.plusSeconds(299))).isEmpty();
+    assertThat(next(NOW.plusSeconds(300))).contains("a");
+    assertThat(next(NOW.plusSeconds(300))).isEmpty();
+    assertThat(queue.nextPeriodicRetry()).isEmpty();
+  }
+
+  @Test
+  void periodicRetriesGetOneTurnInTenWhileOtherPodsWait() {
+    for (int i = 0; i < 20; i++) {
+      queue.add(pod("old-" + i, 0));
+      queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of("NodeName"));
+    }
+    IntStream.range(0, 20).forEach(i -> queue.add(pod("new-" + i, 0)));
+    assertThat(Stream.generate(() -> next(NOW.plusSeconds(300)).orElseThrow()).limit(20))
+        .filteredOn(name -> name.startsWith("old"))
+        .containsExactly("old-0", "old-1");
   }
 
   @Test
