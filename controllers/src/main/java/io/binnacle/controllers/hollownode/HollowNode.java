@@ -1,13 +1,12 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +32,14 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
 
   private static final Map<String, String> CAPACITY =
       Map.of("cpu", "32", "memory", "256Gi", "ephemeral-storage", "1Ti", "pods", "250");
+
+  /// The features that a kubelet with default feature gates declares, sorted as the API requires.
+  private static final ListValue DECLARED_FEATURES =
+      ListValue.of(
+          Value.of("ExtendWebSocketsToKubelet"),
+          Value.of("InPlacePodLevelResourcesVerticalScaling"),
+          Value.of("InPlacePodVerticalScalingInitContainers"),
+          Value.of("RestartAllContainersOnContainerExits"));
 
   /// The conditions of healthy nodes: type, status, reason, message.
   private static final List<Conditions.Condition> HEALTHY =
@@ -158,7 +165,7 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
             .with(
                 "daemonEndpoints",
                 ObjectValue.of("kubeletEndpoint", ObjectValue.of("Port", Value.of(kubelet.port()))))
-            .with("declaredFeatures", ListValue.of(new TextValue("ExtendWebSocketsToKubelet")));
+            .with("declaredFeatures", DECLARED_FEATURES);
     return node.with(
         "status",
         status.has("nodeInfo") && !status.hasTextAt("", "nodeInfo", "kubeletVersion")

@@ -73,6 +73,12 @@ class HollowNodesControllerTest {
   void nodesAreLikeThoseOfKubelets() {
     ObjectValue node = cluster.get(HollowNode.NODES, "hollow-1");
     assertThat(Conditions.isTrue(node, "Ready")).isTrue();
+    assertThat(node.texts("status", "declaredFeatures"))
+        .containsExactly(
+            "ExtendWebSocketsToKubelet",
+            "InPlacePodLevelResourcesVerticalScaling",
+            "InPlacePodVerticalScalingInitContainers",
+            "RestartAllContainersOnContainerExits");
     assertThat(ObjectMeta.labels(node).text("topology.kubernetes.io/zone")).contains("b");
     assertThat(ObjectMeta.labels(node).text("disk")).contains("ssd");
     assertThat(node.text("status", "allocatable", "gpu")).contains("2");

@@ -6,6 +6,7 @@ import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.plugins.ImageLocality;
 import io.binnacle.controllers.scheduler.plugins.InterPodAffinity;
 import io.binnacle.controllers.scheduler.plugins.NodeAffinity;
+import io.binnacle.controllers.scheduler.plugins.NodeDeclaredFeatures;
 import io.binnacle.controllers.scheduler.plugins.NodeName;
 import io.binnacle.controllers.scheduler.plugins.NodePorts;
 import io.binnacle.controllers.scheduler.plugins.NodeResourcesBalancedAllocation;
@@ -87,6 +88,7 @@ final class PluginCatalog {
     weights.put("NodeResourcesBalancedAllocation", 1);
     weights.put("ImageLocality", 1);
     weights.put("DefaultBinder", 0);
+    weights.put("NodeDeclaredFeatures", 0);
     return weights;
   }
 
@@ -110,6 +112,7 @@ final class PluginCatalog {
           case "NodeName" -> new NodeName();
           case "TaintToleration" -> new TaintToleration();
           case "NodeAffinity" -> new NodeAffinity(arguments.object("addedAffinity"));
+          case "NodeDeclaredFeatures" -> new NodeDeclaredFeatures();
           case "NodePorts" -> new NodePorts();
           case "NodeResourcesFit" -> resourcesFit(arguments);
           case "VolumeRestrictions" -> new VolumeRestrictions(volumes);
