@@ -33,8 +33,9 @@ import java.util.random.RandomGenerator;
 /// Changes of objects are only queued when they happen, and applied before the next pod is
 /// scheduled.
 final class Scheduler {
-  /// The key that wakes a worker for periodic retries: one timer serves all unschedulable pods.
-  private static final ObjectKey PERIODIC_RETRY = new ObjectKey("", "periodic-retry");
+  /// The key that wakes a worker when a retry or a timeout is due. The key of a pod would not do:
+  /// any change of the pod, such as the report of its failure, cancels the delay of that key.
+  private static final ObjectKey TIMER = new ObjectKey("", "timer");
 
   private final Map<String, Profile> profiles;
   private final Clock clock;
@@ -96,7 +97,7 @@ final class Scheduler {
       }
     } finally {
       updateWaitsForChanges();
-      schedulePeriodicRetry();
+      setTimer();
       lock.unlock();
     }
   }
@@ -119,10 +120,6 @@ final class Scheduler {
 
   private void updateWaitsForChanges() {
     waitsForChanges = queue.hasUnschedulable() || !suspended.isEmpty();
-  }
-
-  private void schedulePeriodicRetry() {
-    queue.nextPeriodicRetry().ifPresent(time -> wakeAt(time, PERIODIC_RETRY));
   }
 
   private Step schedule(QueuedPod queued) {
@@ -218,14 +215,19 @@ final class Scheduler {
   }
 
   private void retryLater(QueuedPod queued) {
-    wakeAt(queue.addFailed(queued), queued.pod().key());
+    wakeAt(queue.addFailed(queued));
+  }
+
+  private void setTimer() {
+    queue.nextRetry().ifPresent(this::wakeAt);
+    suspended.nextDeadline().ifPresent(this::wakeAt);
   }
 
   /// Wakes a worker at a time, plus a small margin for a clock that is slowed down while it is
-  /// corrected.
-  private void wakeAt(Instant time, ObjectKey key) {
+  /// corrected. Only the earliest time is kept; [#next] then sets the timer again.
+  private void wakeAt(Instant time) {
     Duration delay = Duration.between(clock.instant(), time);
-    wakeUps.addAfter(key, delay.plus(delay.dividedBy(100)).plusMillis(1));
+    wakeUps.addAfter(TIMER, delay.plus(delay.dividedBy(100)).plusMillis(1));
   }
 
   /// Whether [#next] has something to do.
@@ -258,7 +260,7 @@ final class Scheduler {
       }
       suspended.add(step, seen);
       updateWaitsForChanges();
-      wakeAt(deadline, step.queued().pod().key());
+      wakeAt(deadline);
       return true;
     } finally {
       lock.unlock();
@@ -313,7 +315,7 @@ final class Scheduler {
       } else if (queue.release(uid, clock.instant())) {
         wakeUps.add(queued.pod().key());
       }
-      schedulePeriodicRetry();
+      setTimer();
     } finally {
       lock.unlock();
     }

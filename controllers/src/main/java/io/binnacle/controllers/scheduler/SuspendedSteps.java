@@ -4,6 +4,7 @@ import io.binnacle.controllers.scheduler.framework.PreBind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Optional;
@@ -47,6 +48,10 @@ final class SuspendedSteps {
         steps.stream().filter(next -> next.isOf(uid)).map(Suspended::step).findFirst();
     steps.removeIf(next -> next.isOf(uid));
     return removed;
+  }
+
+  Optional<Instant> nextDeadline() {
+    return steps.stream().map(next -> deadline(next.step())).min(Comparator.naturalOrder());
   }
 
   boolean isEmpty() {

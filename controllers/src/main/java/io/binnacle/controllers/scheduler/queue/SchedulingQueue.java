@@ -121,9 +121,14 @@ public final class SchedulingQueue {
     return queued.lastAttempt().plus(MAX_UNSCHEDULABLE);
   }
 
-  /// Returns when [#poll] next returns an unschedulable pod even if nothing changes.
-  public Optional<Instant> nextPeriodicRetry() {
-    return oldestUnschedulable().map(SchedulingQueue::periodicRetry);
+  /// Returns when [#poll] next returns a failed or unschedulable pod even if nothing changes.
+  public Optional<Instant> nextRetry() {
+    Optional<Instant> periodic = oldestUnschedulable().map(SchedulingQueue::periodicRetry);
+    if (failed.isEmpty()) {
+      return periodic;
+    }
+    Instant backoffEnd = failed.first().backoffEnd();
+    return Optional.of(periodic.filter(backoffEnd::isAfter).orElse(backoffEnd));
   }
 
   /// Whether [#poll] has a pod now. Pods that are retried after an error or periodically do not

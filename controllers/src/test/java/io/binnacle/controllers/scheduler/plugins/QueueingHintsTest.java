@@ -11,6 +11,7 @@ import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,8 @@ class QueueingHintsTest {
         whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: x}}}]
       """;
 
-  private final SchedulingPlugin spread = new PodTopologySpread(new WorkloadSelectors(NONE, NONE, NONE, NONE), List.of(), false);
+  private final SchedulingPlugin spread =
+      new PodTopologySpread(new WorkloadSelectors(_ -> List.of(), Map.of()), List.of(), false);
   private final SchedulingPlugin affinity = new InterPodAffinity(NONE, 1);
 
   private static PodInfo pod(String metadata, String spec) {

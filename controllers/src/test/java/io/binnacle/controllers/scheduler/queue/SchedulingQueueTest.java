@@ -58,11 +58,11 @@ class SchedulingQueueTest {
       queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of("NodeName"));
     }
     queue.hold("held");
-    assertThat(queue.nextPeriodicRetry()).contains(NOW.plusSeconds(300));
+    assertThat(queue.nextRetry()).contains(NOW.plusSeconds(300));
     assertThat(next(NOW.plusSeconds(299))).isEmpty();
     assertThat(next(NOW.plusSeconds(300))).contains("a");
     assertThat(next(NOW.plusSeconds(300))).isEmpty();
-    assertThat(queue.nextPeriodicRetry()).isEmpty();
+    assertThat(queue.nextRetry()).isEmpty();
   }
 
   @Test
@@ -84,6 +84,7 @@ class SchedulingQueueTest {
     for (long seconds : new long[] {1, 2, 4, 8, 10, 10}) {
       Instant next = queue.addFailed(queue.poll(time).orElseThrow());
       assertThat(next).isEqualTo(time.plusSeconds(seconds));
+      assertThat(queue.nextRetry()).contains(next);
       assertThat(next(next.minusMillis(1))).isEmpty();
       time = next;
     }
