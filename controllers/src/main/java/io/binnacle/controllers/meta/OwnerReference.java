@@ -42,6 +42,12 @@ public record OwnerReference(
     return of(object).stream().filter(OwnerReference::isController).findFirst();
   }
 
+  /// Returns a controller reference without `blockOwnerDeletion`, which differs on the wire from
+  /// one that sets it to `false`.
+  public static ObjectValue nonBlockingController(GroupVersionKind kind, ObjectValue owner) {
+    return controller(kind, owner).toValue().without("blockOwnerDeletion");
+  }
+
   public ObjectValue toValue() {
     return ObjectValue.builder()
         .put("apiVersion", kind.apiVersion())

@@ -29,18 +29,12 @@ final class GeneratedClaim {
             .object("spec", "metadata", "annotations")
             .orElse(ObjectValue.empty())
             .with(ENTRY, Value.of(entry));
-    OwnerReference owner =
-        new OwnerReference(
-            Pods.KIND,
-            ObjectMeta.name(pod),
-            ObjectMeta.uid(pod),
-            /* isController= */ true,
-            /* blocksDeletion= */ false);
+    ObjectValue owner = OwnerReference.nonBlockingController(Pods.KIND, pod);
     ObjectValue.Builder metadata =
         ObjectValue.builder()
             .put("generateName", namePrefix(ObjectMeta.name(pod), entry))
             .put("annotations", annotations)
-            .put("ownerReferences", ListValue.of(owner.toValue()));
+            .put("ownerReferences", ListValue.of(owner));
     template.at("spec", "metadata", "labels").ifPresent(labels -> metadata.put("labels", labels));
     return ObjectValue.builder()
         .put("apiVersion", ResourceClaimController.CLAIMS.apiVersion())

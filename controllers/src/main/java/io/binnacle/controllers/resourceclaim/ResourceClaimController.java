@@ -1,6 +1,7 @@
 package io.binnacle.controllers.resourceclaim;
 
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.PodResourceClaim;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -3,6 +3,7 @@ package io.binnacle.controllers.resourceclaim;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.PodClaims;
+import io.binnacle.controllers.pod.PodResourceClaim;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -14,7 +15,9 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -22,6 +25,7 @@ import java.util.function.Function;
 /// status. Reserves the claims of pods that were assigned to a node without the scheduler.
 final class ResourceClaimCreation {
   private static final int MAX_CONSUMERS = 256;
+  private static final String STATUSES = "resourceClaimStatuses";
   private static final Function<ObjectValue, List<String>> OWNER = ResourceClaimCreation::ownerOf;
 
   private final Informer claims;
@@ -39,7 +43,7 @@ final class ResourceClaimCreation {
   }
 
   Result reconcile(ObjectValue pod, ControllerClient client) throws SpiException {
-    List<Value> created = new ArrayList<>();
+    List<ObjectValue> created = new ArrayList<>();
     for (PodResourceClaim entry : PodResourceClaim.of(pod)) {
       if (entry.template().isEmpty() || entry.isUnneeded() || hasClaim(pod, entry)) {
         continue;
@@ -62,13 +66,31 @@ final class ResourceClaimCreation {
               .build());
     }
     if (!created.isEmpty()) {
-      Pods.patchStatus(
-          pod, ObjectValue.of("resourceClaimStatuses", new ListValue(created)), client);
+      applyStatuses(pod, created, client);
     }
     if (!Pods.node(pod).isEmpty()) {
       reserveClaims(pod, client);
     }
     return new Result.Done();
+  }
+
+  /// Applies the new entries with the earlier ones, since an apply removes what it leaves out.
+  private static void applyStatuses(
+      ObjectValue pod, List<ObjectValue> created, ControllerClient client) throws SpiException {
+    Map<String, Value> byName = new LinkedHashMap<>();
+    for (List<ObjectValue> statuses : List.of(pod.objects("status", STATUSES), created)) {
+      statuses.forEach(status -> byName.put(status.text("name").orElse(""), status));
+    }
+    ObjectValue metadata =
+        ObjectValue.builder()
+            .put("name", ObjectMeta.name(pod))
+            .put("namespace", ObjectMeta.namespace(pod))
+            .put("uid", ObjectMeta.uid(pod))
+            .build();
+    ObjectValue change =
+        ObjectValue.of("metadata", metadata)
+            .withAt(new ListValue(List.copyOf(byName.values())), "status", STATUSES);
+    var _ = client.apply(Pods.RESOURCE, "status", ObjectMeta.withType(change, Pods.KIND));
   }
 
   /// Whether the claim that the pod's status names exists and is the pod's own.

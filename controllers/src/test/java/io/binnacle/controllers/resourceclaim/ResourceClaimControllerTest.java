@@ -8,6 +8,7 @@ import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.PodClaims;
+import io.binnacle.controllers.pod.PodResourceClaim;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -91,6 +92,12 @@ class ResourceClaimControllerTest {
     assertThat(PodClaims.wasCreatedFor(pod, claim)).isTrue();
     assertThat(ObjectMeta.labels(claim).text("a")).contains("b");
     assertThat(GeneratedClaim.entryOf(claim)).contains("gpu");
+    assertThat(claim.objects("metadata", "ownerReferences").getFirst().names())
+        .doesNotContain("blockOwnerDeletion");
+    assertThat(cluster.get(Pods.RESOURCE, "train").objects("metadata", "managedFields"))
+        .filteredOn(entry -> entry.at("fieldsV1", "f:status", "f:resourceClaimStatuses").isPresent())
+        .singleElement()
+        .satisfies(entry -> assertThat(entry.text("operation")).contains("Apply"));
 
     allocate(name, pod);
     remains("the claim is kept", () -> cluster.find(CLAIMS, name).isPresent());

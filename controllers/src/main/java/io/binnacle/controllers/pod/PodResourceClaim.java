@@ -1,7 +1,6 @@
-package io.binnacle.controllers.resourceclaim;
+package io.binnacle.controllers.pod;
 
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -14,10 +13,10 @@ import java.util.Optional;
 /// @param template the template from which the ResourceClaim is created; empty if a user creates it
 /// @param claim the name of the ResourceClaim; empty if there is none yet
 /// @param isUnneeded whether the status says that no ResourceClaim is needed for the entry
-record PodResourceClaim(
+public record PodResourceClaim(
     String name, Optional<String> template, Optional<String> claim, boolean isUnneeded) {
 
-  static List<PodResourceClaim> of(ObjectValue pod) {
+  public static List<PodResourceClaim> of(ObjectValue pod) {
     return pod.objects("spec", "resourceClaims").stream().map(entry -> parse(pod, entry)).toList();
   }
 
@@ -38,7 +37,7 @@ record PodResourceClaim(
 
   /// Returns the keys of the ResourceClaims of a pod, including the one that the scheduler has
   /// created for extended resources.
-  static List<ObjectKey> keysOf(ObjectValue pod) {
+  public static List<ObjectKey> keysOf(ObjectValue pod) {
     List<String> names = new ArrayList<>();
     of(pod).forEach(entry -> entry.claim().ifPresent(names::add));
     pod.text("status", "extendedResourceClaimStatus", "resourceClaimName").ifPresent(names::add);
@@ -46,7 +45,7 @@ record PodResourceClaim(
   }
 
   /// Whether no container of a pod runs or ever will.
-  static boolean isDone(ObjectValue pod) {
+  public static boolean isDone(ObjectValue pod) {
     return Pods.hasEnded(pod) || (ObjectMeta.isBeingDeleted(pod) && Pods.node(pod).isEmpty());
   }
 }
