@@ -85,6 +85,7 @@ record PodAdmission(Node node, List<ObjectValue> running) {
         new ArrayList<>(List.of(Resources.CPU, Resources.MEMORY, Resources.EPHEMERAL_STORAGE));
     // An extended resource that the node does not list may be one of the whole cluster.
     requested.others().keySet().stream()
+        .filter(name -> !isProvidedByClaim(pod, name))
         .filter(name -> !name.contains("/") || node.allocatable().others().containsKey(name))
         .sorted()
         .forEach(names::add);
@@ -95,6 +96,12 @@ record PodAdmission(Node node, List<ObjectValue> running) {
       }
     }
     return Optional.empty();
+  }
+
+  /// Whether the scheduler has allocated devices for an extended resource.
+  private static boolean isProvidedByClaim(ObjectValue pod, String resource) {
+    return pod.objects("status", "extendedResourceClaimStatus", "requestMappings").stream()
+        .anyMatch(mapping -> mapping.hasTextAt(resource, "resourceName"));
   }
 
   private static Optional<Rejection> outOf(String name, long requested, long used, long capacity) {

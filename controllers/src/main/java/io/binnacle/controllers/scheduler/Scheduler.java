@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.Decision;
 import io.binnacle.controllers.scheduler.framework.NodeSearch;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
@@ -146,8 +147,13 @@ final class Scheduler {
     PodInfo pod = queued.pod();
     NodeInfo info = cluster.node(node).orElseThrow();
     List<PreBind> work = new ArrayList<>();
-    for (SchedulingPlugin plugin : profile.filters()) {
-      plugin.reserve(pod, info, cluster).ifPresent(work::add);
+    try {
+      for (SchedulingPlugin plugin : profile.filters()) {
+        plugin.reserve(pod, info, cluster).ifPresent(work::add);
+      }
+    } catch (SchedulingException e) {
+      work.forEach(PreBind::release);
+      throw e;
     }
     if (pod.nominatedNode().equals(node)) {
       var _ = cluster.nominations().remove(pod.uid());
@@ -162,12 +168,17 @@ final class Scheduler {
   private Step runPostFilters(QueuedPod queued, Decision.Unschedulable failure, Profile profile) {
     String message = failure.diagnosis().message();
     List<String> reasons = new ArrayList<>();
+    List<ApiWrite> writes = new ArrayList<>();
     boolean endsNomination = cluster.size() == 0;
     if (cluster.size() > 0) {
       for (PostFilter plugin : profile.postFilters()) {
         switch (plugin.postFilter(queued.pod(), failure, cluster)) {
           case PostFilter.Result.Preempts(Victims victims) -> {
             return preempt(queued, failure, victims);
+          }
+          case PostFilter.Result.Frees(String reason, ApiWrite write) -> {
+            reasons.add(reason);
+            writes.add(write);
           }
           case PostFilter.Result.Fails(String reason, boolean ends) -> {
             reasons.add(reason);
@@ -186,7 +197,8 @@ final class Scheduler {
     return new Step.ReportUnschedulable(
         queued,
         reasons.isEmpty() ? message : message + " " + String.join(", ", reasons),
-        endsNomination);
+        endsNomination,
+        List.copyOf(writes));
   }
 
   private Step preempt(QueuedPod queued, Decision.Unschedulable failure, Victims victims) {

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler;
 
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import java.util.List;
@@ -24,7 +25,9 @@ sealed interface Step {
   /// Report why no node was found.
   ///
   /// @param endsNomination whether to clear the pod's nominated node
-  record ReportUnschedulable(QueuedPod queued, String message, boolean endsNomination)
+  /// @param writes the requests of `PostFilter` plugins
+  record ReportUnschedulable(
+      QueuedPod queued, String message, boolean endsNomination, List<ApiWrite> writes)
       implements Step {}
 
   /// Report that a plugin could not judge the pod.

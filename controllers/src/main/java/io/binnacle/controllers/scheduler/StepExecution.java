@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler;
 
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.PreBind.Progress;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
@@ -20,17 +21,21 @@ record StepExecution(PodStatusWriter statuses) {
       throws SpiException, InterruptedException {
     switch (step) {
       case Step.Bind bind -> bind(bind, scheduler, client);
-      case Step.ReportUnschedulable(QueuedPod queued, String message, boolean endsNomination) ->
-          reportFailure(
-              queued.pod(),
-              "Unschedulable",
-              message,
-              endsNomination ? "" : queued.pod().nominatedNode(),
-              client);
+      case Step.ReportUnschedulable report -> reportUnschedulable(report, client);
       case Step.ReportError(QueuedPod queued, String message) ->
           reportFailure(
               queued.pod(), "SchedulerError", message, queued.pod().nominatedNode(), client);
       case Step.Preempt preempt -> preempt(preempt, scheduler, client);
+    }
+  }
+
+  private void reportUnschedulable(Step.ReportUnschedulable step, ControllerClient client)
+      throws SpiException {
+    PodInfo pod = step.queued().pod();
+    String nominatedNode = step.endsNomination() ? "" : pod.nominatedNode();
+    reportFailure(pod, "Unschedulable", step.message(), nominatedNode, client);
+    for (ApiWrite write : step.writes()) {
+      write.run(client);
     }
   }
 
@@ -49,6 +54,11 @@ record StepExecution(PodStatusWriter statuses) {
       }
       if (progress instanceof Progress.Done) {
         progress = assign(pod, step.node(), client);
+      }
+      if (progress instanceof Progress.Failed) {
+        for (PreBind work : step.work()) {
+          work.undo(client);
+        }
       }
     } finally {
       if (progress instanceof Progress.Done) {

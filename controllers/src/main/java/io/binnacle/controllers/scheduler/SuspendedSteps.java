@@ -35,7 +35,10 @@ final class SuspendedSteps {
 
   /// Returns until when a step can wait.
   static Instant deadline(Step.Bind step) {
-    return step.queued().lastAttempt().plus(TIMEOUT);
+    return step.work().stream()
+        .flatMap(work -> work.deadline().stream())
+        .findFirst()
+        .orElseGet(() -> step.queued().lastAttempt().plus(TIMEOUT));
   }
 
   void add(Step.Bind step, long seen) {

@@ -50,6 +50,7 @@ class PodAdmissionTest {
           spec: {containers: [{resources: {requests: {cpu: 501m}}}]} | OutOfcpu: Node didn't have enough resource: cpu, requested: 501, used: 1500, capacity: 2000
           spec: {containers: [{resources: {requests: {example.com/gpu: 2}}}]} | OutOfexample.com/gpu: Node didn't have enough resource: example.com/gpu, requested: 2, used: 0, capacity: 1
           spec: {containers: [{resources: {requests: {example.com/license: 2}}}]} | admitted
+          {spec: {containers: [{resources: {requests: {example.com/gpu: 2}}}]}, status: {extendedResourceClaimStatus: {requestMappings: [{resourceName: example.com/gpu}]}}} | admitted
           spec: {containers: [{ports: [{hostPort: 80}]}]} | NodePorts: Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports
           spec: {containers: [{ports: [{hostPort: 80, protocol: UDP}]}]} | admitted
           spec: {nodeSelector: {disk: ssd}, os: {name: linux}} | admitted

@@ -3,10 +3,12 @@ package io.binnacle.controllers.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +81,130 @@ class DevicesTest {
       scheduling.createPod(
           "single", "1", "resourceClaims: [{name: gpu, resourceClaimTemplateName: any}]");
       scheduling.awaitNode("single", "b");
+    }
+  }
+
+  @Test
+  void waitsForBindingConditionsAndReallocatesAfterAFailureOrTimeout() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, "scheduler")) {
+      SchedulingCluster scheduling = withDevices(cluster);
+      var _ =
+          cluster.create(
+              SLICES,
+              """
+              metadata: {name: fabric}
+              spec:
+                driver: gpu.example.com
+                nodeName: a
+                pool: {name: fabric, generation: 1, resourceSliceCount: 1}
+                devices:
+                - name: far
+                  attributes: {memory: {int: 1}}
+                  bindingConditions: [Attached]
+                  bindingFailureConditions: [Broken]
+              """);
+      createClaim(cluster, "far", "device.attributes['gpu.example.com'].memory == 1");
+      scheduling.createPod("p", "1", claim("far"));
+      scheduling.awaitEvent(
+          "p", "BindingConditionsPending", "waiting for binding conditions for device on node a");
+      String prefix = "running PreBind plugin \"DynamicResources\": device binding ";
+
+      setDeviceCondition(cluster, "Broken");
+      scheduling.awaitEvent(
+          "p", "FailedScheduling", prefix + "failed: claim=far, reason=Test, message=\"text\"");
+      cluster.advance(Duration.ofSeconds(15));
+      assertThat(cluster.get(CLAIMS, "far").items("status", "devices")).isEmpty();
+
+      cluster.advance(Duration.ofMinutes(11));
+      scheduling.awaitEvent("p", "FailedScheduling", prefix + "timeout: claim=far");
+      assertThat(scheduling.nodeOf("p")).isEmpty();
+
+      setDeviceCondition(cluster, "Attached");
+      scheduling.awaitNode("p", "a");
+    }
+  }
+
+  private static void setDeviceCondition(TestCluster cluster, String type) {
+    var _ =
+        cluster.patch(
+            CLAIMS,
+            "far",
+            "status",
+            """
+            status:
+              devices:
+              - driver: gpu.example.com
+                pool: fabric
+                device: far
+                conditions:
+                - {type: %s, status: "True", reason: Test, message: text,
+                   lastTransitionTime: "2026-01-01T00:00:00Z"}
+            """
+                .formatted(type));
+  }
+
+  @Test
+  void createsAClaimForAnExtendedResourceAndMovesAClaimThatNoPodUses() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, "scheduler")) {
+      SchedulingCluster scheduling = withDevices(cluster);
+      scheduling.createPod("plain", "1, example.com/gpu: 1}, limits: {example.com/gpu: 1", "");
+      var _ =
+          cluster.create(
+              CLAIMS,
+              """
+              metadata:
+                name: leftover
+                annotations: {resource.kubernetes.io/extended-resource-claim: "true"}
+                finalizers: [resource.kubernetes.io/delete-protection]
+                ownerReferences: [{apiVersion: v1, kind: Pod, name: plain, uid: %s, controller: true}]
+              spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
+              """
+                  .formatted(ObjectMeta.uid(scheduling.pod("plain"))));
+      var _ = cluster.patch(CLASSES, "gpu", "", "spec: {extendedResourceName: example.com/gpu}");
+      scheduling.awaitNode("plain", "b");
+      String name =
+          scheduling
+              .pod("plain")
+              .text("status", "extendedResourceClaimStatus", "resourceClaimName")
+              .orElseThrow();
+      assertThat(cluster.find(CLAIMS, "leftover")).isEmpty();
+      assertThat(name).startsWith("plain-extended-resources-");
+      assertThat(cluster.get(CLAIMS, name).text("status", "allocation", "allocationTimestamp"))
+          .isPresent();
+
+      createClaim(cluster, "moved", "true");
+      var _ =
+          cluster.patch(
+              CLAIMS,
+              "moved",
+              "status",
+              """
+              status:
+                allocation:
+                  devices: {results: [{request: gpu, driver: gpu.example.com, pool: x, device: x}]}
+                  nodeSelector:
+                    nodeSelectorTerms: [{matchExpressions: [{key: gone, operator: Exists}]}]
+              """);
+      scheduling.createPod("user", "100m", claim("moved"));
+      scheduling.awaitNode("user", "b");
+      assertThat(cluster.get(CLAIMS, "moved").objects("status", "allocation", "devices", "results"))
+          .singleElement()
+          .satisfies(result -> assertThat(result.text("device")).contains("large"));
+
+      cluster.delete(CLASSES, "gpu", "");
+      createClaim(cluster, "classless", "true");
+      scheduling.createPod("last", "100m", claim("classless"));
+      String message =
+          "0/2 nodes are available: request gpu: device class gpu does not exist. no new claims to"
+              + " deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful for"
+              + " scheduling.";
+      scheduling.awaitMessage("last", message);
+
+      cluster.list(SchedulingCluster.EVENTS).stream()
+          .map(ObjectMeta::name)
+          .forEach(event -> cluster.delete(SchedulingCluster.EVENTS, event, ""));
+      cluster.advance(Duration.ofSeconds(310));
+      scheduling.awaitEvent("last", "FailedScheduling", message);
     }
   }
 

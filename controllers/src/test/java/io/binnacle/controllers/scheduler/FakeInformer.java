@@ -30,6 +30,7 @@ public record FakeInformer(List<ObjectValue> objects) implements Informer {
 
   @Override
   public Index index(Function<ObjectValue, ? extends Collection<String>> values) {
-    return value -> objects.stream().filter(object -> values.apply(object).contains(value)).toList();
+    return value ->
+        objects.stream().filter(object -> values.apply(object).contains(value)).toList();
   }
 }

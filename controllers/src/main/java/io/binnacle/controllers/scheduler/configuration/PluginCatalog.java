@@ -59,7 +59,7 @@ final class PluginCatalog {
     this.namespaces = context.informer(InterPodAffinity.NAMESPACES);
     this.volumes = VolumeObjects.of(context);
     this.volumeBinding = new VolumeBinding(volumes);
-    this.devices = new DynamicResources(context);
+    this.devices = DynamicResources.of(context);
     this.preemption =
         new Preemption(
             context.informer(new GroupVersionResource("policy", "v1", "poddisruptionbudgets")),
@@ -83,7 +83,7 @@ final class PluginCatalog {
     weights.put("VolumeZone", 0);
     weights.put("PodTopologySpread", 2);
     weights.put("InterPodAffinity", 2);
-    weights.put("DynamicResources", 0);
+    weights.put("DynamicResources", 2);
     weights.put(PREEMPTION, 0);
     weights.put("NodeResourcesBalancedAllocation", 1);
     weights.put("ImageLocality", 1);
@@ -125,13 +125,13 @@ final class PluginCatalog {
                   namespaces, arguments.integer("hardPodAffinityWeight").orElse(1L).intValue());
           case "NodeResourcesBalancedAllocation" -> new NodeResourcesBalancedAllocation();
           case "ImageLocality" -> new ImageLocality();
-          case "DynamicResources" -> devices;
+          case "DynamicResources" -> devices.withArguments(arguments);
           default ->
               throw SpiException.misconfigured("the scheduler has no plugin \"" + name + "\"");
         });
   }
 
-  private static NodeResourcesFit resourcesFit(ObjectValue arguments) {
+  private NodeResourcesFit resourcesFit(ObjectValue arguments) {
     Set<String> ignored = new HashSet<>(arguments.texts("ignoredResources"));
     ignored.addAll(arguments.texts("ignoredResourceGroups"));
     return new NodeResourcesFit(
@@ -139,7 +139,8 @@ final class PluginCatalog {
             .object("scoringStrategy")
             .map(ResourceScore::of)
             .orElse(ResourceScore.LEAST_ALLOCATED),
-        Set.copyOf(ignored));
+        Set.copyOf(ignored),
+        devices::hasDeviceClass);
   }
 
   private PodTopologySpread topologySpread(ObjectValue arguments) {

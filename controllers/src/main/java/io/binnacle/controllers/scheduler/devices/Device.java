@@ -1,112 +1,98 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.NodeSelector;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
 /// A device of a ResourceSlice.
 ///
-/// @param slice the `spec` of the ResourceSlice
-/// @param device the device itself
-record Device(Id id, ObjectValue slice, ObjectValue device) {
+/// @param spec the entry in the slice's `devices`
+/// @param counters what the device consumes while it is allocated, by counter set
+record Device(
+    Pool.Id pool, String name, ObjectValue spec, Reach reach, Map<String, ResourceList> counters) {
 
-  /// What identifies a device in the cluster.
-  record Id(String driver, String pool, String name) {
-    /// Parses a result of an allocation.
-    static Id of(ObjectValue result) {
-      return new Id(
-          result.text("driver").orElse(""),
-          result.text("pool").orElse(""),
-          result.text("device").orElse(""));
-    }
-  }
-
-  private record Pool(String driver, String name) {
-    static Pool of(ObjectValue slice) {
-      return new Pool(slice.text("driver").orElse(""), slice.text("pool", "name").orElse(""));
-    }
-  }
-
-  /// Returns the devices of the newest generation of each pool. Leaves out devices with
-  /// `bindingConditions` or `consumesCounters`, which are not supported.
-  static List<Device> of(List<ObjectValue> slices) {
-    Map<Pool, Long> generations = new HashMap<>();
-    List<ObjectValue> specs =
-        slices.stream().flatMap(slice -> slice.object("spec").stream()).toList();
-    specs.forEach(spec -> generations.merge(Pool.of(spec), generation(spec), Math::max));
-    List<ObjectValue> newest =
-        specs.stream()
-            .filter(spec -> generation(spec) == generations.getOrDefault(Pool.of(spec), 0L))
-            .toList();
-    Map<Pool, Long> sizes =
-        newest.stream().collect(Collectors.groupingBy(Pool::of, Collectors.counting()));
-    List<Device> devices = new ArrayList<>();
-    for (ObjectValue spec : newest) {
-      Pool pool = Pool.of(spec);
-      long expected = spec.integer("pool", "resourceSliceCount").orElse(1L);
-      if (sizes.getOrDefault(pool, 0L) < expected) {
-        continue; // Its driver is still writing the other slices.
-      }
-      for (ObjectValue device : spec.objects("devices")) {
-        if (isSupported(device)) {
-          devices.add(
-              new Device(
-                  new Id(pool.driver(), pool.name(), device.text("name").orElse("")),
-                  spec,
-                  device));
-        }
-      }
-    }
-    return devices;
-  }
-
-  private static boolean isSupported(ObjectValue device) {
-    return device.items("consumesCounters").isEmpty()
-        && device.items("bindingConditions").isEmpty();
-  }
-
-  private static long generation(ObjectValue spec) {
-    return spec.integer("pool", "generation").orElse(0L);
-  }
-
-  /// Returns the object with the fields that say which nodes can reach the device.
-  private ObjectValue topology() {
-    return slice.flag("perDeviceNodeSelection") ? device : slice;
-  }
-
-  /// Returns the only node that has the device; empty if several can reach it.
-  String nodeName() {
-    return topology().text("nodeName").orElse("");
-  }
-
-  /// Returns the requirements of the selector of the nodes that can reach the device.
+  /// The nodes that can use a device.
   ///
-  /// @param sort `matchFields` or `matchExpressions`
-  List<Value> nodeRequirements(String sort) {
-    return topology().objects("nodeSelector", "nodeSelectorTerms").stream()
-        .flatMap(term -> term.items(sort).stream())
+  /// @param fields the slice or device that has `nodeName`, `allNodes` or `nodeSelector`
+  record Reach(ObjectValue fields, Optional<NodeSelector> selector) {
+    static Reach of(ObjectValue fields) {
+      return new Reach(fields, fields.object("nodeSelector").map(NodeSelector::of));
+    }
+
+    boolean includes(Node node) {
+      return fields.flag("allNodes")
+          || fields.hasTextAt(node.name(), "nodeName")
+          || selector.filter(present -> present.selects(node)).isPresent();
+    }
+  }
+
+  /// @param slice the `spec` of a ResourceSlice
+  static List<Device> allOf(Pool.Id pool, ObjectValue slice) {
+    Reach shared = Reach.of(slice);
+    return slice.objects("devices").stream()
+        .map(
+            spec ->
+                new Device(
+                    pool,
+                    spec.text("name").orElse(""),
+                    spec,
+                    slice.flag("perDeviceNodeSelection") ? Reach.of(spec) : shared,
+                    countersOf(spec)))
         .toList();
   }
 
-  boolean isReachableFrom(Node node) {
-    return topology().flag("allNodes")
-        || nodeName().equals(node.name())
-        || topology()
-            .object("nodeSelector")
-            .map(NodeSelector::of)
-            .filter(selector -> selector.selects(node))
-            .isPresent();
+  private static Map<String, ResourceList> countersOf(ObjectValue spec) {
+    Map<String, ResourceList> counters = new HashMap<>();
+    for (ObjectValue consumption : spec.objects("consumesCounters")) {
+      counters.put(consumption.text("counterSet").orElse(""), Pool.counters(consumption));
+    }
+    return Map.copyOf(counters);
   }
 
+  /// Returns the name that identifies the device in the cluster.
+  String id() {
+    return pool + "/" + name;
+  }
+
+  boolean isSame(Device other) {
+    return name.equals(other.name) && pool.equals(other.pool);
+  }
+
+  /// Whether several requests can share the device, each consuming a part of its capacity.
+  boolean isShareable() {
+    return spec.flag("allowMultipleAllocations");
+  }
+
+  boolean hasBindingConditions() {
+    return !spec.items("bindingConditions").isEmpty();
+  }
+
+  /// Whether an allocation of the device is valid on one node only.
+  boolean bindsToNode() {
+    return spec.flag("bindsToNode") || !reach.fields().text("nodeName").orElse("").isEmpty();
+  }
+
+  /// Returns an attribute. A driver may omit its own domain from the names of attributes.
+  Optional<Value> attribute(String qualifiedName) {
+    String domain = pool.driver() + "/";
+    return spec.at("attributes", qualifiedName)
+        .or(
+            () ->
+                qualifiedName.startsWith(domain)
+                    ? spec.at("attributes", qualifiedName.substring(domain.length()))
+                    : Optional.empty());
+  }
+
+  /// Returns the taints that prevent allocation.
   List<Taint> taints() {
-    return device.objects("taints").stream()
+    return spec.objects("taints").stream()
         .map(Taint::parse)
         .filter(
             taint ->

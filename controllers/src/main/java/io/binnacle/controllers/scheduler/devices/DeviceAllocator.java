@@ -2,152 +2,199 @@ package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
-import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
+import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// Allocates devices of a node to a ResourceClaim: for each request the first ones that are free.
-///
-/// @param devices the devices by the names of their nodes; those of several nodes by an empty name
-/// @param classes the informer of the DeviceClasses
-record DeviceAllocator(
-    Map<String, List<Device>> devices, Informer classes, DeviceSelectorEvaluator selectors) {
+/// Searches the devices of one node for the claims of one pod, by backtracking. It returns the
+/// first solution in the order of requests, alternatives and devices, as kube-scheduler does.
+/// Single-use.
+final class DeviceAllocator {
+  private static final int MAX_DEVICES_PER_CLAIM = 32;
 
-  /// @param slices all ResourceSlices
-  static DeviceAllocator of(
-      List<ObjectValue> slices, Informer classes, DeviceSelectorEvaluator selectors) {
-    return new DeviceAllocator(
-        Device.of(slices).stream().collect(Collectors.groupingBy(Device::nodeName)),
-        classes,
-        selectors);
+  private final Node node;
+  private final List<Pool> pools;
+  private final List<Device> devices;
+  private final DeviceMatcher matcher;
+  private final InstantSource clock;
+  private final Instant deadline;
+  private final ChosenDevices chosen;
+
+  /// The alternatives for each request of all claims.
+  private final List<List<Demand>> demands = new ArrayList<>();
+
+  /// A request with the number of devices that it needs on this node.
+  ///
+  /// @param all the devices of a request that wants all of them
+  private record Demand(DeviceRequest request, long count, List<Device> all) {}
+
+  /// @param deadline when the search fails, since its time can grow exponentially
+  DeviceAllocator(
+      Node node,
+      DeviceInventory inventory,
+      DeviceMatcher matcher,
+      InstantSource clock,
+      Instant deadline) {
+    this.node = node;
+    this.pools = inventory.poolsOn(node);
+    this.devices =
+        pools.stream()
+            .filter(pool -> pool.state() == Pool.State.USABLE)
+            .flatMap(pool -> pool.devices().stream())
+            .toList();
+    this.matcher = matcher;
+    this.clock = clock;
+    this.deadline = deadline;
+    this.chosen = new ChosenDevices(inventory);
   }
 
-  /// Returns the `allocation` of a claim; empty if the node lacks devices for it.
+  /// Returns an allocation for each claim; empty if the node cannot satisfy all of them.
   ///
-  /// @param taken the devices that are allocated; the devices of this claim are added
-  Optional<ObjectValue> allocate(ObjectValue claim, Node node, Set<Device.Id> taken) {
-    if (!claim.objects("spec", "devices", "constraints").isEmpty()) {
+  /// @throws SchedulingException if a claim is faulty, or the time is over
+  Optional<List<Allocation>> allocate(List<ObjectValue> claims) {
+    claims.forEach(this::addDemands);
+    if (!satisfy(0)) {
       return Optional.empty();
     }
-    Map<Device.Id, Device> chosen = new LinkedHashMap<>();
-    List<Value> results = new ArrayList<>();
-    List<Value> configurations = new ArrayList<>();
-    for (ObjectValue request : claim.objects("spec", "devices", "requests")) {
-      boolean isSatisfied = false;
-      for (DeviceRequest alternative : DeviceRequest.alternatives(request, classes)) {
-        List<Device> found = find(ObjectMeta.key(claim), alternative, node, taken, chosen.keySet());
-        if (!found.isEmpty()) {
-          for (Device device : found) {
-            chosen.put(device.id(), device);
-            results.add(result(alternative.name(), device.id()));
-          }
-          addConfigurations(alternative, configurations);
-          isSatisfied = true;
-          break;
+    return Optional.of(
+        claims.stream()
+            .map(claim -> new Allocation(claim, chosen.of(ObjectMeta.key(claim))))
+            .toList());
+  }
+
+  boolean hasInvalidPools() {
+    return pools.stream().anyMatch(pool -> pool.state() == Pool.State.INVALID);
+  }
+
+  private void addDemands(ObjectValue claim) {
+    long least = 0;
+    for (List<DeviceRequest> requests : DeviceRequest.allOf(claim)) {
+      List<Demand> alternatives = requests.stream().map(this::demandOf).toList();
+      demands.add(alternatives);
+      least += alternatives.stream().mapToLong(Demand::count).min().orElse(0);
+    }
+    if (least > MAX_DEVICES_PER_CLAIM) {
+      throw new SchedulingException(
+          "claim %s: number of requested devices %d exceeds the claim limit of %d"
+              .formatted(ObjectMeta.key(claim), least, MAX_DEVICES_PER_CLAIM));
+    }
+  }
+
+  private Demand demandOf(DeviceRequest request) {
+    if (!request.wantsAll()) {
+      return new Demand(request, request.count(), List.of());
+    }
+    for (Pool pool : pools) {
+      if (pool.state() != Pool.State.USABLE) {
+        throw request.failure(
+            "asks for all devices, but resource pool %s is currently %s"
+                .formatted(
+                    pool.id(), pool.state() == Pool.State.INVALID ? "invalid" : "being updated"));
+      }
+    }
+    List<Device> all =
+        devices.stream()
+            .filter(device -> matcher.matches(request, device))
+            .filter(device -> chosen.withCapacity(request, device).isPresent())
+            .toList();
+    return new Demand(request, all.size(), all);
+  }
+
+  /// Chooses devices for the request at an index and for all later ones. Like the methods that it
+  /// calls, it leaves [#chosen] unchanged if it fails.
+  private boolean satisfy(int index) {
+    if (index == demands.size()) {
+      return true;
+    }
+    for (Demand demand : demands.get(index)) {
+      long room = MAX_DEVICES_PER_CLAIM - chosen.of(demand.request().claim()).size();
+      if (demand.count() > 0
+          && demand.count() <= room
+          && (demand.request().wantsAll()
+              ? takeAll(demand, index)
+              : take(demand.request(), demand.count(), 0, index))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean takeAll(Demand demand, int index) {
+    DeviceRequest request = demand.request();
+    int before = chosen.size();
+    for (Device device : demand.all()) {
+      Optional<Choice> choice = available(request, device);
+      if (choice.isEmpty()) {
+        chosen.truncate(before);
+        return false;
+      }
+      if (!chosen.satisfiesConstraints(request, device)) {
+        throw request.failure(
+            "cannot add device %s because a claim constraint would not be satisfied"
+                .formatted(device.id()));
+      }
+      chosen.add(choice.get());
+    }
+    if (satisfy(index + 1)) {
+      return true;
+    }
+    chosen.truncate(before);
+    return false;
+  }
+
+  /// Chooses more devices for a request. They are taken in ascending order, so that no set of
+  /// devices is tried twice.
+  ///
+  /// @param from the position of the first device that may be chosen
+  private boolean take(DeviceRequest request, long missing, int from, int index) {
+    if (missing == 0) {
+      return satisfy(index + 1);
+    }
+    int before = chosen.size();
+    for (int i = from; i < devices.size(); i++) {
+      Optional<Choice> choice = candidate(request, devices.get(i));
+      if (choice.isPresent()) {
+        chosen.add(choice.get());
+        if (take(request, missing - 1, i + 1, index)) {
+          return true;
+        }
+        chosen.truncate(before);
+        // Otherwise a request for one device too many would try every subset of the devices.
+        if (!hasCandidates(request, missing, i + 1)) {
+          return false;
         }
       }
-      if (!isSatisfied) {
-        return Optional.empty();
-      }
     }
-    taken.addAll(chosen.keySet());
-    for (ObjectValue configuration : claim.objects("spec", "devices", "config")) {
-      configurations.add(configuration.with("source", Value.of("FromClaim")));
-    }
-    ObjectValue.Builder allocated = ObjectValue.builder().put("results", new ListValue(results));
-    if (!configurations.isEmpty()) {
-      allocated.put("config", new ListValue(configurations));
-    }
-    ObjectValue.Builder allocation = ObjectValue.builder().put("devices", allocated.build());
-    ObjectValue term = nodesOf(chosen.values(), node);
-    if (!term.isEmpty()) {
-      allocation.put(
-          "nodeSelector", ObjectValue.of("nodeSelectorTerms", new ListValue(List.of(term))));
-    }
-    return Optional.of(allocation.build());
+    return false;
   }
 
-  /// Returns the devices for a request; an empty list if there are not enough.
-  private List<Device> find(
-      ObjectKey claim,
-      DeviceRequest request,
-      Node node,
-      Set<Device.Id> taken,
-      Set<Device.Id> chosen) {
-    Stream<Device> reachable =
-        Stream.of(node.name(), "")
-            .flatMap(name -> devices.getOrDefault(name, List.of()).stream())
-            .filter(device -> device.isReachableFrom(node));
-    Predicate<Device> isFree =
-        device -> !taken.contains(device.id()) && !chosen.contains(device.id());
-    Predicate<Device> isSelected = device -> request.selects(device, claim, selectors);
-    if (request.count().isEmpty()) {
-      List<Device> all = reachable.filter(isSelected).toList();
-      return all.stream().allMatch(isFree) ? all : List.of();
-    }
-    // Selectors can fail, so they see no more devices than kube-scheduler shows them.
-    long count = request.count().get();
-    List<Device> found = reachable.filter(isFree).filter(isSelected).limit(count).toList();
-    return found.size() < count ? List.of() : found;
+  private boolean hasCandidates(DeviceRequest request, long count, int from) {
+    return devices.subList(from, devices.size()).stream()
+            .filter(device -> candidate(request, device).isPresent())
+            .limit(count)
+            .count()
+        == count;
   }
 
-  private static ObjectValue result(String request, Device.Id id) {
-    return ObjectValue.builder()
-        .put("request", request)
-        .put("driver", id.driver())
-        .put("pool", id.pool())
-        .put("device", id.name())
-        .build();
+  private Optional<Choice> candidate(DeviceRequest request, Device device) {
+    return available(request, device).filter(_ -> chosen.satisfiesConstraints(request, device));
   }
 
-  private static void addConfigurations(DeviceRequest request, List<Value> configurations) {
-    for (ObjectValue configuration : request.deviceClass().objects("spec", "config")) {
-      configurations.add(
-          configuration
-              .with("source", Value.of("FromClass"))
-              .with("requests", new ListValue(List.of(Value.of(request.name())))));
+  private Optional<Choice> available(DeviceRequest request, Device device) {
+    if (clock.instant().isAfter(deadline)) {
+      throw new SchedulingException(
+          "node %s: timed out trying to allocate devices".formatted(node.name()));
     }
-  }
-
-  /// Returns the term that selects the nodes which can reach all of the devices; an empty one if
-  /// every node can.
-  private static ObjectValue nodesOf(Collection<Device> devices, Node node) {
-    if (devices.stream().anyMatch(device -> !device.nodeName().isEmpty())) {
-      return only(node);
-    }
-    ObjectValue.Builder term = ObjectValue.builder();
-    for (String sort : List.of("matchExpressions", "matchFields")) {
-      List<Value> requirements =
-          devices.stream()
-              .flatMap(device -> device.nodeRequirements(sort).stream())
-              .distinct()
-              .toList();
-      if (!requirements.isEmpty()) {
-        term.put(sort, new ListValue(requirements));
-      }
-    }
-    return term.build();
-  }
-
-  private static ObjectValue only(Node node) {
-    ObjectValue field =
-        ObjectValue.builder()
-            .put("key", "metadata.name")
-            .put("operator", "In")
-            .put("values", new ListValue(List.of(Value.of(node.name()))))
-            .build();
-    return ObjectValue.of("matchFields", new ListValue(List.of(field)));
+    // Selectors can fail, so devices that are in use are not shown to them.
+    boolean isSuitable =
+        chosen.isFree(request, device)
+            && matcher.matches(request, device)
+            && request.tolerates(device)
+            && chosen.hasCountersFor(device);
+    return isSuitable ? chosen.withCapacity(request, device) : Optional.empty();
   }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.DeviceSelector;
 import io.binnacle.spi.value.ObjectValue;
@@ -13,13 +12,19 @@ import java.util.SequencedMap;
 final class DeviceSelectorEvaluator {
   private static final int MAX_COMPILED = 100;
 
-  private final PluginContext context;
+  private final Compiler compiler;
 
   /// By their expressions; the one that was used longest ago comes first.
   private final SequencedMap<String, DeviceSelector> compiled = new LinkedHashMap<>();
 
-  DeviceSelectorEvaluator(PluginContext context) {
-    this.context = context;
+  /// Compiles CEL expressions.
+  @FunctionalInterface
+  interface Compiler {
+    DeviceSelector compile(String expression) throws SpiException;
+  }
+
+  DeviceSelectorEvaluator(Compiler compiler) {
+    this.compiler = compiler;
   }
 
   /// Whether all `selectors` of an object select a device.
@@ -33,13 +38,12 @@ final class DeviceSelectorEvaluator {
       try {
         DeviceSelector selector = compile(selectors.get(i).text("cel", "expression").orElse(""));
         stage = "runtime";
-        if (!selector.selects(device.id().driver(), device.device())) {
+        if (!selector.selects(device.pool().driver(), device.spec())) {
           return false;
         }
       } catch (SpiException e) {
         throw new SchedulingException(
-            "running \"DynamicResources\" filter plugin: %s: selector #%d: CEL %s error: %s"
-                .formatted(owner, i, stage, e.getMessage()),
+            "%s: selector #%d: CEL %s error: %s".formatted(owner, i, stage, e.getMessage()),
             e);
       }
     }
@@ -48,7 +52,7 @@ final class DeviceSelectorEvaluator {
 
   private DeviceSelector compile(String expression) throws SpiException {
     DeviceSelector known = compiled.get(expression);
-    DeviceSelector selector = known == null ? context.deviceSelector(expression) : known;
+    DeviceSelector selector = known == null ? compiler.compile(expression) : known;
     compiled.putLast(expression, selector);
     if (compiled.size() > MAX_COMPILED) {
       compiled.pollFirstEntry();

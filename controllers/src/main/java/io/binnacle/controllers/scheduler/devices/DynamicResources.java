@@ -1,34 +1,39 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.NodeSelector;
+import io.binnacle.controllers.pod.PodClaims;
+import io.binnacle.controllers.pod.PodResourceClaim;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.Decision;
+import io.binnacle.controllers.scheduler.framework.Filters;
+import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
+import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.PluginContext;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
-/// Keeps pods on nodes that have the devices for their ResourceClaims, and allocates these devices.
-/// Not thread-safe, as all plugins.
+/// Keeps pods on nodes that have the devices for their ResourceClaims and extended resources, and
+/// allocates these devices. Not thread-safe, as all plugins.
 public final class DynamicResources implements SchedulingPlugin, PostFilter {
   static final GroupVersionResource CLAIMS = resource("resourceclaims");
   private static final GroupVersionResource SLICES = resource("resourceslices");
@@ -40,24 +45,53 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   /// The number of pods that can use a claim together.
   private static final int MAX_CONSUMERS = 256;
 
-  private static final Optional<Rejection> NO_DEVICES =
-      Optional.of(Rejection.unresolvable("cannot allocate all claims"));
-  private static final Optional<Rejection> NOT_AVAILABLE =
-      Optional.of(Rejection.unresolvable("resourceclaim not available on the node"));
+  private static final Duration FILTER_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration BINDING_TIMEOUT = Duration.ofMinutes(10);
 
-  private final Informer claims;
-  private final Informer slices;
-  private final Informer classes;
-  private final DeviceSelectorEvaluator selectors;
+  private final Shared shared;
+  private final Duration filterTimeout;
+  private final BindingConditions binding;
 
-  /// The allocations that are being written, by the uids of the claims.
-  private final Map<String, ObjectValue> pending = new HashMap<>();
+  /// What the plugins of all profiles have in common.
+  ///
+  /// @param pending the allocations that are being written, by the uid of the claim, or of the pod
+  ///   if the claim is not created yet
+  private record Shared(
+      DeviceObjects objects,
+      DeviceSelectorEvaluator selectors,
+      Map<String, ObjectValue> pending,
+      Clock clock,
+      RandomGenerator random) {}
 
-  public DynamicResources(PluginContext context) {
-    this.claims = context.informer(CLAIMS);
-    this.slices = context.informer(SLICES);
-    this.classes = context.informer(CLASSES);
-    this.selectors = new DeviceSelectorEvaluator(context);
+  private DynamicResources(Shared shared, ObjectValue arguments) {
+    this.shared = shared;
+    this.filterTimeout = duration(arguments, "filterTimeout").orElse(FILTER_TIMEOUT);
+    this.binding =
+        new BindingConditions(
+            shared.clock(), duration(arguments, "bindingTimeout").orElse(BINDING_TIMEOUT));
+  }
+
+  public static DynamicResources of(PluginContext context) {
+    Shared shared =
+        new Shared(
+            DeviceObjects.of(
+                context.informer(CLAIMS), context.informer(SLICES), context.informer(CLASSES)),
+            new DeviceSelectorEvaluator(context::deviceSelector),
+            new HashMap<>(),
+            context.clock(),
+            context.random());
+    return new DynamicResources(shared, ObjectValue.empty());
+  }
+
+  /// Returns the plugin for a profile. It shares the reserved devices with this one.
+  ///
+  /// @param arguments the profile's `DynamicResourcesArgs`
+  public DynamicResources withArguments(ObjectValue arguments) {
+    return new DynamicResources(shared, arguments);
+  }
+
+  private static Optional<Duration> duration(ObjectValue arguments, String name) {
+    return arguments.text(name).flatMap(GoDuration::parseNonNegative);
   }
 
   private static GroupVersionResource resource(String name) {
@@ -69,162 +103,162 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     return "DynamicResources";
   }
 
-  /// Returns the names of the claims of a pod. Its status has the names of those that are created
-  /// from templates.
-  ///
-  /// @return empty if one is not created yet
-  private static Optional<List<String>> claimNames(PodInfo pod) {
-    List<String> names = new ArrayList<>();
-    for (ObjectValue reference : pod.object().objects("spec", "resourceClaims")) {
-      Optional<String> direct = reference.text("resourceClaimName");
-      Optional<ObjectValue> created =
-          pod.object().objects("status", "resourceClaimStatuses").stream()
-              .filter(status -> status.text("name").equals(reference.text("name")))
-              .findFirst();
-      if (direct.isEmpty() && created.isEmpty()) {
-        return Optional.empty();
-      }
-      direct
-          .or(() -> created.flatMap(status -> status.text("resourceClaimName")))
-          .ifPresent(names::add);
-    }
-    return Optional.of(names);
+  /// Whether a DeviceClass provides an extended resource.
+  public boolean hasDeviceClass(String resource) {
+    return shared.objects().classOf(resource).isPresent();
   }
 
-  /// Gates a pod until all of its claims exist, none of them being deleted.
   @Override
   public boolean gates(PodInfo pod) {
-    Predicate<String> isUsable =
-        name ->
-            claims
-                .get(new ObjectKey(pod.namespace(), name))
-                .filter(claim -> !ObjectMeta.isBeingDeleted(claim))
-                .isPresent();
-    return claimNames(pod).filter(names -> names.stream().allMatch(isUsable)).isEmpty();
+    return PodDevices.of(pod, shared.objects()).isEmpty();
   }
 
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
-    Optional<List<String>> names = claimNames(pod);
-    if (names.isEmpty()) {
+    Optional<PodDevices> needs = PodDevices.of(pod, shared.objects());
+    if (needs.isEmpty()) {
       return rejected("pod \"" + pod.key() + "\": ResourceClaim not created yet");
     }
-    List<ObjectValue> found = new ArrayList<>();
-    for (String name : names.get()) {
-      Optional<ObjectValue> claim = claims.get(new ObjectKey(pod.namespace(), name));
-      if (claim.isEmpty()) {
-        return rejected("resourceclaim.resource.k8s.io \"" + name + "\" not found");
-      }
-      if (ObjectMeta.isBeingDeleted(claim.get())) {
-        return rejected("resourceclaim \"" + name + "\" is being deleted");
-      }
-      if (pending.containsKey(ObjectMeta.uid(claim.get()))
-          && claim.get().at("status", "allocation").isEmpty()) {
-        return rejected(
-            "resource claim "
-                + ObjectMeta.key(claim.get())
-                + " is in the process of being allocated");
-      }
-      if (claim.get().objects("status", "reservedFor").size() >= MAX_CONSUMERS) {
-        return rejected("resourceclaim in use");
-      }
-      found.add(claim.get());
-    }
-    if (found.isEmpty()) {
+    if (needs.get().isEmpty()) {
       return PreFilterResult.skip();
     }
-    DeviceAllocator allocator = DeviceAllocator.of(slices.list(""), classes, selectors);
-    Set<Device.Id> taken = taken();
-    return PreFilterResult.filter(node -> check(found, node.node(), allocator, taken));
+    return needs.get().claims().stream()
+        .flatMap(claim -> obstacle(claim, pod).stream())
+        .findFirst()
+        .map(DynamicResources::rejected)
+        .orElseGet(() -> PreFilterResult.filter(filter(needs.get())));
   }
 
   private static PreFilterResult rejected(String reason) {
     return new PreFilterResult.Rejected(Rejection.unresolvable(reason));
   }
 
-  /// Returns the devices that are allocated to claims, or are about to be.
-  private Set<Device.Id> taken() {
-    Set<Device.Id> taken = new HashSet<>();
-    for (ObjectValue claim : claims.list("")) {
-      claim.object("status", "allocation").ifPresent(allocated -> addDevices(allocated, taken));
+  /// Returns why a pod can use a claim on no node.
+  private Optional<String> obstacle(ObjectValue claim, PodInfo pod) {
+    if (PodDevices.isAllocated(claim)) {
+      boolean isFull =
+          claim.items("status", "reservedFor").size() >= MAX_CONSUMERS
+              && !ClaimWriter.isReservedFor(claim, pod);
+      return isFull ? Optional.of("resourceclaim in use") : Optional.empty();
     }
-    pending.values().forEach(allocated -> addDevices(allocated, taken));
-    return taken;
+    if (shared.pending().containsKey(ObjectMeta.uid(claim))) {
+      return Optional.of(
+          "resource claim " + ObjectMeta.key(claim) + " is in the process of being allocated");
+    }
+    return DeviceRequest.allOf(claim).stream()
+        .flatMap(List::stream)
+        .filter(request -> shared.objects().deviceClass(request.className()).isEmpty())
+        .findFirst()
+        .map(
+            request ->
+                "request %s: device class %s does not exist"
+                    .formatted(request.name(), request.className()));
   }
 
-  private static void addDevices(ObjectValue allocation, Set<Device.Id> taken) {
-    allocation.objects("devices", "results").stream().map(Device.Id::of).forEach(taken::add);
+  private DeviceFilter filter(PodDevices needs) {
+    return new DeviceFilter(
+        needs,
+        new DeviceInventory(shared.objects(), shared.pending().values()),
+        new DeviceMatcher(shared.objects(), shared.selectors()),
+        binding,
+        filterTimeout);
   }
 
-  private static Optional<Rejection> check(
-      List<ObjectValue> claims, Node node, DeviceAllocator allocator, Set<Device.Id> taken) {
-    Set<Device.Id> takenWithPod = new HashSet<>(taken);
-    for (ObjectValue claim : claims) {
-      Optional<ObjectValue> allocated = claim.object("status", "allocation");
-      if (allocated.isPresent()) {
-        boolean isElsewhere =
-            allocated
-                .get()
-                .object("nodeSelector")
-                .map(NodeSelector::of)
-                .filter(selector -> !selector.selects(node))
-                .isPresent();
-        if (isElsewhere) {
-          return NOT_AVAILABLE;
-        }
-      } else if (allocator.allocate(claim, node, takenWithPod).isEmpty()) {
-        return NO_DEVICES;
-      }
-    }
-    return Optional.empty();
+  @Override
+  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+    return PodDevices.of(pod, shared.objects())
+        .filter(PodDevices::hasAlternatives)
+        .map(needs -> new AlternativesScorer(filter(needs)));
   }
 
   @Override
   public Optional<PreBind> reserve(PodInfo pod, NodeInfo node, Cluster cluster) {
-    List<String> names = claimNames(pod).orElse(List.of());
-    if (names.isEmpty()) {
+    // The informers may have received changes since the node was chosen.
+    PodDevices needs = PodDevices.of(pod, shared.objects()).orElseThrow(DynamicResources::outdated);
+    if (needs.isEmpty()) {
       return Optional.empty();
     }
-    DeviceAllocator allocator = DeviceAllocator.of(slices.list(""), classes, selectors);
-    Set<Device.Id> taken = taken();
-    List<ResourceClaimPreBind.Claim> work = new ArrayList<>();
-    for (String name : names) {
-      Optional<ObjectValue> claim = claims.get(new ObjectKey(pod.namespace(), name));
-      if (claim.isPresent()) {
-        Optional<ObjectValue> allocated =
-            claim.get().object("status", "allocation").isPresent()
-                ? Optional.empty()
-                : allocator.allocate(claim.get(), node.node(), taken);
-        allocated.ifPresent(value -> pending.put(ObjectMeta.uid(claim.get()), value));
-        work.add(new ResourceClaimPreBind.Claim(claim.get(), allocated));
-      }
+    DeviceFilter filter = filter(needs);
+    Value now = Value.of(Timestamps.seconds(shared.clock().instant()));
+    List<ResourceClaimPreBind.Claim> claims = new ArrayList<>();
+    for (ObjectValue claim : needs.allocated()) {
+      claims.add(new ResourceClaimPreBind.Claim(claim, Optional.empty(), List.of()));
     }
-    return Optional.of(new ResourceClaimPreBind(pod, claims, work, () -> release(work)));
+    Map<String, ObjectValue> pending = new HashMap<>();
+    for (Allocation found : filter.allocate(node.node()).orElseThrow(DynamicResources::outdated)) {
+      ObjectValue allocation =
+          found
+              .toValue(node.node(), filter.matcher()::classSpec, shared.random())
+              .with("allocationTimestamp", now);
+      boolean exists = needs.claims().contains(found.claim());
+      List<Value> mappings =
+          exists ? List.of() : needs.extendedClaimOn(node.node()).orElseThrow().mappings();
+      pending.put(exists ? ObjectMeta.uid(found.claim()) : pod.uid(), allocation);
+      claims.add(new ResourceClaimPreBind.Claim(found.claim(), Optional.of(allocation), mappings));
+    }
+    if (claims.isEmpty()) {
+      return Optional.empty();
+    }
+    shared.pending().putAll(pending);
+    Runnable release = () -> pending.forEach(shared.pending()::remove);
+    return Optional.of(
+        new ResourceClaimPreBind(
+            pod, node.name(), claims, shared.objects().claims(), binding, release));
   }
 
-  private void release(List<ResourceClaimPreBind.Claim> work) {
-    for (ResourceClaimPreBind.Claim claim : work) {
-      claim
-          .allocation()
-          .ifPresent(allocated -> pending.remove(ObjectMeta.uid(claim.object()), allocated));
-    }
+  private static SchedulingException outdated() {
+    return new SchedulingException(
+        "running Reserve plugin \"DynamicResources\": claim allocation not found for node");
   }
 
   @Override
   public Result postFilter(PodInfo pod, Decision.Unschedulable failure, Cluster cluster) {
-    boolean hasClaims = claimNames(pod).filter(List::isEmpty).isEmpty();
-    return new Result.Fails(
-        hasClaims ? "still not schedulable" : "no new claims to deallocate",
-        /* endsNomination= */ false);
+    for (Filters.Named named : failure.filters().filters()) {
+      if (named.filter() instanceof DeviceFilter filter) {
+        return free(filter, failure, cluster);
+      }
+    }
+    return new Result.Fails("no new claims to deallocate", /* endsNomination= */ false);
+  }
+
+  private static Result free(DeviceFilter filter, Decision.Unschedulable failure, Cluster cluster) {
+    Optional<ObjectValue> misplaced = filter.claimToDeallocate(failure.diagnosis(), cluster);
+    if (misplaced.isPresent()) {
+      return new Result.Frees(
+          "deallocation of ResourceClaim completed",
+          client -> new ClaimWriter(client).deallocate(misplaced.get()));
+    }
+    Optional<ObjectValue> leftover = filter.needs().leftover();
+    if (leftover.isPresent()) {
+      return new Result.Frees(
+          "deletion of ResourceClaim completed",
+          client -> new ClaimWriter(client).delete(leftover.get()));
+    }
+    return new Result.Fails("still not schedulable", /* endsNomination= */ false);
   }
 
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
-          after.isPresent() && !before.map(Node::labels).equals(after.map(Node::labels));
+          after.isPresent()
+              && (!before.map(Node::labels).equals(after.map(Node::labels))
+                  || !before.map(Node::allocatable).equals(after.map(Node::allocatable)));
       case ClusterChange.OfPod changed -> changed.isOf(pod);
-      case ClusterChange.OfObject(var resource, var _, var _) -> RESOURCES.contains(resource);
+      case ClusterChange.OfObject(var resource, var before, var after) ->
+          resource.equals(CLAIMS) ? mayHelp(pod, before, after) : RESOURCES.contains(resource);
     };
+  }
+
+  /// Whether the change of a claim frees devices, or concerns a claim of the pod.
+  private static boolean mayHelp(
+      PodInfo pod, Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    ObjectValue claim = after.or(() -> before).orElseThrow();
+    boolean freesDevices =
+        before.filter(PodDevices::isAllocated).isPresent()
+            && !before.map(DeviceObjects::results).equals(after.map(DeviceObjects::results));
+    return freesDevices
+        || PodResourceClaim.keysOf(pod.object()).contains(ObjectMeta.key(claim))
+        || (after.isEmpty() && PodClaims.wasCreatedFor(pod.object(), claim));
   }
 }

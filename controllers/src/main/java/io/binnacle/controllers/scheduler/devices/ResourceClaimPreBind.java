@@ -1,35 +1,42 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.PodResourceClaim;
+import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.WrittenVersions;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes the allocated devices of the ResourceClaims of a pod, and reserves the claims for the
-/// pod.
+/// Writes the allocations of the ResourceClaims of a pod, reserves the claims for the pod, and
+/// waits until their devices are ready.
 final class ResourceClaimPreBind implements PreBind {
-  private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
-  private static final int CONFLICT = 409;
-
-  /// How often the update of a claim is tried that other pods reserve at the same time.
-  private static final int MAX_ATTEMPTS = 20;
-
   private final PodInfo pod;
-  private final Informer informer;
+  private final String node;
   private final List<Claim> claims;
+  private final Informer informer;
+  private final BindingConditions binding;
   private final Runnable release;
   private final WrittenVersions written = new WrittenVersions();
-  private boolean isWritten;
+
+  /// The claims that are reserved for the pod, as they were saved.
+  private final List<ObjectValue> reserved = new ArrayList<>();
+
+  /// The claim that was created for extended resources.
+  private Optional<ObjectValue> created = Optional.empty();
 
   /// The claims as [#run] last saw them.
   private List<Optional<ObjectValue>> seen = List.of();
@@ -37,13 +44,23 @@ final class ResourceClaimPreBind implements PreBind {
   /// A claim of the pod.
   ///
   /// @param allocation its new `allocation`; empty if it has one already
-  record Claim(ObjectValue object, Optional<ObjectValue> allocation) {}
+  /// @param mappings the `requestMappings` of a claim for extended resources, which must be created
+  ///   first; empty for other claims
+  record Claim(ObjectValue object, Optional<ObjectValue> allocation, List<Value> mappings) {}
 
   /// @param informer the informer of the claims
-  ResourceClaimPreBind(PodInfo pod, Informer informer, List<Claim> claims, Runnable release) {
+  ResourceClaimPreBind(
+      PodInfo pod,
+      String node,
+      List<Claim> claims,
+      Informer informer,
+      BindingConditions binding,
+      Runnable release) {
     this.pod = pod;
-    this.informer = informer;
+    this.node = node;
     this.claims = List.copyOf(claims);
+    this.informer = informer;
+    this.binding = binding;
     this.release = release;
   }
 
@@ -53,78 +70,112 @@ final class ResourceClaimPreBind implements PreBind {
   }
 
   @Override
-  public Progress run(ControllerClient client) throws ApiFailure {
-    if (!isWritten) {
+  public Progress run(ControllerClient client) throws SpiException {
+    if (reserved.isEmpty()) {
       for (Claim claim : claims) {
         write(claim, client);
       }
-      isWritten = true;
+      if (reserved.stream().anyMatch(BindingConditions::areRequiredBy)) {
+        client.recordEvent(
+            pod.objectWithType(),
+            EventType.NORMAL,
+            "BindingConditionsPending",
+            "waiting for binding conditions for device on node " + node);
+      }
     }
     seen = current();
-    // Until the informer has the allocations, their devices would seem to be free.
-    boolean isReceived = seen.stream().flatMap(Optional::stream).noneMatch(written::isOutdated);
-    return isReceived ? new Progress.Done() : new Progress.Waiting();
+    Progress progress = new Progress.Done();
+    for (int i = 0; i < reserved.size(); i++) {
+      Progress next = progressOf(ObjectMeta.key(reserved.get(i)), seen.get(i), client);
+      if (next instanceof Progress.Failed) {
+        return next;
+      }
+      if (next instanceof Progress.Waiting) {
+        progress = next;
+      }
+    }
+    return progress;
+  }
+
+  private void write(Claim claim, ControllerClient client) throws SpiException {
+    ClaimWriter writer = new ClaimWriter(client);
+    boolean isNew = !claim.mappings().isEmpty();
+    ObjectValue object = isNew ? writer.create(claim.object()) : claim.object();
+    if (isNew) {
+      created = Optional.of(object);
+    }
+    ObjectValue saved = writer.reserve(object, claim.allocation(), pod);
+    reserved.add(saved);
+    written.add(saved);
+    if (isNew) {
+      created = Optional.of(saved);
+      ObjectValue status =
+          ObjectValue.builder()
+              .put("resourceClaimName", ObjectMeta.name(saved))
+              .put("requestMappings", new ListValue(claim.mappings()))
+              .build();
+      Pods.patchStatus(pod.object(), ObjectValue.of("extendedResourceClaimStatus", status), client);
+    }
+  }
+
+  private Progress progressOf(ObjectKey key, Optional<ObjectValue> claim, ControllerClient client)
+      throws ApiFailure {
+    if (claim.isEmpty() && client.fetch(DynamicResources.CLAIMS, key, "").isEmpty()) {
+      return new Progress.Failed("claim " + key + " got deleted in the meantime");
+    }
+    // Until the informer has the allocation, its devices would seem to be free.
+    if (claim.isEmpty() || written.isOutdated(claim.get())) {
+      return new Progress.Waiting();
+    }
+    if (!PodDevices.isAllocated(claim.get())) {
+      return new Progress.Failed("claim " + key + " got deallocated elsewhere in the meantime");
+    }
+    return binding
+        .failure(claim.get())
+        .<Progress>map(Progress.Failed::new)
+        .orElse(
+            BindingConditions.areMet(claim.get()) ? new Progress.Done() : new Progress.Waiting());
   }
 
   private List<Optional<ObjectValue>> current() {
-    return claims.stream().map(claim -> informer.get(ObjectMeta.key(claim.object()))).toList();
+    return reserved.stream().map(claim -> informer.get(ObjectMeta.key(claim))).toList();
   }
 
   @Override
   public boolean isDue() {
-    return isWritten && !seen.equals(current());
+    return !seen.equals(current());
   }
 
-  private void write(Claim claim, ControllerClient client) throws ApiFailure {
-    Claim current = claim;
-    for (int attempt = 1; ; attempt++) {
-      try {
-        writeOnce(current, client);
-        return;
-      } catch (ApiFailure e) {
-        boolean isShared = e.status().code() == CONFLICT && claim.allocation().isEmpty();
-        if (!isShared || attempt == MAX_ATTEMPTS) {
-          throw e;
-        }
-        current =
-            client
-                .fetch(DynamicResources.CLAIMS, ObjectMeta.key(claim.object()), "")
-                .filter(newer -> allocation(newer).equals(allocation(claim.object())))
-                .map(newer -> new Claim(newer, Optional.empty()))
-                .orElseThrow(() -> e);
-      }
-    }
+  @Override
+  public Optional<Instant> deadline() {
+    return seen.stream()
+        .flatMap(Optional::stream)
+        .flatMap(claim -> binding.deadline(claim).stream())
+        .min(Comparator.naturalOrder());
   }
 
-  private static Optional<Value> allocation(ObjectValue claim) {
-    return claim.at("status", "allocation");
-  }
-
-  private void writeOnce(Claim claim, ControllerClient client) throws ApiFailure {
-    ObjectValue current = claim.object();
-    boolean isReserved =
-        current.objects("status", "reservedFor").stream()
-            .anyMatch(consumer -> consumer.hasTextAt(pod.uid(), "uid"));
-    if (isReserved && claim.allocation().isEmpty()) {
+  @Override
+  public void undo(ControllerClient client) throws ApiFailure {
+    // A binding with an unknown outcome may have succeeded. And if the pod is gone, the
+    // ResourceClaim controller frees the devices only if it finds the reservation.
+    boolean isWaiting =
+        client
+            .fetch(Pods.RESOURCE, pod.key(), "")
+            .filter(found -> ObjectMeta.uid(found).equals(pod.uid()))
+            .filter(found -> Pods.node(found).isEmpty() && !PodResourceClaim.isDone(found))
+            .isPresent();
+    if (!isWaiting) {
       return;
     }
-    if (claim.allocation().isPresent() && !Finalizers.has(current, FINALIZER)) {
-      current = client.update(DynamicResources.CLAIMS, "", Finalizers.with(current, FINALIZER));
+    ClaimWriter writer = new ClaimWriter(client);
+    if (created.isPresent()) {
+      writer.delete(created.get());
     }
-    if (claim.allocation().isPresent()) {
-      current = current.withAt(claim.allocation().get(), "status", "allocation");
+    for (ObjectValue claim : reserved) {
+      if (!created.equals(Optional.of(claim))) {
+        writer.unreserve(claim, pod);
+      }
     }
-    if (!isReserved) {
-      List<Value> consumers = new ArrayList<>(current.items("status", "reservedFor"));
-      consumers.add(
-          ObjectValue.builder()
-              .put("resource", "pods")
-              .put("name", pod.key().name())
-              .put("uid", pod.uid())
-              .build());
-      current = current.withAt(new ListValue(consumers), "status", "reservedFor");
-    }
-    written.add(client.update(DynamicResources.CLAIMS, "status", current));
   }
 
   @Override

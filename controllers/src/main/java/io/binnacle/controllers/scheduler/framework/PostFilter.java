@@ -12,6 +12,12 @@ public interface PostFilter {
     /// The pod gets a node when the victims have been evicted from it.
     record Preempts(Victims victims) implements Result {}
 
+    /// The plugin frees something that keeps the pod from being scheduled. The resulting change
+    /// retries the pod.
+    ///
+    /// @param message what is freed, for the Event
+    record Frees(String message, ApiWrite write) implements Result {}
+
     /// The plugin cannot make the pod schedulable.
     ///
     /// @param message why, for the Event

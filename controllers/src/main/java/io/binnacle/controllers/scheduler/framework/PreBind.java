@@ -2,6 +2,9 @@ package io.binnacle.controllers.scheduler.framework;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import java.time.Instant;
+import java.util.Optional;
 
 /// Work that must be done before a pod can be bound to its node, for example the binding of its
 /// volumes. Used by one thread at a time.
@@ -28,6 +31,14 @@ public interface PreBind {
   /// Whether an object that the progress depends on has changed since the last call of [#run]. Must
   /// not block.
   boolean isDue();
+
+  /// Returns when [#run] stops waiting and fails, if the work has a time limit of its own.
+  default Optional<Instant> deadline() {
+    return Optional.empty();
+  }
+
+  /// Reverts what [#run] has written, because the pod could not be bound. May block.
+  default void undo(ControllerClient client) throws ApiFailure {}
 
   /// Releases what was reserved for the pod. Called in the end, whether the pod was bound or not.
   /// Must not block.

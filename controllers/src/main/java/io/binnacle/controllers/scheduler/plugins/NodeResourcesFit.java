@@ -16,12 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Excludes nodes without enough free resources, and scores the others by how much is in use.
 ///
 /// @param score how the score depends on the resources in use
 /// @param ignored extended resources, or their domains, that this plugin does not check
-public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
+/// @param hasDeviceClass whether a DeviceClass provides an extended resource. DynamicResources
+///   checks such a resource on nodes that do not advertise it.
+public record NodeResourcesFit(
+    ResourceScore score, Set<String> ignored, Predicate<String> hasDeviceClass)
     implements SchedulingPlugin {
 
   @Override
@@ -47,7 +51,7 @@ public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
     return pod.requests().withOthers(others);
   }
 
-  private static Optional<Rejection> check(Resources requests, NodeInfo node) {
+  private Optional<Rejection> check(Resources requests, NodeInfo node) {
     Resources allocatable = node.node().allocatable();
     Resources requested = node.requested();
     boolean fits =
@@ -67,7 +71,7 @@ public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
   }
 
   /// Returns all reasons why the pod does not fit on the node; empty if it fits.
-  private static Optional<Rejection> rejection(Resources requests, NodeInfo node) {
+  private Optional<Rejection> rejection(Resources requests, NodeInfo node) {
     List<String> reasons = new ArrayList<>();
     if (node.pods().size() >= node.node().maxPods()) {
       reasons.add("Too many pods");
@@ -79,7 +83,8 @@ public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
     for (String name : names) {
       long request = requests.get(name);
       long allocatable = node.node().allocatable().get(name);
-      if (!isFree(request, allocatable, node.requested().get(name))) {
+      if (!isFree(request, allocatable, node.requested().get(name))
+          && (allocatable > 0 || !hasDeviceClass.test(name))) {
         reasons.add("Insufficient " + name);
         isUnresolvable |= request > allocatable;
       }
@@ -107,7 +112,9 @@ public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
                   .before()
                   .filter(old -> frees(pod.requests(), old, changed.after().orElseThrow()))
                   .isPresent();
-      case ClusterChange.OfObject _ -> false;
+      case ClusterChange.OfObject(var resource, var _, var _) ->
+          resource.resource().equals("deviceclasses")
+              && pod.requests().others().keySet().stream().anyMatch(hasDeviceClass);
     };
   }
 

@@ -1,0 +1,97 @@
+package io.binnacle.controllers.scheduler.devices;
+
+import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.spi.model.ObjectKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The devices that a search has chosen so far, and the rules for adding another. Not thread-safe.
+final class ChosenDevices {
+  private final DeviceInventory inventory;
+  private final List<Choice> choices = new ArrayList<>();
+
+  ChosenDevices(DeviceInventory inventory) {
+    this.inventory = inventory;
+  }
+
+  void add(Choice choice) {
+    choices.add(choice);
+  }
+
+  int size() {
+    return choices.size();
+  }
+
+  /// Removes all but the first `size` choices.
+  void truncate(int size) {
+    choices.subList(size, choices.size()).clear();
+  }
+
+  List<Choice> of(ObjectKey claim) {
+    return choices.stream().filter(choice -> choice.request().claim().equals(claim)).toList();
+  }
+
+  /// Whether a device is not in use. Admin access ignores the use by other claims.
+  boolean isFree(DeviceRequest request, Device device) {
+    if (request.hasAdminAccess()) {
+      return device.isShareable()
+          || choicesOf(device).noneMatch(other -> other.request().claim().equals(request.claim()));
+    }
+    return !inventory.usage(device.pool()).isTaken(device)
+        && (device.isShareable() || choicesOf(device).findAny().isEmpty());
+  }
+
+  private Stream<Choice> choicesOf(Device device) {
+    return choices.stream().filter(choice -> choice.device().isSame(device));
+  }
+
+  /// Returns the choice of a device; empty if too little of its capacity is left.
+  Optional<Choice> withCapacity(DeviceRequest request, Device device) {
+    ResourceList used =
+        device.isShareable()
+            ? choicesOf(device)
+                .map(Choice::consumed)
+                .reduce(inventory.usage(device.pool()).consumedCapacity(device), ResourceList::plus)
+            : ResourceList.none();
+    return DeviceCapacity.consume(device, request.capacity(), used)
+        .map(consumed -> new Choice(request, device, consumed));
+  }
+
+  /// Whether the counters of its pool suffice for a device. A shared device consumes them once.
+  boolean hasCountersFor(Device device) {
+    if (device.counters().isEmpty()) {
+      return true;
+    }
+    PoolUsage usage = inventory.usage(device.pool());
+    if (device.isShareable()
+        && (usage.isShared(device) || choicesOf(device).findAny().isPresent())) {
+      return true;
+    }
+    Map<String, Device> consumers = new HashMap<>();
+    for (Choice choice : choices) {
+      if (choice.device().pool().equals(device.pool()) && !usage.isShared(choice.device())) {
+        consumers.put(choice.device().name(), choice.device());
+      }
+    }
+    for (Map.Entry<String, ResourceList> set : device.counters().entrySet()) {
+      ResourceList needed =
+          consumers.values().stream()
+              .map(other -> other.counters().getOrDefault(set.getKey(), ResourceList.none()))
+              .reduce(set.getValue(), ResourceList::plus);
+      ResourceList free = usage.freeCounters().getOrDefault(set.getKey(), ResourceList.none());
+      if (!needed.namesExceeding(free).isEmpty()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  boolean satisfiesConstraints(DeviceRequest request, Device device) {
+    return request.constraints().stream()
+        .allMatch(constraint -> constraint.allows(device, of(request.claim())));
+  }
+}

@@ -1,0 +1,29 @@
+package io.binnacle.controllers.scheduler.devices;
+
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+import java.util.Optional;
+
+/// A constraint of a ResourceClaim: its devices must have equal or distinct values of an attribute.
+///
+/// @param index the position in the claim, which tells apart constraints on different requests
+record DeviceConstraint(int index, String attribute, boolean isDistinct) {
+
+  static DeviceConstraint of(int index, ObjectValue constraint) {
+    Optional<String> distinct = constraint.text("distinctAttribute");
+    return new DeviceConstraint(
+        index,
+        distinct.or(() -> constraint.text("matchAttribute")).orElse(""),
+        distinct.isPresent());
+  }
+
+  /// @param chosen the devices that the claim has so far
+  boolean allows(Device device, List<Choice> chosen) {
+    Optional<Value> value = device.attribute(attribute);
+    return value.isPresent()
+        && chosen.stream()
+            .filter(choice -> choice.request().constraints().contains(this))
+            .allMatch(choice -> choice.device().attribute(attribute).equals(value) != isDistinct);
+  }
+}

@@ -1,0 +1,106 @@
+package io.binnacle.controllers.scheduler.devices;
+
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.NodeSelector;
+import io.binnacle.controllers.scheduler.cluster.Cluster;
+import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.framework.Diagnosis;
+import io.binnacle.controllers.scheduler.framework.NodeFilter;
+import io.binnacle.controllers.scheduler.framework.Rejection;
+import io.binnacle.controllers.scheduler.framework.SchedulingException;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks whether nodes have the devices for a pod.
+///
+/// @param timeout the time limit of the search on each node; zero for none
+record DeviceFilter(
+    PodDevices needs,
+    DeviceInventory inventory,
+    DeviceMatcher matcher,
+    BindingConditions binding,
+    Duration timeout)
+    implements NodeFilter {
+  private static final Rejection NO_DEVICES = Rejection.unresolvable("cannot allocate all claims");
+  private static final Rejection INVALID_POOLS =
+      Rejection.unresolvable("invalid resource pools were encountered");
+  private static final Rejection LEFTOVER =
+      Rejection.unresolvable("cannot schedule extended resource claim");
+  private static final Rejection NOT_AVAILABLE =
+      Rejection.unresolvable("resourceclaim not available on the node");
+
+  @Override
+  public Optional<Rejection> check(NodeInfo info) {
+    if (needs.leftover().isPresent()) {
+      return Optional.of(LEFTOVER);
+    }
+    Node node = info.node();
+    List<ObjectValue> claims = claimsToAllocate(node);
+    if (!claims.isEmpty()) {
+      DeviceAllocator allocator = allocator(node);
+      if (run(allocator, claims).isEmpty()) {
+        return Optional.of(allocator.hasInvalidPools() ? INVALID_POOLS : NO_DEVICES);
+      }
+    }
+    return needs.allocated().stream().allMatch(claim -> isAvailable(claim, node))
+        ? Optional.empty()
+        : Optional.of(NOT_AVAILABLE);
+  }
+
+  /// Returns the new allocations on a node; empty if the node lacks devices.
+  Optional<List<Allocation>> allocate(Node node) {
+    return run(allocator(node), claimsToAllocate(node));
+  }
+
+  private List<ObjectValue> claimsToAllocate(Node node) {
+    List<ObjectValue> claims = new ArrayList<>(needs.unallocated());
+    needs.extendedClaimOn(node).ifPresent(extended -> claims.add(extended.claim()));
+    return claims;
+  }
+
+  private DeviceAllocator allocator(Node node) {
+    InstantSource clock = binding.clock();
+    Instant deadline = timeout.isPositive() ? clock.instant().plus(timeout) : Instant.MAX;
+    return new DeviceAllocator(node, inventory, matcher, clock, deadline);
+  }
+
+  private static Optional<List<Allocation>> run(
+      DeviceAllocator allocator, List<ObjectValue> claims) {
+    try {
+      return allocator.allocate(claims);
+    } catch (SchedulingException e) {
+      throw new SchedulingException(
+          "running \"DynamicResources\" filter plugin: " + e.getMessage(), e);
+    }
+  }
+
+  private boolean isAvailable(ObjectValue claim, Node node) {
+    return binding.failure(claim).isEmpty()
+        && claim
+            .object("status", "allocation", "nodeSelector")
+            .map(selector -> NodeSelector.of(selector).selects(node))
+            .orElse(true);
+  }
+
+  /// Returns a claim that no other pod uses and whose allocation has excluded a node.
+  Optional<ObjectValue> claimToDeallocate(Diagnosis diagnosis, Cluster cluster) {
+    List<Node> excluded =
+        diagnosis.rejectionsByNode().entrySet().stream()
+            .filter(rejection -> rejection.getValue().equals(NOT_AVAILABLE))
+            .flatMap(rejection -> cluster.node(rejection.getKey()).stream())
+            .map(NodeInfo::node)
+            .toList();
+    return needs.allocated().stream()
+        .filter(
+            claim ->
+                claim.objects("status", "reservedFor").stream()
+                    .allMatch(consumer -> consumer.hasTextAt(needs.pod().uid(), "uid")))
+        .filter(claim -> excluded.stream().anyMatch(node -> !isAvailable(claim, node)))
+        .findFirst();
+  }
+}

@@ -1,0 +1,43 @@
+package io.binnacle.controllers.scheduler.devices;
+
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Checks devices against the selectors of requests and of their DeviceClasses during one attempt
+/// to schedule a pod. Remembers the results, which a search needs many times. Not thread-safe.
+final class DeviceMatcher {
+  private final DeviceObjects objects;
+  private final DeviceSelectorEvaluator selectors;
+  private final Map<Match, Boolean> results = new HashMap<>();
+
+  /// @param className part of the key since requests for extended resources differ between nodes
+  private record Match(
+      ObjectKey claim, String request, String className, Pool.Id pool, String device) {}
+
+  DeviceMatcher(DeviceObjects objects, DeviceSelectorEvaluator selectors) {
+    this.objects = objects;
+    this.selectors = selectors;
+  }
+
+  /// @throws SchedulingException if a selector cannot be evaluated
+  boolean matches(DeviceRequest request, Device device) {
+    return results.computeIfAbsent(
+        new Match(
+            request.claim(), request.name(), request.className(), device.pool(), device.name()),
+        _ ->
+            selectors.select("class " + request.className(), classSpec(request), device)
+                && selectors.select("claim " + request.claim(), request.spec(), device));
+  }
+
+  /// Returns the `spec` of the DeviceClass of a request.
+  ObjectValue classSpec(DeviceRequest request) {
+    return objects
+        .deviceClass(request.className())
+        .orElseThrow(
+            () -> request.failure("could not retrieve device class " + request.className()))
+        .object("spec")
+        .orElse(ObjectValue.empty());
+  }
+}

@@ -1,0 +1,103 @@
+package io.binnacle.controllers.scheduler.devices;
+
+import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The newest generation of the ResourceSlices of a pool.
+///
+/// @param counterSets the counters that the devices share, by the names of their sets
+record Pool(Id id, State state, List<Device> devices, Map<String, ResourceList> counterSets) {
+
+  /// What identifies a pool in the cluster.
+  record Id(String driver, String name) {
+    static Id ofSlice(ObjectValue slice) {
+      return new Id(
+          slice.text("spec", "driver").orElse(""), slice.text("spec", "pool", "name").orElse(""));
+    }
+
+    /// @param result a result of an allocation
+    static Id ofResult(ObjectValue result) {
+      return new Id(result.text("driver").orElse(""), result.text("pool").orElse(""));
+    }
+
+    @Override
+    public String toString() {
+      return driver + "/" + name;
+    }
+  }
+
+  /// Whether devices can be allocated from a pool.
+  enum State {
+    USABLE,
+    /// The driver is still writing slices.
+    INCOMPLETE,
+    /// The slices contradict each other, which the API server cannot check.
+    INVALID
+  }
+
+  /// @param slices all ResourceSlices of the pool, sorted by name
+  static Pool of(Id id, List<ObjectValue> slices) {
+    long generation = slices.stream().mapToLong(Pool::generation).max().orElse(0);
+    List<ObjectValue> specs =
+        slices.stream()
+            .filter(slice -> generation(slice) == generation)
+            .flatMap(slice -> slice.object("spec").stream())
+            .toList();
+    List<Device> devices = specs.stream().flatMap(spec -> Device.allOf(id, spec).stream()).toList();
+    List<ObjectValue> sets =
+        specs.stream().flatMap(spec -> spec.objects("sharedCounters").stream()).toList();
+    Map<String, ResourceList> counterSets = new HashMap<>();
+    sets.forEach(set -> counterSets.put(set.text("name").orElse(""), counters(set)));
+    boolean isComplete =
+        specs.stream()
+            .allMatch(
+                spec -> spec.integer("pool", "resourceSliceCount").orElse(1L) == specs.size());
+    boolean isValid =
+        counterSets.size() == sets.size()
+            && devices.stream().map(Device::name).distinct().count() == devices.size()
+            && devices.stream().allMatch(device -> hasCountersOf(device, counterSets));
+    State ifComplete = isValid ? State.USABLE : State.INVALID;
+    return new Pool(
+        id, isComplete ? ifComplete : State.INCOMPLETE, devices, Map.copyOf(counterSets));
+  }
+
+  private static long generation(ObjectValue slice) {
+    return slice.integer("spec", "pool", "generation").orElse(0L);
+  }
+
+  private static boolean hasCountersOf(Device device, Map<String, ResourceList> counterSets) {
+    return device.counters().entrySet().stream()
+        .allMatch(
+            consumed ->
+                counterSets
+                    .getOrDefault(consumed.getKey(), ResourceList.none())
+                    .names()
+                    .containsAll(consumed.getValue().names()));
+  }
+
+  /// Parses the `counters` of a counter set or of a device's consumption.
+  static ResourceList counters(ObjectValue owner) {
+    ObjectValue counters = owner.object("counters").orElse(ObjectValue.empty());
+    Map<String, Quantity> values = new HashMap<>();
+    for (String name : counters.names()) {
+      values.put(name, ResourceList.at(counters, name).quantity("value"));
+    }
+    return ResourceList.of(values);
+  }
+
+  /// Returns the pool with only the devices that a node can use.
+  Pool on(Node node) {
+    List<Device> reachable =
+        devices.stream().filter(device -> device.reach().includes(node)).toList();
+    return new Pool(id, state, reachable, counterSets);
+  }
+
+  boolean hasBindingConditions() {
+    return devices.stream().anyMatch(Device::hasBindingConditions);
+  }
+}

@@ -1,0 +1,63 @@
+package io.binnacle.controllers.scheduler.devices;
+
+import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// What claims have allocated from a pool.
+///
+/// @param exclusive the names of the devices that belong to one claim
+/// @param shared the consumed capacity of the devices that claims share, by device name
+/// @param freeCounters what the allocated devices leave of each counter set
+record PoolUsage(
+    Set<String> exclusive,
+    Map<String, ResourceList> shared,
+    Map<String, ResourceList> freeCounters) {
+
+  /// @param results the results of allocations, of any pools. A result may be listed twice: as
+  ///   pending, and in its claim.
+  static PoolUsage of(Pool pool, List<ObjectValue> results) {
+    Set<String> exclusive = new HashSet<>();
+    Map<String, ResourceList> shared = new HashMap<>();
+    Set<List<String>> shares = new HashSet<>();
+    for (ObjectValue result : results) {
+      if (result.flag("adminAccess") || !Pool.Id.ofResult(result).equals(pool.id())) {
+        continue;
+      }
+      String device = result.text("device").orElse("");
+      Optional<String> share = result.text("shareID");
+      if (share.isEmpty()) {
+        exclusive.add(device);
+      } else if (shares.add(List.of(device, share.get()))) {
+        shared.merge(device, ResourceList.at(result, "consumedCapacity"), ResourceList::plus);
+      }
+    }
+    Map<String, ResourceList> free = new HashMap<>(pool.counterSets());
+    for (Device device : pool.devices()) {
+      if (exclusive.contains(device.name()) || shared.containsKey(device.name())) {
+        device
+            .counters()
+            .forEach((set, used) -> free.computeIfPresent(set, (_, all) -> all.minusClamped(used)));
+      }
+    }
+    return new PoolUsage(Set.copyOf(exclusive), Map.copyOf(shared), Map.copyOf(free));
+  }
+
+  /// Whether a request without admin access cannot get a device.
+  boolean isTaken(Device device) {
+    return exclusive.contains(device.name()) || (!device.isShareable() && isShared(device));
+  }
+
+  boolean isShared(Device device) {
+    return shared.containsKey(device.name());
+  }
+
+  ResourceList consumedCapacity(Device device) {
+    return shared.getOrDefault(device.name(), ResourceList.none());
+  }
+}

@@ -1,0 +1,305 @@
+package io.binnacle.controllers.scheduler.devices;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.scheduler.FakeInformer;
+import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DeviceAllocatorTest {
+  private static final Node NODE = Node.of(TestCluster.parse("metadata: {name: node}"));
+  private static final String NUMA =
+      """
+      devices: [{name: a0, attributes: {numa: {int: 0}}}, {name: a1, attributes: {d/numa: {int: 1}}},
+        {name: b0, attributes: {numa: {int: 1}}}, {name: b1}]
+      """;
+  private static final String LINK =
+      """
+      devices: [{name: link, allowMultipleAllocations: true,
+        capacity: {speed: {value: "10", requestPolicy: {default: "2", %s}}}}]
+      """;
+
+  private final List<ObjectValue> slices = new ArrayList<>();
+  private final List<ObjectValue> claims = new ArrayList<>();
+  private final List<ObjectValue> pending = new ArrayList<>();
+
+  /// Advances by a millisecond each time that it is read.
+  private Instant now = Instant.EPOCH;
+
+  private void addSlice(String pool, int generation, int count, String spec) {
+    slices.add(
+        TestCluster.parse(
+            "spec: {driver: d, pool: {name: %s, generation: %d, resourceSliceCount: %d}, %s}"
+                .formatted(pool, generation, count, spec)));
+  }
+
+  private void addDevices(String devices) {
+    addSlice("p", 1, 1, "nodeName: node, " + devices);
+  }
+
+  private void addDevices(int count) {
+    addDevices("devices: " + IntStream.range(0, count).mapToObj("{name: a%d}"::formatted).toList());
+  }
+
+  private void addAllocated(String result) {
+    claims.add(
+        TestCluster.parse(
+            "status: {allocation: {devices: {results: [{driver: d, pool: p, %s}]}}}"
+                .formatted(result)));
+  }
+
+  /// Parses a claim. In these tests, a selector is a prefix of device names: `only:a` selects `a0`.
+  private static ObjectValue claim(String name, String devices) {
+    String expanded =
+        devices
+            .replaceAll("only:(\\w+)", "selectors: [{cel: {expression: $1}}]")
+            .replace("GPU", "deviceClassName: gpu");
+    return TestCluster.parse(
+        "{metadata: {namespace: ns, name: %s}, spec: {devices: {%s}}}".formatted(name, expanded));
+  }
+
+  private DeviceFilter filter(ObjectValue... wanted) {
+    ObjectValue gpu =
+        TestCluster.parse("{metadata: {name: gpu}, spec: {config: [{opaque: {driver: class}}]}}");
+    DeviceObjects objects =
+        DeviceObjects.of(
+            new FakeInformer(claims), new FakeInformer(slices), new FakeInformer(List.of(gpu)));
+    DeviceSelectorEvaluator selectors =
+        new DeviceSelectorEvaluator(
+            prefix -> (_, device) -> device.text("name").orElseThrow().startsWith(prefix));
+    return new DeviceFilter(
+        new PodDevices(PodInfo.of(ObjectValue.empty()), List.of(wanted), Map.of(), Optional.empty()),
+        new DeviceInventory(objects, pending),
+        new DeviceMatcher(objects, selectors),
+        new BindingConditions(() -> now = now.plusMillis(1), Duration.ofMinutes(10)),
+        Duration.ofSeconds(10));
+  }
+
+  /// Returns the allocated devices as `request=device`, or why there are none.
+  private String outcome(ObjectValue... wanted) {
+    DeviceFilter filter = filter(wanted);
+    return filter
+        .check(NodeInfo.of(NODE, List.of()))
+        .map(rejection -> rejection.reasons().getFirst())
+        .orElseGet(
+            () ->
+                filter.allocate(NODE).orElseThrow().stream()
+                    .flatMap(allocation -> allocation.choices().stream())
+                    .map(choice -> choice.request().name() + "=" + choice.device().name())
+                    .collect(Collectors.joining(" ")));
+  }
+
+  private String outcome(String exactly) {
+    return outcome(exactly(exactly));
+  }
+
+  private static ObjectValue exactly(String fields) {
+    return claim("c", "requests: [{name: r, exactly: {GPU, %s}}]".formatted(fields));
+  }
+
+  private ObjectValue allocation(ObjectValue claim) {
+    DeviceFilter filter = filter(claim);
+    return filter
+        .allocate(NODE)
+        .orElseThrow()
+        .getFirst()
+        .toValue(NODE, filter.matcher()::classSpec, RandomGenerator.getDefault());
+  }
+
+  private ObjectValue result(String exactly) {
+    return allocation(exactly(exactly)).objects("devices", "results").getFirst();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          requests: [{name: r, exactly: {GPU}}, {name: s, exactly: {GPU, count: 2, only:a}}] | r=b0 s=a0 s=a1
+          requests: [{name: r, exactly: {GPU, only:a}}, {name: s, exactly: {GPU, allocationMode: All, only:a}}] | cannot allocate all claims
+          requests: [{name: r, exactly: {GPU}}, {name: s, exactly: {GPU, allocationMode: All, only:a}}] | r=b0 s=a0 s=a1
+          requests: [{name: r, exactly: {GPU, allocationMode: All, only:z}}] | cannot allocate all claims
+          requests: [{name: r, exactly: {GPU, count: 2}}], constraints: [{matchAttribute: d/numa}] | r=a1 r=b0
+          requests: [{name: r, exactly: {GPU, count: 2}}], constraints: [{matchAttribute: e/numa}] | cannot allocate all claims
+          requests: [{name: r, exactly: {GPU, count: 3}}], constraints: [{distinctAttribute: d/numa}] | cannot allocate all claims
+          requests: [{name: r, exactly: {GPU, only:b}}, {name: s, exactly: {GPU, only:a1}}], constraints: [{distinctAttribute: d/numa, requests: [r]}, {distinctAttribute: d/numa, requests: [s]}] | r=b0 s=a1
+          requests: [{name: r, firstAvailable: [{name: x, GPU, count: 33}, {name: z, GPU, only:b}]}] | r/z=b0
+          requests: [{name: r, firstAvailable: [{name: x, GPU, count: 4}, {name: z, GPU}]}, {name: s, exactly: {GPU}}] | r/z=a0 s=a1
+          requests: [{name: r, firstAvailable: [{name: x, GPU, count: 3}, {name: z, GPU, count: 2}]}], constraints: [{matchAttribute: d/numa, requests: [r/x]}] | r/z=a0 r/z=a1
+          """)
+  void backtracksOverDevicesAndAlternatives(String devices, String expected) {
+    addDevices(NUMA);
+    assertThat(outcome(claim("c", devices))).isEqualTo(expected);
+  }
+
+  @Test
+  void backtracksAcrossClaims() {
+    addDevices(NUMA);
+    ObjectValue second = claim("other", "requests: [{name: s, exactly: {GPU, only:a0}}]");
+    assertThat(outcome(exactly(""), second)).isEqualTo("r=a1 s=a0");
+  }
+
+  @Test
+  void reportsFaultyClaims() {
+    addDevices(NUMA);
+    assertThatThrownBy(() -> outcome("count: 33"))
+        .hasMessage(
+            "running \"DynamicResources\" filter plugin: claim ns/c: number of requested devices 33"
+                + " exceeds the claim limit of 32");
+    ObjectValue all =
+        claim(
+            "c",
+            "requests: [{name: r, exactly: {GPU, allocationMode: All}}],"
+                + " constraints: [{matchAttribute: d/numa}]");
+    assertThatThrownBy(() -> outcome(all))
+        .hasMessageEndingWith(
+            "claim ns/c, request r: cannot add device d/p/a1 because a claim constraint would not"
+                + " be satisfied");
+  }
+
+  @Test
+  void boundsTheTimeOfASearch() {
+    addDevices(30);
+    assertThat(outcome("count: 31")).isEqualTo("cannot allocate all claims");
+    ObjectValue hard =
+        claim(
+            "c",
+            "requests: [{name: r, exactly: {GPU, count: 15}}, {name: s, exactly: {GPU, count: 16}}]");
+    assertThatThrownBy(() -> outcome(hard))
+        .hasMessageEndingWith("node node: timed out trying to allocate devices");
+  }
+
+  @Test
+  void adminAccessNeitherNeedsNorTakesFreeDevices() {
+    addDevices(2);
+    addAllocated("device: a0");
+    addAllocated("device: a1, adminAccess: true");
+    assertThat(outcome("adminAccess: true, count: 2")).isEqualTo("r=a0 r=a1");
+    assertThat(result("adminAccess: true").flag("adminAccess")).isTrue();
+    assertThat(outcome("")).isEqualTo("r=a1");
+  }
+
+  @Test
+  void taintsNeedTolerationsWhichTheResultKeeps() {
+    addDevices(
+        """
+        devices: [{name: a, taints: [{key: hot, effect: NoExecute}]},
+          {name: b, taints: [{key: hot, effect: None}]}]
+        """);
+    assertThat(outcome("")).isEqualTo("r=b");
+    String tolerations = "tolerations: [{key: hot, operator: Exists}]";
+    assertThat(outcome(tolerations)).isEqualTo("r=a");
+    assertThat(result(tolerations).get("tolerations"))
+        .isEqualTo(TestCluster.parse(tolerations).get("tolerations"));
+  }
+
+  @Test
+  void partitionsShareCounters() {
+    addSlice(
+        "p", 1, 2, "nodeName: node, sharedCounters: [{name: s, counters: {mem: {value: 8Gi}}}]");
+    String partition =
+        "{name: %s, consumesCounters: [{counterSet: s, counters: {mem: {value: %s}}}]}";
+    List<String> partitions =
+        List.of(
+            partition.formatted("whole", "8Gi"),
+            partition.formatted("left", "4Gi"),
+            partition.formatted("right", "4Gi"));
+    addSlice("p", 1, 2, "nodeName: node, devices: " + partitions);
+    assertThat(outcome("count: 2")).isEqualTo("r=left r=right");
+    addAllocated("device: left");
+    assertThat(outcome("")).isEqualTo("r=right");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          validRange: {min: "2", step: "2"} |            | 2
+          validRange: {min: "2", step: "2"} | speed: "1" | 2
+          validRange: {min: "2", step: "2"} | speed: "3" | 4
+          validRange: {min: "2"}            | speed: "3" | 3
+          validRange: {min: "2", max: "4"}  | speed: "5" |
+          validValues: ["2", "6"]           | speed: "3" | 6
+          validValues: ["2", "6"]           | speed: "7" |
+          validValues: ["2"]                | other: "1" |
+          """)
+  void roundsCapacityUpByItsPolicy(String policy, String requested, String consumed) {
+    addDevices(LINK.formatted(policy));
+    String request = requested == null ? "" : "capacity: {requests: {%s}}".formatted(requested);
+    if (consumed == null) {
+      assertThat(outcome(request)).isEqualTo("cannot allocate all claims");
+    } else {
+      assertThat(result(request).text("consumedCapacity", "speed")).contains(consumed);
+      assertThat(result(request).text("shareID")).isPresent();
+    }
+  }
+
+  @Test
+  void countsEachShareOfADeviceOnce() {
+    addDevices(LINK.formatted(""));
+    addAllocated("device: link, shareID: x, consumedCapacity: {speed: '6'}");
+    pending.add(claims.getFirst().object("status", "allocation").orElseThrow());
+    ObjectValue other = claim("other", "requests: [{name: s, exactly: {GPU}}]");
+    assertThat(outcome(exactly(""), other)).isEqualTo("r=link s=link");
+    assertThat(outcome(exactly("capacity: {requests: {speed: '3'}}"), other))
+        .isEqualTo("cannot allocate all claims");
+  }
+
+  @Test
+  void usesOnlyCompleteAndValidPoolsOfTheNewestGeneration() {
+    addDevices(1);
+    addSlice("p", 2, 2, "nodeName: node, devices: [{name: b}]");
+    assertThat(outcome("")).isEqualTo("cannot allocate all claims");
+    assertThatThrownBy(() -> outcome("allocationMode: All"))
+        .hasMessageEndingWith(
+            "asks for all devices, but resource pool d/p is currently being updated");
+    addSlice("p", 2, 2, "nodeName: node, devices: [{name: b}]");
+    assertThat(outcome("")).isEqualTo("invalid resource pools were encountered");
+  }
+
+  @Test
+  void prefersDevicesWithoutBindingConditions() {
+    addSlice(
+        "a", 1, 1, "allNodes: true, devices: [{name: x, bindsToNode: true, bindingConditions: [Up]}]");
+    addSlice("b", 1, 1, "perDeviceNodeSelection: true, devices: [{name: z, allNodes: true}]");
+    assertThat(outcome("count: 2")).isEqualTo("r=z r=x");
+    assertThat(allocation(exactly("")).has("nodeSelector")).isFalse();
+    assertThat(allocation(exactly("only:x")).has("nodeSelector")).isTrue();
+    assertThat(result("only:x").texts("bindingConditions")).containsExactly("Up");
+  }
+
+  @Test
+  void scoresAndConfiguresTheChosenAlternative() {
+    addDevices(2);
+    ObjectValue claim =
+        claim(
+            "c",
+            """
+            requests: [{name: r, firstAvailable: [{name: x, GPU, only:b}, {name: z, GPU}]},
+              {name: s, exactly: {GPU}}],
+            config: [{requests: [r/x]}, {requests: [r/z]}, {requests: [r]}, {}]
+            """);
+    assertThat(allocation(claim).objects("devices", "config"))
+        .map(config -> config.text("source").orElseThrow() + config.texts("requests"))
+        .containsExactly("FromClass[r/z, s]", "FromClaim[r/z]", "FromClaim[r]", "FromClaim[]");
+    assertThat(new AlternativesScorer(filter(claim)).score(NodeInfo.of(NODE, List.of())))
+        .isEqualTo(7);
+  }
+}
