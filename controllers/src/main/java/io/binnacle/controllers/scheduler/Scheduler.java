@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.Decision;
 import io.binnacle.controllers.scheduler.framework.NodeSearch;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
@@ -14,6 +15,7 @@ import io.binnacle.controllers.scheduler.framework.Victims;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.ObjectKey;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +34,10 @@ import java.util.random.RandomGenerator;
 /// Changes of objects are only queued when they happen, and applied before the next pod is
 /// scheduled.
 final class Scheduler {
+  /// The key that wakes a worker when a retry or a timeout is due. The key of a pod would not do:
+  /// any change of the pod, such as the report of its failure, cancels the delay of that key.
+  private static final ObjectKey TIMER = new ObjectKey("", "timer");
+
   private final Map<String, Profile> profiles;
   private final Clock clock;
   private final ReconcileQueue wakeUps;
@@ -92,6 +98,7 @@ final class Scheduler {
       }
     } finally {
       updateWaitsForChanges();
+      setTimer();
       lock.unlock();
     }
   }
@@ -140,8 +147,13 @@ final class Scheduler {
     PodInfo pod = queued.pod();
     NodeInfo info = cluster.node(node).orElseThrow();
     List<PreBind> work = new ArrayList<>();
-    for (SchedulingPlugin plugin : profile.filters()) {
-      plugin.reserve(pod, info, cluster).ifPresent(work::add);
+    try {
+      for (SchedulingPlugin plugin : profile.filters()) {
+        plugin.reserve(pod, info, cluster).ifPresent(work::add);
+      }
+    } catch (SchedulingException e) {
+      work.forEach(PreBind::release);
+      throw e;
     }
     if (pod.nominatedNode().equals(node)) {
       var _ = cluster.nominations().remove(pod.uid());
@@ -156,12 +168,17 @@ final class Scheduler {
   private Step runPostFilters(QueuedPod queued, Decision.Unschedulable failure, Profile profile) {
     String message = failure.diagnosis().message();
     List<String> reasons = new ArrayList<>();
+    List<ApiWrite> writes = new ArrayList<>();
     boolean endsNomination = cluster.size() == 0;
     if (cluster.size() > 0) {
       for (PostFilter plugin : profile.postFilters()) {
         switch (plugin.postFilter(queued.pod(), failure, cluster)) {
           case PostFilter.Result.Preempts(Victims victims) -> {
             return preempt(queued, failure, victims);
+          }
+          case PostFilter.Result.Frees(String reason, ApiWrite write) -> {
+            reasons.add(reason);
+            writes.add(write);
           }
           case PostFilter.Result.Fails(String reason, boolean ends) -> {
             reasons.add(reason);
@@ -180,7 +197,8 @@ final class Scheduler {
     return new Step.ReportUnschedulable(
         queued,
         reasons.isEmpty() ? message : message + " " + String.join(", ", reasons),
-        endsNomination);
+        endsNomination,
+        List.copyOf(writes));
   }
 
   private Step preempt(QueuedPod queued, Decision.Unschedulable failure, Victims victims) {
@@ -209,14 +227,19 @@ final class Scheduler {
   }
 
   private void retryLater(QueuedPod queued) {
-    wakeAt(queue.addFailed(queued), queued.pod());
+    wakeAt(queue.addFailed(queued));
+  }
+
+  private void setTimer() {
+    queue.nextRetry().ifPresent(this::wakeAt);
+    suspended.nextDeadline().ifPresent(this::wakeAt);
   }
 
   /// Wakes a worker at a time, plus a small margin for a clock that is slowed down while it is
-  /// corrected.
-  private void wakeAt(Instant time, PodInfo pod) {
+  /// corrected. Only the earliest time is kept; [#next] then sets the timer again.
+  private void wakeAt(Instant time) {
     Duration delay = Duration.between(clock.instant(), time);
-    wakeUps.addAfter(pod.key(), delay.plus(delay.dividedBy(100)).plusMillis(1));
+    wakeUps.addAfter(TIMER, delay.plus(delay.dividedBy(100)).plusMillis(1));
   }
 
   /// Whether [#next] has something to do.
@@ -249,7 +272,7 @@ final class Scheduler {
       }
       suspended.add(step, seen);
       updateWaitsForChanges();
-      wakeAt(deadline, step.queued().pod());
+      wakeAt(deadline);
       return true;
     } finally {
       lock.unlock();
@@ -304,6 +327,7 @@ final class Scheduler {
       } else if (queue.release(uid, clock.instant())) {
         wakeUps.add(queued.pod().key());
       }
+      setTimer();
     } finally {
       lock.unlock();
     }

@@ -4,6 +4,7 @@ import io.binnacle.controllers.scheduler.framework.PreBind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Optional;
@@ -34,7 +35,10 @@ final class SuspendedSteps {
 
   /// Returns until when a step can wait.
   static Instant deadline(Step.Bind step) {
-    return step.queued().lastAttempt().plus(TIMEOUT);
+    return step.work().stream()
+        .flatMap(work -> work.deadline().stream())
+        .findFirst()
+        .orElseGet(() -> step.queued().lastAttempt().plus(TIMEOUT));
   }
 
   void add(Step.Bind step, long seen) {
@@ -47,6 +51,10 @@ final class SuspendedSteps {
         steps.stream().filter(next -> next.isOf(uid)).map(Suspended::step).findFirst();
     steps.removeIf(next -> next.isOf(uid));
     return removed;
+  }
+
+  Optional<Instant> nextDeadline() {
+    return steps.stream().map(next -> deadline(next.step())).min(Comparator.naturalOrder());
   }
 
   boolean isEmpty() {
