@@ -6,9 +6,6 @@ import io.binnacle.spi.value.ObjectValue;
 
 /// Makes pods from the `spec.template` of a workload.
 public final class PodTemplate {
-  /// The API server adds a random suffix of five characters, and shortens the rest to this length.
-  private static final int MAX_PREFIX = 58;
-
   private PodTemplate() {}
 
   /// Returns a pod without a name, which the API server generates.
@@ -16,22 +13,7 @@ public final class PodTemplate {
   /// @param template a `PodTemplateSpec`
   /// @param ownerName the name of the workload, with which the pod's name begins
   public static ObjectValue podOf(ObjectValue template, String ownerName, OwnerReference owner) {
-    String prefix = ownerName + "-";
-    return withMetadata(
-        template,
-        owner,
-        "generateName",
-        prefix.length() > MAX_PREFIX ? prefix.substring(0, MAX_PREFIX) : prefix);
-  }
-
-  /// Returns a pod with a name.
-  public static ObjectValue namedPodOf(ObjectValue template, String name, OwnerReference owner) {
-    return withMetadata(template, owner, "name", name);
-  }
-
-  private static ObjectValue withMetadata(
-      ObjectValue template, OwnerReference owner, String nameField, String name) {
-    ObjectValue.Builder metadata = ObjectValue.builder().put(nameField, name);
+    ObjectValue.Builder metadata = ObjectValue.builder().put("generateName", ownerName + "-");
     for (String field : new String[] {"labels", "annotations", "finalizers"}) {
       template.at("metadata", field).ifPresent(value -> metadata.put(field, value));
     }

@@ -51,14 +51,18 @@ record PodIdentity(StatefulSetSpec spec, int ordinal) {
   /// @param revision the name of the revision that has the template
   ObjectValue podOf(ObjectValue template, String revision) {
     ObjectValue pod =
-        PodTemplate.namedPodOf(
+        PodTemplate.podOf(
                 template,
-                podName(),
+                ObjectMeta.name(spec.set()),
                 OwnerReference.controller(StatefulSetController.KIND, spec.set()))
+            .withAt(Value.of(podName()), "metadata", "name")
             .withAt(Value.of(revision), "metadata", "labels", REVISION_LABEL)
             .withAt(Value.of(podName()), "spec", "hostname");
     String service = spec.set().text("spec", "serviceName").orElse("");
-    return applyTo(service.isEmpty() ? pod : pod.withAt(Value.of(service), "spec", "subdomain"));
+    return applyTo(
+        service.isEmpty()
+            ? pod.withoutAt("spec", "subdomain")
+            : pod.withAt(Value.of(service), "spec", "subdomain"));
   }
 
   /// Returns a pod with the labels and volumes of this identity; the pod itself if it has them.

@@ -29,11 +29,15 @@ record PodReconciliation(
   /// The maximum number of pods that one reconciliation creates.
   private static final int MAX_CREATIONS = 500;
 
-  void advance() throws SpiException, InterruptedException {
+  /// @return the pod that the rolling update has deleted
+  Optional<ObjectValue> advance() throws SpiException, InterruptedException {
     boolean mayReplace = spec.isOrdered() ? advanceInOrder() : advanceInParallel();
-    if (mayReplace && spec.isRollingUpdate()) {
-      replaceOutdated();
+    Optional<ObjectValue> outdated =
+        mayReplace && spec.isRollingUpdate() ? nextOutdated() : Optional.empty();
+    if (outdated.isPresent()) {
+      control.delete(outdated.get());
     }
+    return outdated;
   }
 
   /// Creates pods in ascending order, each after the one before it is available; then deletes
@@ -109,7 +113,7 @@ record PodReconciliation(
   private boolean ensure(int ordinal) throws SpiException {
     Optional<ObjectValue> pod = pod(ordinal);
     if (pod.isEmpty()) {
-      control.create(ordinal, spec.keepsOldTemplate(ordinal) ? current : update);
+      control.create(ordinal, spec.isCreatedFromOldTemplate(ordinal) ? current : update);
       return false;
     }
     if (Pods.hasEnded(pod.get())) {
@@ -130,21 +134,21 @@ record PodReconciliation(
         && !ObjectMeta.isBeingDeleted(pod);
   }
 
-  /// Deletes the last pod with an old template, unless one after it is not available yet.
-  private void replaceOutdated() throws SpiException {
+  /// Returns the last pod with an old template, unless one after it is not available yet.
+  private Optional<ObjectValue> nextOutdated() {
     for (int ordinal : spec.ordinals().reversed()) {
       Optional<ObjectValue> pod = pod(ordinal);
       if (pod.isEmpty() || spec.keepsOldTemplate(ordinal)) {
-        return;
+        break;
       }
       boolean isOutdated = !PodIdentity.revisionOf(pod.get()).equals(update.name());
       if (isOutdated && !ObjectMeta.isBeingDeleted(pod.get())) {
-        control.delete(pod.get());
-        return;
+        return pod;
       }
       if (!isAvailable(pod.get())) {
-        return;
+        break;
       }
     }
+    return Optional.empty();
   }
 }

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.statefulset;
 
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ControllerRefManager;
-import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.PluginContext;
@@ -120,13 +120,16 @@ final class StatefulSetController implements Controller {
     Instant now = clock.instant();
     StatefulSetStatus status = new StatefulSetStatus(spec, pods.values(), now);
     ObjectValue updated = status.update(current, update);
-    if (!updated.equals(set)) {
-      var _ = client.update(RESOURCE, "status", updated);
-    }
+    ObjectValue written = updated.equals(set) ? set : client.update(RESOURCE, "status", updated);
     if (!ObjectMeta.isBeingDeleted(set)) {
       StatefulPods control =
           new StatefulPods(client, spec, new VolumeClaims(client, spec, volumeClaims));
-      new PodReconciliation(spec, pods, current, update.revision(), control, now).advance();
+      Optional<ObjectValue> replaced =
+          new PodReconciliation(spec, pods, current, update.revision(), control, now).advance();
+      if (replaced.map(PodIdentity::revisionOf).equals(Optional.of(current.name()))) {
+        // A pod that disappears at once would otherwise come back with the old template.
+        var _ = client.update(RESOURCE, "status", StatefulSetStatus.withOneLessCurrent(written));
+      }
     }
     deleteUnused(spec, revisions, List.of(current, update.revision()), pods, client);
     return status

@@ -55,12 +55,22 @@ record StatefulSetSpec(ObjectValue set) {
         < FieldValues.number(set, "spec", "updateStrategy", "rollingUpdate", "partition");
   }
 
+  /// Whether a missing pod is created from the old template. Without `rollingUpdate` there is no
+  /// partition, and the status shows which pods the rollout has not reached.
+  boolean isCreatedFromOldTemplate(int ordinal) {
+    return isRollingUpdate() && set.object("spec", "updateStrategy", "rollingUpdate").isEmpty()
+        ? ordinal - firstOrdinal() < FieldValues.number(set, "status", "currentReplicas")
+        : keepsOldTemplate(ordinal);
+  }
+
   int minReadySeconds() {
     return FieldValues.number(set, "spec", "minReadySeconds");
   }
 
+  /// Returns how many unused revisions to keep. A negative `revisionHistoryLimit` keeps all.
   int historyLimit() {
-    return set.integer("spec", "revisionHistoryLimit").map(Long::intValue).orElse(10);
+    int limit = set.integer("spec", "revisionHistoryLimit").map(Long::intValue).orElse(10);
+    return limit < 0 ? Integer.MAX_VALUE : limit;
   }
 
   List<ObjectValue> claimTemplates() {

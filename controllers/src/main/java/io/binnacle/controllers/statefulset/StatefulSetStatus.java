@@ -2,9 +2,11 @@ package io.binnacle.controllers.statefulset;
 
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
+import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
@@ -39,6 +41,12 @@ record StatefulSetStatus(StatefulSetSpec spec, Collection<ObjectValue> pods, Ins
         .put("updateRevision", newest)
         .put("collisionCount", update.collisions());
     return spec.set().with("status", status.build());
+  }
+
+  /// Returns a StatefulSet whose status no longer counts one pod of the current revision.
+  static ObjectValue withOneLessCurrent(ObjectValue set) {
+    int remaining = FieldValues.number(set, "status", "currentReplicas") - 1;
+    return set.withAt(Value.of(Math.max(0, remaining)), "status", "currentReplicas");
   }
 
   /// Sets a number; the API leaves out those that are 0.

@@ -2,6 +2,7 @@ package io.binnacle.controllers.statefulset;
 
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -67,6 +68,7 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer info
         .with("apiVersion", Value.of("v1"))
         .with("kind", Value.of("PersistentVolumeClaim"))
         .withAt(Value.of(spec.claimName(template, ordinal)), "metadata", "name")
+        .withAt(Value.of(ObjectMeta.namespace(spec.set())), "metadata", "namespace")
         .withAt(labels.build(), "metadata", "labels")
         .without("status");
   }
@@ -103,19 +105,22 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer info
         continue; // It was created just now, with its owners.
       }
       ObjectValue assigned = owners.applyTo(claim.get());
-      if (assigned.equals(claim.get())) {
-        continue;
-      }
-      if (owners.hasOtherController(claim.get())) {
+      boolean isChanged = !assigned.equals(claim.get());
+      // As in Kubernetes, a conflict is not reported again for a running pod.
+      if (owners.hasOtherController(claim.get())
+          && (isChanged || Pods.phase(pod).equals("Pending"))) {
         client.recordEvent(
             spec.set(),
             EventType.WARNING,
             "ConflictingController",
-            "PersistentVolumeClaim %s has a conflicting OwnerReference that acts as a managing"
+            // The misspelling is in the message of Kubernetes.
+            "PersistentVolumeClaim %s has a conflicting OwnerReference that acts as a manging"
                     .formatted(ObjectMeta.name(claim.get()))
                 + " controller, the retention policy is ignored for this claim");
       }
-      var _ = client.update(RESOURCE, "", assigned);
+      if (isChanged) {
+        var _ = client.update(RESOURCE, "", assigned);
+      }
     }
   }
 }

@@ -121,6 +121,7 @@ class StatefulSetControllerTest {
     awaitPods("db-1 v1");
     remains("one pod until it is ready", () -> pods().size() == 1);
     ObjectValue pod = cluster.get(Pods.RESOURCE, "db-1");
+    assertThat(pod.text("metadata", "generateName")).contains("db-");
     assertThat(pod.text("spec", "hostname")).contains("db-1");
     assertThat(pod.text("spec", "subdomain")).contains("data");
     assertThat(ObjectMeta.labels(pod).text("statefulset.kubernetes.io/pod-name")).contains("db-1");
@@ -347,5 +348,52 @@ class StatefulSetControllerTest {
                 .has("statefulset.kubernetes.io/pod-name"));
     assertThat(OwnerReference.controllerOf(cluster.get(Pods.RESOURCE, "db-00"))).isEmpty();
     assertThat(OwnerReference.controllerOf(cluster.get(Pods.RESOURCE, "other-1"))).isEmpty();
+  }
+
+  @Test
+  void doesNotSpreadAStuckRolloutWithoutAPartition() {
+    var _ = create("v1", 3, "updateStrategy: {type: RollingUpdate}");
+    awaitRunning("db-0 v1", "db-1 v1", "db-2 v1");
+    setImage("v2");
+    assertThat(pods()).containsExactly("db-0 v1", "db-1 v1", "db-2 v2");
+
+    cluster.delete(Pods.RESOURCE, "db-0", "gracePeriodSeconds: 0");
+    assertThat(pods()).containsExactly("db-0 v1", "db-1 v1", "db-2 v2");
+    awaitRunning("db-0 v2", "db-1 v2", "db-2 v2");
+  }
+
+  @Test
+  void keepsAllRevisionsIfTheLimitIsNegative() {
+    var _ = create("v1", 0, "revisionHistoryLimit: -1");
+    setImage("v2");
+    setImage("v3");
+    assertThat(cluster.list(RevisionHistory.RESOURCE)).hasSize(3);
+  }
+
+  @Test
+  void createsClaimsInTheNamespaceOfTheSet() {
+    var _ = create("v1", 1, CLAIMS.replace("name: disk", "name: disk, namespace: other"));
+    assertThat(claims()).containsExactly("disk-db-0");
+    assertThat(pods()).containsExactly("db-0 v1");
+  }
+
+  @Test
+  void reportsAClaimThatAlreadyHasAnotherController() {
+    var _ =
+        cluster.create(
+            VolumeClaims.RESOURCE,
+            """
+            metadata:
+              name: disk-db-0
+              ownerReferences: [{apiVersion: v1, kind: Secret, name: a, uid: a, controller: true}]
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            """);
+    var _ = create("v1", 1, CLAIMS + "persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}");
+    eventually(
+        "the conflict is reported",
+        () ->
+            cluster.list(GroupVersionResource.core("events")).stream()
+                .anyMatch(event -> event.hasTextAt("ConflictingController", "reason")));
+    assertThat(ownersOf("disk-db-0")).containsExactly("a");
   }
 }
