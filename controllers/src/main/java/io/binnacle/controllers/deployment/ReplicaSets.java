@@ -2,6 +2,7 @@ package io.binnacle.controllers.deployment;
 
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.TemplateComparison;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -32,11 +33,14 @@ record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
     old = List.copyOf(old);
   }
 
-  /// Finds the current one among the ReplicaSets of a Deployment; of several, the oldest.
+  /// Finds the current one among the ReplicaSets of a Deployment. Of several with the same
+  /// template, the one with the latest revision has the pods; if that is a tie, the oldest wins.
   static ReplicaSets of(ObjectValue deployment, List<ObjectValue> owned) {
     List<ObjectValue> byAge = owned.stream().sorted(BY_AGE).toList();
     Optional<ObjectValue> current =
-        byAge.stream().filter(replicaSet -> hasTemplateOf(deployment, replicaSet)).findFirst();
+        byAge.stream()
+            .filter(replicaSet -> hasTemplateOf(deployment, replicaSet))
+            .min(Comparator.comparingLong(Revisions::of).reversed().thenComparing(BY_AGE));
     return new ReplicaSets(
         current,
         byAge.stream().filter(replicaSet -> !Optional.of(replicaSet).equals(current)).toList());
@@ -45,7 +49,7 @@ record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
   /// Whether a ReplicaSet has the template of a Deployment. Compares the templates and not their
   /// hashes: other versions of Kubernetes compute other hashes.
   static boolean hasTemplateOf(ObjectValue deployment, ObjectValue replicaSet) {
-    return template(replicaSet).equals(template(deployment));
+    return TemplateComparison.isSame(template(replicaSet), template(deployment));
   }
 
   /// Returns the template of a Deployment or a ReplicaSet, without the label that differs between

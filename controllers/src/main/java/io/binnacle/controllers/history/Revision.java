@@ -2,8 +2,7 @@ package io.binnacle.controllers.history;
 
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.SortedJson;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NullValue;
+import io.binnacle.controllers.pod.TemplateComparison;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -52,27 +51,9 @@ public record Revision(ObjectValue object) {
     return workload.withAt(template(), "spec", "template");
   }
 
-  /// Whether the template is that of the workload. Nulls do not count: Kubernetes before 1.34 wrote
-  /// a `creationTimestamp` without a value.
+  /// Whether the template is that of the workload.
   public boolean isTemplateOf(ObjectValue workload) {
-    return withoutNulls(template())
-        .equals(withoutNulls(workload.object("spec", "template").orElse(ObjectValue.empty())));
-  }
-
-  private static Value withoutNulls(Value value) {
-    return switch (value) {
-      case ObjectValue members -> {
-        ObjectValue.Builder kept = ObjectValue.builder(members.size());
-        for (int i = 0; i < members.size(); i++) {
-          if (members.valueAt(i) != NullValue.NULL) {
-            kept.append(members.nameAt(i), withoutNulls(members.valueAt(i)));
-          }
-        }
-        yield kept.build();
-      }
-      case ListValue list ->
-          new ListValue(list.items().stream().map(Revision::withoutNulls).toList());
-      default -> value;
-    };
+    return TemplateComparison.isSame(
+        template(), workload.object("spec", "template").orElse(ObjectValue.empty()));
   }
 }

@@ -61,4 +61,13 @@ class RevisionTest {
     assertThat(revision.isTemplateOf(changed)).isFalse();
     assertThat(revision.restore(changed)).isEqualTo(WORKLOAD);
   }
+
+  @Test
+  void ignoresTheNotationOfQuantities() {
+    String workload = "spec: {template: {spec: {overhead: {memory: '%s'}}}}";
+    ObjectValue data = Revision.dataOf(TestCluster.parse(workload.formatted("1Ki")));
+    Revision revision = new Revision(ObjectValue.of("data", data));
+
+    assertThat(revision.isTemplateOf(TestCluster.parse(workload.formatted("1024")))).isTrue();
+  }
 }

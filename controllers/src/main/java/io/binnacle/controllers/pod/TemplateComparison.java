@@ -1,0 +1,74 @@
+package io.binnacle.controllers.pod;
+
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Compares pod templates by meaning, like `Semantic.DeepEqual` in Kubernetes, so that a change of
+/// notation replaces no pods.
+public final class TemplateComparison {
+  /// The maps whose values are quantities.
+  private static final Set<String> RESOURCE_LISTS = Set.of("limits", "requests", "overhead");
+
+  /// The other quantities, by the field that contains them.
+  private static final Map<String, String> QUANTITIES =
+      Map.of("emptyDir", "sizeLimit", "resourceFieldRef", "divisor");
+
+  /// The objects that mean nothing when they are empty, unlike `emptyDir: {}`.
+  private static final Set<String> METADATA = Set.of("metadata", "labels", "annotations");
+
+  private TemplateComparison() {}
+
+  /// Whether two `PodTemplateSpec`s describe the same pods.
+  public static boolean isSame(ObjectValue template, ObjectValue other) {
+    return isSame("", "", template, other);
+  }
+
+  private static boolean isSame(String parent, String name, Value one, Value other) {
+    if (one.equals(other)) {
+      return true;
+    }
+    return switch (one) {
+      case ObjectValue first when other instanceof ObjectValue second ->
+          Stream.concat(first.names().stream(), second.names().stream().filter(n -> !first.has(n)))
+              .allMatch(n -> isSame(name, n, memberOf(first, n), memberOf(second, n)));
+      case ListValue first when other instanceof ListValue second ->
+          first.items().size() == second.items().size()
+              && IntStream.range(0, first.items().size())
+                  .allMatch(i -> isSame(parent, name, first.items().get(i), second.items().get(i)));
+      case TextValue first when other instanceof TextValue second ->
+          (RESOURCE_LISTS.contains(parent) || name.equals(QUANTITIES.get(parent)))
+              && isSameQuantity(first.text(), second.text());
+      default -> isUnset(name, one) && isUnset(name, other);
+    };
+  }
+
+  private static Value memberOf(ObjectValue object, String name) {
+    return object.get(name).orElse(NullValue.NULL);
+  }
+
+  private static boolean isSameQuantity(String one, String other) {
+    return Quantity.parse(one)
+        .flatMap(first -> Quantity.parse(other).map(second -> first.compareTo(second) == 0))
+        .orElse(false);
+  }
+
+  /// Null counts as unset: Kubernetes before 1.34 wrote `creationTimestamp: null` into revisions.
+  private static boolean isUnset(String name, Value value) {
+    return switch (value) {
+      case NullValue _ -> true;
+      case ListValue list -> list.items().isEmpty();
+      case ObjectValue object ->
+          METADATA.contains(name)
+              && object.names().stream().allMatch(n -> isUnset(n, memberOf(object, n)));
+      default -> false;
+    };
+  }
+}
