@@ -72,7 +72,7 @@ final class JobReconciliation {
         decided.isPresent() || ObjectMeta.isBeingDeleted(job)
             ? new PodPlan.Keep()
             : PodPlan.of(state, retried, backoff, now);
-    PodChanges changes = decided.isPresent() ? deleteActive() : execute(plan);
+    PodChanges changes = decided.isPresent() ? deleteActive(decided.get()) : execute(plan);
     // A Job whose pods could not be deleted must not end yet.
     Optional<JobOutcome> outcome =
         decided.isPresent()
@@ -89,21 +89,24 @@ final class JobReconciliation {
     return hasEnded || outcome.isPresent() ? new Result.Done() : next(plan);
   }
 
-  private PodChanges deleteActive() throws InterruptedException {
-    return PodChanges.delete(state.active(), state.active(), podControl::delete);
+  /// The remaining pods of a failed Job count as failed; those of a successful Job do not.
+  private PodChanges deleteActive(JobOutcome outcome) throws InterruptedException {
+    return PodChanges.delete(
+        state.active(),
+        state.active(),
+        outcome.isSuccess() ? this::deleteUncounted : podControl::delete);
+  }
+
+  /// Removes the finalizer first, so that no later reconciliation counts the pod as failed.
+  private void deleteUncounted(ObjectValue pod) throws SpiException {
+    TrackingFinalizer.remove(pod, client);
+    podControl.delete(pod);
   }
 
   private PodChanges execute(PodPlan plan) throws InterruptedException {
     return switch (plan) {
       case PodPlan.Delete(List<ObjectValue> pods) ->
-          PodChanges.delete(
-              state.active(),
-              pods,
-              pod -> {
-                // Without the finalizer the pod does not count as failed.
-                TrackingFinalizer.remove(pod, client);
-                podControl.delete(pod);
-              });
+          PodChanges.delete(state.active(), pods, this::deleteUncounted);
       case PodPlan.Create(List<Optional<Integer>> indexes) -> {
         JobPodTemplate template = new JobPodTemplate(state, retried);
         yield PodChanges.create(
