@@ -12,9 +12,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Finds claims, volumes, StorageClasses, pods and nodes, also by their relations to each other.
 final class StorageObjects {
+  /// Indexes the unbound claims of all classes. No StorageClass can have this name.
+  private static final String ANY_CLASS = "*";
+
   private static final Function<ObjectValue, List<String>> VOLUME_OF_CLAIM =
       StorageObjects::volumeOfClaim;
   private static final Function<ObjectValue, List<String>> CLASS_OF_UNBOUND_CLAIM =
@@ -64,7 +68,7 @@ final class StorageObjects {
   private static List<String> classOfUnboundClaim(ObjectValue claim) {
     return StorageFields.hasAnnotation(claim, StorageFields.BIND_COMPLETED)
         ? List.of()
-        : List.of(StorageFields.classOfClaim(claim));
+        : Stream.of(StorageFields.classOfClaim(claim), ANY_CLASS).distinct().toList();
   }
 
   private static List<String> classOfAvailableVolume(ObjectValue volume) {
@@ -97,6 +101,11 @@ final class StorageObjects {
   /// Returns the claims that name a volume.
   List<ObjectValue> claimsOnVolume(String name) {
     return claimsByVolume.get(name);
+  }
+
+  /// Returns all claims that have never been bound.
+  List<ObjectValue> unboundClaims() {
+    return unboundClaimsByClass.get(ANY_CLASS);
   }
 
   /// Returns the claims of a class that have never been bound.

@@ -8,10 +8,12 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,10 +22,20 @@ import java.util.Optional;
 /// Binds claims and volumes to each other. It reconciles claims, whose keys have a namespace, and
 /// volumes, whose keys have none.
 final class VolumeBinder implements Controller {
+  /// The key whose reconciliation queues all unbound claims, in case a trigger has missed one.
+  private static final ObjectKey RETRY = new ObjectKey("", "");
+
+  /// The period of kube-controller-manager.
+  private static final Duration RETRY_AFTER_CHANGE = Duration.ofSeconds(15);
+
+  /// While no storage object changes, a retry rarely has a different result.
+  private static final Duration RETRY_WHEN_QUIET = Duration.ofMinutes(5);
+
   private final StorageObjects objects;
   private final ClaimBinder binder;
   private final VolumeReclaimer reclaimer;
   private final WaitReports reports = new WaitReports();
+  private Optional<ReconcileQueue> queue = Optional.empty();
 
   VolumeBinder(VolumeBinderPlugin.Settings settings, PluginContext context) {
     objects = new StorageObjects(context);
@@ -31,6 +43,11 @@ final class VolumeBinder implements Controller {
     reclaimer =
         new VolumeReclaimer(
             objects, new VolumeRecycler(objects, context.clock()), settings.simulatedVolumes());
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue reconcileQueue) {
+    queue = Optional.of(reconcileQueue);
   }
 
   @Override
@@ -42,23 +59,28 @@ final class VolumeBinder implements Controller {
         new ChangeTrigger(Pods.RESOURCE, this::storageOfPod));
   }
 
+  private void scheduleRetry() {
+    queue.ifPresent(keys -> keys.addAfter(RETRY, RETRY_AFTER_CHANGE));
+  }
+
   private List<ObjectKey> claimAndVolumes(ObjectValue claim) {
+    scheduleRetry();
     ObjectKey key = ObjectMeta.key(claim);
     List<ObjectKey> keys = keysOf(objects.volumesOfClaim(key));
     keys.add(key);
     return keys;
   }
 
-  /// Returns a volume and the claims that refer to it; when it becomes available, also the claims
+  /// Returns a volume and the claims that refer to it; while it is available, also the claims
   /// that it could be bound to.
   private Collection<ObjectKey> volumeAndClaims(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    scheduleRetry();
     ObjectValue volume = after.or(() -> before).orElseThrow();
     List<ObjectKey> keys = keysOf(objects.claimsOnVolume(ObjectMeta.name(volume)));
     keys.add(ObjectMeta.key(volume));
     StorageFields.claimOf(volume).ifPresent(keys::add);
-    if (after.filter(VolumeBinder::isAvailable).isPresent()
-        && before.filter(VolumeBinder::isAvailable).isEmpty()) {
+    if (after.filter(VolumeBinder::isAvailable).isPresent()) {
       objects.unboundClaims(StorageFields.classOfVolume(volume)).stream()
           .filter(claim -> VolumeMatch.isAvailableTo(volume, claim))
           .map(ObjectMeta::key)
@@ -76,6 +98,7 @@ final class VolumeBinder implements Controller {
   }
 
   private List<ObjectKey> claimsOfClass(ObjectValue storageClass) {
+    scheduleRetry();
     List<ObjectKey> keys = keysOf(objects.unboundClaims(ObjectMeta.name(storageClass)));
     if (StorageObjects.isDefault(storageClass)) {
       keys.addAll(keysOf(objects.unboundClaims("")));
@@ -99,6 +122,9 @@ final class VolumeBinder implements Controller {
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+    if (key.equals(RETRY)) {
+      return retryUnboundClaims();
+    }
     StorageWrites writes = new StorageWrites(client, reports);
     boolean isClaim = !key.namespace().isEmpty();
     Optional<ObjectValue> found = isClaim ? objects.claim(key) : objects.volume(key.name());
@@ -111,5 +137,11 @@ final class VolumeBinder implements Controller {
       return new Result.Done();
     }
     return reclaimer.reconcile(found.get(), writes);
+  }
+
+  private Result retryUnboundClaims() {
+    List<ObjectKey> unbound = keysOf(objects.unboundClaims());
+    queue.ifPresent(keys -> unbound.forEach(keys::add));
+    return unbound.isEmpty() ? new Result.Done() : new Result.Again(RETRY_WHEN_QUIET);
   }
 }

@@ -3,10 +3,15 @@ package io.binnacle.controllers.volumebinder;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VolumeBinderTest {
   private static final GroupVersionResource CLAIMS = StorageFields.CLAIMS;
@@ -172,5 +179,46 @@ class VolumeBinderTest {
     return Stream.of(CLAIMS, VOLUMES, EVENTS)
         .flatMap(r -> storage.cluster().list(r).stream())
         .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1G, fast", "1Gi, typo"})
+  void bindsAWaitingClaimWhenAVolumeIsCorrected(String size, String storageClass) {
+    storage.createVolume("disk", size, "storageClassName: " + storageClass);
+    var _ = storage.createClaim("data", "1Gi", "storageClassName: fast");
+    assertThat(storage.phase(CLAIMS, "data")).isEqualTo("Pending");
+
+    String correction = "spec: {storageClassName: fast, capacity: {storage: 1Gi}}";
+    var _ = storage.cluster().patch(VOLUMES, "disk", "", correction);
+
+    assertThat(storage.phase(CLAIMS, "data")).isEqualTo("Bound");
+  }
+
+  /// The binding of a pod is not a trigger, so only the retry notices it.
+  @Test
+  void retriesUnboundClaimsPeriodically() throws SpiException {
+    TestCluster cluster = storage.cluster();
+    storage.createClass("late", "example.com/disk", "volumeBindingMode: WaitForFirstConsumer");
+    var _ = storage.createClaim("data", "1Gi", "storageClassName: late");
+    for (String name : List.of("a", "b")) {
+      var _ =
+          cluster.create(
+              Pods.RESOURCE,
+              """
+              metadata: {name: %s}
+              spec:
+                containers: [{name: main, image: none}]
+                volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+              """
+                  .formatted(name));
+    }
+    cluster.advance(Duration.ofMinutes(1));
+    ObjectValue binding = TestCluster.parse("{metadata: {name: a}, target: {name: node}}");
+    var _ =
+        cluster.client().create(Pods.RESOURCE, new ObjectKey("default", "a"), "binding", binding);
+
+    cluster.advance(Duration.ofMinutes(5));
+
+    storage.awaitEvent("data", "WaitForPodScheduled", "waiting for pod b to be scheduled");
   }
 }
