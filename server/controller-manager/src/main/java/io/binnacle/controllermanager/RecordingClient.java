@@ -3,6 +3,7 @@ package io.binnacle.controllermanager;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -10,6 +11,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The client that one controller uses. Adds the controller's writes to its [WriteExpectations] and
@@ -139,6 +141,12 @@ final class RecordingClient implements ControllerClient {
   public List<ObjectValue> fetchAll(
       GroupVersionResource resource, String namespace, String labelSelector) throws ApiFailure {
     return requests.fetchAll(resource, namespace, labelSelector);
+  }
+
+  @Override
+  public ObjectValue fetchPath(List<String> segments, Map<String, String> parameters)
+      throws ApiFailure {
+    return requests.fetchPath(segments, parameters);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Reads and writes API objects through the server's ordinary pipeline: authorized, admitted and
@@ -91,6 +92,17 @@ public interface ControllerClient extends ObjectReader {
   /// @since 1.2
   default List<ObjectValue> fetchAll(
       GroupVersionResource resource, String namespace, String labelSelector) throws ApiFailure {
+    throw new UnsupportedOperationException("this client only reads the cache");
+  }
+
+  /// Sends a GET request with query parameters, for example for discovery or for one page of a
+  /// list. Unlike [#fetch], it fails for status 404, with the server's message.
+  ///
+  /// @param segments the segments of the path, e.g. `apis`, `apps` and `v1`
+  /// @param parameters the query parameters; those with an empty value are omitted
+  /// @since 1.3
+  default ObjectValue fetchPath(List<String> segments, Map<String, String> parameters)
+      throws ApiFailure {
     throw new UnsupportedOperationException("this client only reads the cache");
   }
 

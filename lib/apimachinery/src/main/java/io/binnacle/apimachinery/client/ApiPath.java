@@ -19,6 +19,14 @@ public final class ApiPath {
 
   private ApiPath() {}
 
+  public static String of(List<String> segments) throws ApiFailure {
+    StringBuilder path = new StringBuilder();
+    for (String text : segments) {
+      path.append(segment("path segment", text));
+    }
+    return path.toString();
+  }
+
   /// @param namespace empty for a cluster-scoped resource, or for all namespaces
   public static String ofCollection(GroupVersionResource resource, String namespace)
       throws ApiFailure {

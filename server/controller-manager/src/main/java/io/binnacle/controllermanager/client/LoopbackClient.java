@@ -10,6 +10,7 @@ import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The server's client for its own API: reads objects from the watch cache and writes them through
@@ -152,6 +154,16 @@ public final class LoopbackClient implements ControllerClient {
       }
     }
     return fetched;
+  }
+
+  @Override
+  public ObjectValue fetchPath(List<String> segments, Map<String, String> parameters)
+      throws ApiFailure {
+    Map<String, List<String>> query =
+        parameters.entrySet().stream()
+            .filter(parameter -> !parameter.getValue().isEmpty())
+            .collect(Collectors.toMap(Map.Entry::getKey, entry -> List.of(entry.getValue())));
+    return read(ApiPath.of(segments), new Query(query));
   }
 
   private ObjectValue read(String path, Query query) throws ApiFailure {
