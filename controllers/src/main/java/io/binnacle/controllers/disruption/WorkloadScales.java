@@ -1,12 +1,12 @@
 package io.binnacle.controllers.disruption;
 
 import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.meta.KindNames;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -97,13 +97,7 @@ final class WorkloadScales {
   private Optional<Scale> fetchScale(
       OwnerReference owner, String namespace, ControllerClient client) throws SpiException {
     GroupVersionResource resource =
-        context.apiResources().stream()
-            .filter(
-                served ->
-                    served.address().group().equals(owner.kind().group())
-                        && served.kind().equals(owner.kind().kind()))
-            .findFirst()
-            .map(ApiResource::address)
+        KindNames.resourceOf(owner.kind(), context.apiResources())
             .orElseThrow(
                 () ->
                     failure(

@@ -11,21 +11,25 @@ import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// Deletes objects whose owners are gone, and removes the finalizers `foregroundDeletion` and
 /// `orphan` when the dependents of an object have been deleted or released.
 ///
-/// The keys that it reconciles are those of [GraphNode#queueKey].
+/// The keys that it reconciles are those of [GraphNode#queueKey], and the names of aggregated API
+/// groups, which have no slash.
 final class GarbageCollector implements Controller, Lifecycle {
   /// The key whose reconciliation reads the served kinds again.
   private static final ObjectKey SERVED_KINDS = new ObjectKey("", "");
@@ -36,6 +40,7 @@ final class GarbageCollector implements Controller, Lifecycle {
   private final AbsentOwners absent = new AbsentOwners();
   private final OwnerGraph graph;
   private final ServedKinds kinds;
+  private final AggregatedKinds aggregated;
   private final OwnerLookup owners;
   private final CustomKinds customKinds;
 
@@ -48,13 +53,20 @@ final class GarbageCollector implements Controller, Lifecycle {
     this.graph = new OwnerGraph(node -> enqueue(node.queueKey()));
     this.kinds =
         new ServedKinds(context::apiResources, context.objects(), REMOVAL_TIMEOUT, graph, absent);
-    this.owners = new OwnerLookup(graph, kinds, absent);
+    Informer apiServices = context.informer(AggregatedKinds.API_SERVICES);
+    this.aggregated =
+        new AggregatedKinds(() -> apiServices.list(""), this::isLocal, graph);
+    this.owners = new OwnerLookup(graph, kinds, aggregated, absent);
     this.customKinds = new CustomKinds(context);
   }
 
   @Override
   public void setQueue(ReconcileQueue reconcileQueue) {
     queue = Optional.of(reconcileQueue);
+  }
+
+  private boolean isLocal(String kind) {
+    return kinds.find(kind).isPresent();
   }
 
   private void enqueue(ObjectKey key) {
@@ -79,7 +91,14 @@ final class GarbageCollector implements Controller, Lifecycle {
             (before, after) -> {
               customKinds.changed(before, after);
               return List.of(SERVED_KINDS);
-            }));
+            }),
+        new ChangeTrigger(
+            AggregatedKinds.API_SERVICES,
+            (before, after) ->
+                Stream.concat(before.stream(), after.stream())
+                    .flatMap(apiService -> AggregatedKinds.groupOf(apiService).stream())
+                    .map(group -> new ObjectKey("", group))
+                    .toList()));
   }
 
   /// More than upstream's 20, since each deletion mostly waits for the store.
@@ -93,6 +112,9 @@ final class GarbageCollector implements Controller, Lifecycle {
       throws SpiException, InterruptedException {
     if (key.equals(SERVED_KINDS)) {
       return refreshKinds();
+    }
+    if (!key.name().contains("/")) {
+      return pollGroup(key.name(), client);
     }
     kinds.awaitSync();
     Optional<GraphNode> node = graph.find(key);
@@ -118,25 +140,40 @@ final class GarbageCollector implements Controller, Lifecycle {
 
   private Result refreshKinds() throws SpiException {
     if (kinds.refresh()) {
-      Set<ObjectKey> retried = Set.copyOf(withUnknownOwner);
-      withUnknownOwner.removeAll(retried);
-      retried.forEach(this::enqueue);
+      retryUnknownOwners();
     }
     return customKinds.areServed()
         ? new Result.Done()
         : new Result.Again(CustomKinds.SERVING_DELAY);
   }
 
+  private Result pollGroup(String group, ControllerClient client) {
+    if (aggregated.poll(group, client)) {
+      retryUnknownOwners();
+    }
+    return aggregated.isRegistered(group)
+        ? new Result.Again(AggregatedKinds.POLL_PERIOD)
+        : new Result.Done();
+  }
+
+  private void retryUnknownOwners() {
+    Set<ObjectKey> retried = Set.copyOf(withUnknownOwner);
+    withUnknownOwner.removeAll(retried);
+    retried.forEach(this::enqueue);
+  }
+
   /// Deletes an object if none of its owners exists.
   private Result check(GraphNode node, ControllerClient client) throws SpiException {
+    // Added before the lookup, so that a kind that appears during the lookup causes a retry.
+    withUnknownOwner.add(node.queueKey());
     Map<OwnerReference, OwnerState> states = new LinkedHashMap<>();
     for (OwnerReference reference : node.owners()) {
       states.put(reference, owners.stateOf(node, reference, client));
     }
     if (states.containsValue(OwnerState.UNKNOWN)) {
-      withUnknownOwner.add(node.queueKey());
       return new Result.Done();
     }
+    withUnknownOwner.remove(node.queueKey());
     switch (Verdict.of(states, graph.hasDependents(node.uid()), node.deletionPolicy())) {
       case Verdict.Keep() -> {}
       case Verdict.Release(Set<String> released) ->
@@ -150,8 +187,16 @@ final class GarbageCollector implements Controller, Lifecycle {
       }
     }
     return states.containsValue(OwnerState.UNOBSERVED)
-        ? new Result.Again(OBSERVATION_DELAY)
+        ? new Result.Again(observationDelay(node))
         : new Result.Done();
+  }
+
+  /// An aggregated owner reaches the graph only with the next poll, if it can be listed at all.
+  private Duration observationDelay(GraphNode node) {
+    return node.owners().stream()
+            .anyMatch(owner -> aggregated.find(graph.kindOf(owner)).isPresent())
+        ? AggregatedKinds.POLL_PERIOD
+        : OBSERVATION_DELAY;
   }
 
   /// Whether an object that blocks its owner's deletion may wait for that deletion itself.
@@ -169,7 +214,9 @@ final class GarbageCollector implements Controller, Lifecycle {
             graph.dependentsOf(owner.uid()), dependent -> writes.release(dependent, released))
         .check();
     // A dependent that keeps its reference is deleted as soon as it appears in the graph.
-    for (Kind kind : kinds.possiblyIncomplete(customKinds::hasConversionWebhook)) {
+    List<Kind> incomplete = new ArrayList<>(aggregated.collectable(client));
+    incomplete.addAll(kinds.possiblyIncomplete(customKinds::hasConversionWebhook));
+    for (Kind kind : incomplete) {
       ConcurrentCalls.forEach(
               fetchDependents(owner, kind, client),
               dependent -> writes.release(dependent, released))

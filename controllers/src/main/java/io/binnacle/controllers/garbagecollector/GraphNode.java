@@ -1,5 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
+import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.ObjectKey;
@@ -26,7 +27,7 @@ final class GraphNode {
   private final long uidHighBits;
   private final long uidLowBits;
 
-  /// The resourceVersion; 0 if the object has none.
+  /// The resourceVersion; 0 if the object has none, or if an aggregated API does not use numbers.
   private volatile long revision;
 
   private GraphNode(Kind kind, ObjectKey key, ObjectValue object) {
@@ -40,7 +41,7 @@ final class GraphNode {
     this.unusualUid = uuid.isPresent() ? null : uid;
     this.uidHighBits = uuid.map(UUID::getMostSignificantBits).orElse(0L);
     this.uidLowBits = uuid.map(UUID::getLeastSignificantBits).orElse(0L);
-    this.revision = object.text("metadata", "resourceVersion").map(Long::parseLong).orElse(0L);
+    this.revision = object.text("metadata", "resourceVersion").flatMap(GoInteger::parse).orElse(0L);
   }
 
   /// Returns the UUID whose text is exactly `uid`.

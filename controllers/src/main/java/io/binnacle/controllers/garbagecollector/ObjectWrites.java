@@ -34,11 +34,13 @@ record ObjectWrites(ControllerClient client) {
     }
   }
 
-  /// Returns an object as the cache has it; empty if it is gone.
+  /// Returns an object, from the cache if its kind is cached; empty if it is gone.
   private Optional<ObjectValue> read(GraphNode node) throws SpiException {
-    return client
-        .get(node.kind().resource(), node.key())
-        .filter(object -> ObjectMeta.uid(object).equals(node.uid()));
+    Optional<ObjectValue> found =
+        node.kind().isAggregated()
+            ? client.fetch(node.kind().resource(), node.key(), "")
+            : client.get(node.kind().resource(), node.key());
+    return found.filter(object -> ObjectMeta.uid(object).equals(node.uid()));
   }
 
   private void patch(GraphNode node, Patch patch) throws SpiException {

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.garbagecollector;
 
+import io.binnacle.controllers.meta.KindNames;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.ObjectKey;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +16,9 @@ import java.util.function.Consumer;
 /// Thread-safe.
 final class OwnerGraph {
   private final Map<String, Map<ObjectKey, GraphNode>> byKind = new HashMap<>();
+
+  /// The keys of [#byKind] by their lowercase spelling.
+  private final Map<String, String> lowercaseKinds = new HashMap<>();
 
   /// The objects with an owner, by its uid. The owner need not exist.
   private final Map<String, Set<GraphNode>> dependents = new HashMap<>();
@@ -32,8 +35,7 @@ final class OwnerGraph {
 
   /// Adds an object or replaces its former state.
   synchronized void put(GraphNode node) {
-    Map<ObjectKey, GraphNode> objects =
-        byKind.computeIfAbsent(node.kind().name(), _ -> new HashMap<>());
+    Map<ObjectKey, GraphNode> objects = byKind.computeIfAbsent(node.kind().name(), this::addKind);
     GraphNode before = objects.get(node.key());
     if (before != null && before.updateVersion(node)) {
       return;
@@ -56,6 +58,17 @@ final class OwnerGraph {
       queueUnblockedOwners(before, node);
     }
     queueIfNeeded(node);
+  }
+
+  private Map<ObjectKey, GraphNode> addKind(String kind) {
+    lowercaseKinds.put(KindNames.lowercase(kind), kind);
+    return new HashMap<>();
+  }
+
+  /// Returns the kind and the group of an owner, in the spelling of its objects if there were any.
+  synchronized String kindOf(OwnerReference reference) {
+    String written = reference.kind().qualifiedKind();
+    return byKind.containsKey(written) ? written : lowercaseKinds.getOrDefault(written, written);
   }
 
   private void unlink(GraphNode node) {
@@ -141,8 +154,7 @@ final class OwnerGraph {
 
   /// Returns the owner that an object refers to, in its own namespace or cluster-scoped.
   synchronized Optional<GraphNode> ownerOf(GraphNode dependent, OwnerReference reference) {
-    Map<ObjectKey, GraphNode> objects =
-        byKind.getOrDefault(reference.kind().qualifiedKind(), Map.of());
+    Map<ObjectKey, GraphNode> objects = byKind.getOrDefault(kindOf(reference), Map.of());
     GraphNode owner = objects.get(new ObjectKey(dependent.key().namespace(), reference.name()));
     if (owner == null) {
       owner = objects.get(new ObjectKey("", reference.name()));
@@ -150,12 +162,14 @@ final class OwnerGraph {
     return Optional.ofNullable(owner).filter(found -> found.uid().equals(reference.uid()));
   }
 
-  /// Whether the owner that a reference means exists in any namespace. Slow: reads all objects of
-  /// the owner's kind.
-  synchronized boolean existsAnywhere(OwnerReference reference) {
-    Collection<GraphNode> objects =
-        byKind.getOrDefault(reference.kind().qualifiedKind(), Map.of()).values();
-    return objects.stream().anyMatch(node -> node.uid().equals(reference.uid()));
+  /// Whether the owner that a reference means is in a namespace other than the dependent's. Slow:
+  /// reads all objects of the owner's kind.
+  synchronized boolean isInOtherNamespace(GraphNode dependent, OwnerReference reference) {
+    return byKind.getOrDefault(kindOf(reference), Map.of()).values().stream()
+        .filter(node -> node.uid().equals(reference.uid()))
+        .map(node -> node.key().namespace())
+        .anyMatch(
+            namespace -> !namespace.isEmpty() && !namespace.equals(dependent.key().namespace()));
   }
 
   synchronized List<GraphNode> dependentsOf(String uid) {

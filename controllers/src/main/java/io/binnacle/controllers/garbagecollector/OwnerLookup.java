@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /// Determines whether the owners of an object exist. If an owner is not in the graph, the API
 /// server is asked.
-record OwnerLookup(OwnerGraph graph, ServedKinds kinds, AbsentOwners absent) {
+record OwnerLookup(
+    OwnerGraph graph, ServedKinds kinds, AggregatedKinds aggregated, AbsentOwners absent) {
   private static final int BAD_REQUEST = 400;
 
   OwnerState stateOf(GraphNode dependent, OwnerReference reference, ControllerClient client)
@@ -23,15 +24,15 @@ record OwnerLookup(OwnerGraph graph, ServedKinds kinds, AbsentOwners absent) {
           ? OwnerState.DELETES_DEPENDENTS
           : OwnerState.EXISTS;
     }
-    Optional<Kind> kind = kinds.find(reference.kind().qualifiedKind());
+    String kindName = graph.kindOf(reference);
+    Optional<Kind> kind = kinds.find(kindName).or(() -> aggregated.find(kindName));
     String namespace = dependent.key().namespace();
     if (kind.isPresent() && kind.get().isNamespaced() && namespace.isEmpty()) {
-      warnIf(graph.existsAnywhere(reference), dependent, reference, client);
+      warnIf(graph.isInOtherNamespace(dependent, reference), dependent, reference, client);
       return OwnerState.UNKNOWN;
     }
     boolean isNamespaced = kind.isEmpty() || kind.get().isNamespaced();
     ObjectKey key = new ObjectKey(isNamespaced ? namespace : "", reference.name());
-    String kindName = reference.kind().qualifiedKind();
     Optional<Boolean> isElsewhere = absent.find(kindName, key, reference.uid());
     if (isElsewhere.isEmpty()) {
       if (kind.isEmpty()) {
@@ -55,14 +56,18 @@ record OwnerLookup(OwnerGraph graph, ServedKinds kinds, AbsentOwners absent) {
       // The API server also answers that nothing was found if it no longer serves the version of
       // the kind.
       if (found.filter(owner -> ObjectMeta.uid(owner).equals(reference.uid())).isPresent()
-          || !kinds.isServed(kind.get())) {
+          || !isServed(kind.get(), client)) {
         return OwnerState.UNOBSERVED;
       }
-      isElsewhere = Optional.of(graph.existsAnywhere(reference));
+      isElsewhere = Optional.of(graph.isInOtherNamespace(dependent, reference));
       absent.add(kindName, key, reference.uid(), isElsewhere.get());
     }
     warnIf(isElsewhere.get(), dependent, reference, client);
     return OwnerState.ABSENT;
+  }
+
+  private boolean isServed(Kind kind, ControllerClient client) throws ApiFailure {
+    return kind.isAggregated() ? AggregatedKinds.isServed(kind, client) : kinds.isServed(kind);
   }
 
   /// Warns of an owner in another namespace, which cannot own the object.

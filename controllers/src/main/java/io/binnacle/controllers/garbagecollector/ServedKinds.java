@@ -15,8 +15,6 @@ import java.util.function.Supplier;
 /// The kinds that the server serves, which change with the CustomResourceDefinitions. Observes the
 /// objects of each kind. Thread-safe.
 final class ServedKinds implements AutoCloseable {
-  private static final Set<String> NEEDED_VERBS = Set.of("delete", "list", "watch");
-
   /// There are many Events, and they have no owners.
   private static final Set<String> IGNORED = Set.of("events", "events.events.k8s.io");
 
@@ -59,7 +57,7 @@ final class ServedKinds implements AutoCloseable {
     for (ApiResource resource : resources.get()) {
       Kind kind = Kind.of(resource);
       served.put(kind.name(), kind);
-      if (resource.verbs().containsAll(NEEDED_VERBS)
+      if (Kind.isCollectable(resource)
           && !IGNORED.contains(resource.address().qualifiedResource())) {
         collectable.put(kind.name(), kind);
       }
@@ -106,7 +104,9 @@ final class ServedKinds implements AutoCloseable {
 
   /// @param name the kind and its group, e.g. `Deployment.apps`
   Optional<Kind> find(String name) {
-    return Optional.ofNullable(kinds.get(name));
+    Map<String, Kind> served = kinds;
+    return Optional.ofNullable(served.get(name))
+        .or(() -> served.values().stream().filter(kind -> kind.isNamed(name)).findFirst());
   }
 
   /// Whether the server still serves a kind at the same address.

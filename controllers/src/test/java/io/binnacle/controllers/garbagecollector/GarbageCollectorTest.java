@@ -167,7 +167,7 @@ class GarbageCollectorTest {
     ObjectValue before = create("adopted");
     GraphNode outdated =
         GraphNode.of(
-            new Kind("ConfigMap", new GroupVersionKind("", "v1", "ConfigMap"), CONFIG_MAPS, true),
+            new Kind("ConfigMap", new GroupVersionKind("", "v1", "ConfigMap"), CONFIG_MAPS, true, false),
             ObjectMeta.key(before),
             before);
     ObjectWrites writes = new ObjectWrites(cluster.client());
@@ -431,5 +431,18 @@ class GarbageCollectorTest {
     var _ = cluster.patch(CONFIG_MAPS, "fin-child", "", "metadata: {ownerReferences: null}");
     eventually("the owner is gone", () -> !exists("fin-owner"));
     var _ = cluster.patch(CONFIG_MAPS, "fin-child", "", "metadata: {finalizers: null}");
+  }
+
+  @Test
+  void acceptsAnOwnerKindInLowercaseOnly() {
+    String reference = ownedBy(create("case-owner"));
+    var _ = create("case-lower", reference.replace("ConfigMap", "configmap"));
+    var _ = create("case-upper", reference.replace("ConfigMap", "CONFIGMAP"));
+    assertThat(exists("case-lower")).isTrue();
+
+    cluster.delete(CONFIG_MAPS, "case-owner", "");
+
+    assertThat(exists("case-lower")).isFalse();
+    assertThat(exists("case-upper")).isTrue();
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 class ResourceObserverTest {
   private static final Kind PODS =
       new Kind(
-          "Pod", new GroupVersionKind("", "v1", "Pod"), GroupVersionResource.core("pods"), true);
+          "Pod", new GroupVersionKind("", "v1", "Pod"), GroupVersionResource.core("pods"), true, false);
   private static final ObjectKey OWNER = new ObjectKey("default", "owner");
   private static final ObjectKey CHILD = new ObjectKey("default", "child");
 
@@ -74,7 +74,7 @@ class ResourceObserverTest {
             "Secret",
             new GroupVersionKind("", "v1", "Secret"),
             GroupVersionResource.core("secrets"),
-            true);
+            true, false);
     graph.put(
         GraphNode.of(other, CHILD, pod("2", "{apiVersion: v1, kind: Pod, name: owner, uid: '1'}")));
     Thread ending =
