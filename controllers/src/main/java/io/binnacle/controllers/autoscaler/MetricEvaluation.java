@@ -1,7 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
-import io.binnacle.controllers.autoscaler.ReplicaCalculation.Proposal;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.controllers.autoscaler.ReplicaCalculation.Proposal;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
@@ -124,8 +124,7 @@ record MetricEvaluation(
     String name = metricName(source);
     Map<String, PodMetric> metrics;
     try {
-      rejectSelector(source);
-      metrics = apis.podMetrics(name, selector);
+      metrics = apis.podMetrics(name, selector, metricSelector(source));
     } catch (SpiException e) {
       throw MetricFailure.of("unable to get metric " + name, e);
     }
@@ -144,12 +143,9 @@ record MetricEvaluation(
     return source.text("metric", "name").orElse("");
   }
 
-  /// The client cannot send a second selector, for the metric itself, and the API returns other
-  /// values without it.
-  private static void rejectSelector(ObjectValue source) throws SpiException {
-    if (source.object("metric", "selector").isPresent()) {
-      throw MetricFailure.of("selectors of custom metrics are not supported");
-    }
+  private static String metricSelector(ObjectValue source) {
+    Optional<ObjectValue> selector = source.object("metric", "selector");
+    return selector.isEmpty() ? "" : LabelSelector.of(selector).toString();
   }
 
   private static ObjectValue amount(String field, long milli) {
@@ -162,9 +158,8 @@ record MetricEvaluation(
     String name = described.text("name").orElse("");
     long value;
     try {
-      rejectSelector(source);
       GroupVersionResource resource = ScaleTarget.resourceOf(described, served);
-      value = apis.objectMetric(metricName(source), resource, name);
+      value = apis.objectMetric(metricName(source), resource, name, metricSelector(source));
     } catch (SpiException e) {
       throw MetricFailure.of(
           "unable to get metric %s on %s %s/%s"
@@ -175,8 +170,7 @@ record MetricEvaluation(
   }
 
   private MetricProposal evaluateExternal(ObjectValue source) throws SpiException {
-    Optional<ObjectValue> metricSelector = source.object("metric", "selector");
-    String query = metricSelector.isEmpty() ? "" : LabelSelector.of(metricSelector).toString();
+    String query = metricSelector(source);
     String name = metricName(source);
     long value;
     try {

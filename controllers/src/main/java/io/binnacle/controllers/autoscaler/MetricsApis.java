@@ -7,7 +7,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,10 +20,6 @@ import java.util.Optional;
 record MetricsApis(ControllerClient client, String namespace) {
   private static final GroupVersionResource POD_METRICS =
       new GroupVersionResource("metrics.k8s.io", "v1beta1", "pods");
-  private static final String CUSTOM = "custom.metrics.k8s.io";
-  private static final String CUSTOM_VERSION = "v1beta2";
-  private static final GroupVersionResource NAMESPACE_METRICS =
-      new GroupVersionResource(CUSTOM, CUSTOM_VERSION, "metrics");
   private static final Duration DEFAULT_WINDOW = Duration.ofMinutes(1);
 
   /// Returns how much of a resource each pod uses, by the names of the pods.
@@ -67,11 +62,13 @@ record MetricsApis(ControllerClient client, String namespace) {
   }
 
   /// Returns a custom metric of each pod, by the names of the pods.
-  Map<String, PodMetric> podMetrics(String metric, String selector) throws SpiException {
-    GroupVersionResource resource =
-        new GroupVersionResource(CUSTOM, CUSTOM_VERSION, "pods/*/" + metric);
+  ///
+  /// @param metricSelector selects among the series of the metric; may be empty
+  Map<String, PodMetric> podMetrics(String metric, String selector, String metricSelector)
+      throws SpiException {
     Map<String, PodMetric> metrics = new HashMap<>();
-    for (ObjectValue value : list("custom", resource, selector)) {
+    for (ObjectValue value :
+        custom().values(List.of("pods", "*", metric), selector, metricSelector)) {
       Duration window =
           value.integer("windowSeconds").map(Duration::ofSeconds).orElse(DEFAULT_WINDOW);
       PodMetric.milli(value.at("value"))
@@ -87,24 +84,22 @@ record MetricsApis(ControllerClient client, String namespace) {
   /// Returns a custom metric of one object, in thousandths.
   ///
   /// @param resource the resource of the object
-  long objectMetric(String metric, GroupVersionResource resource, String name) throws SpiException {
-    boolean isNamespace = resource.equals(GroupVersionResource.core("namespaces"));
-    GroupVersionResource described =
-        new GroupVersionResource(CUSTOM, CUSTOM_VERSION, resource.qualifiedResource());
-    Optional<ObjectValue> values;
-    try {
-      values =
-          isNamespace
-              ? client.fetch(NAMESPACE_METRICS, new ObjectKey(namespace, metric), "")
-              : client.fetch(described, new ObjectKey(namespace, name), metric);
-    } catch (ApiFailure e) {
-      throw MetricFailure.ofApi("custom", described, e);
-    }
-    return values.stream()
-        .flatMap(list -> list.objects("items").stream())
+  /// @param metricSelector selects among the series of the metric; may be empty
+  long objectMetric(
+      String metric, GroupVersionResource resource, String name, String metricSelector)
+      throws SpiException {
+    List<String> path =
+        resource.equals(GroupVersionResource.core("namespaces"))
+            ? List.of("metrics", metric)
+            : List.of(resource.qualifiedResource(), name, metric);
+    return custom().values(path, /* selector= */ "", metricSelector).stream()
         .flatMap(value -> PodMetric.milli(value.at("value")).stream())
         .findFirst()
         .orElseThrow(() -> MetricFailure.of("no metrics returned from custom metrics API"));
+  }
+
+  private CustomMetricsApi custom() {
+    return new CustomMetricsApi(client, namespace);
   }
 
   /// Returns the sum of all values of an external metric, in thousandths.

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.meta.KindNames;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -12,7 +13,9 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// The workload that an autoscaler scales.
 ///
@@ -39,11 +42,7 @@ record ScaleTarget(GroupVersionResource resource, ObjectValue scale) {
     GroupVersionKind kind =
         GroupVersionKind.of(
             reference.text("apiVersion").orElse(""), reference.text("kind").orElse(""));
-    return served.stream()
-        .filter(candidate -> candidate.address().group().equals(kind.group()))
-        .filter(candidate -> candidate.kind().equals(kind.kind()))
-        .map(ApiResource::address)
-        .findFirst()
+    return KindNames.resourceOf(kind, served)
         .orElseThrow(
             () ->
                 MetricFailure.of(
@@ -51,14 +50,15 @@ record ScaleTarget(GroupVersionResource resource, ObjectValue scale) {
                         .formatted(kind.kind(), kind.group())));
   }
 
+  /// The server's message distinguishes a missing object from a kind that has no scale.
   private static ObjectValue fetch(
       GroupVersionResource resource, ObjectKey key, ControllerClient client) throws SpiException {
-    return client
-        .fetch(resource, key, "scale")
-        .orElseThrow(
-            () ->
-                MetricFailure.of(
-                    "%s \"%s\" not found".formatted(resource.qualifiedResource(), key.name())));
+    List<String> path =
+        new ArrayList<>(
+            resource.group().isEmpty() ? List.of("api") : List.of("apis", resource.group()));
+    path.addAll(List.of(resource.version(), "namespaces", key.namespace()));
+    path.addAll(List.of(resource.resource(), key.name(), "scale"));
+    return client.fetchPath(path, Map.of());
   }
 
   /// Returns how many replicas the workload should have.

@@ -12,12 +12,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Custom resources stand for the APIs of metrics.
 class AutoscalerControllerTest {
@@ -223,5 +226,41 @@ class AutoscalerControllerTest {
     StatusDraft nextRound = new StatusDraft(idle, Instant.EPOCH);
     nextRound.finish(0, Optional.of(0), List.of());
     assertThat(nextRound.result()).as("the next round writes nothing").isEqualTo(idle);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "deployment, 'deployments.apps \"absent\" not found'",
+    "DaemonSet, the server could not find the requested resource"
+  })
+  void reportsWhyTheScaleCannotBeRead(String kind, String message) {
+    String name = kind.toLowerCase(Locale.ROOT);
+    createAutoscaler(name, "");
+    String target = "spec: {scaleTargetRef: {kind: %s, name: absent}}".formatted(kind);
+    var _ = cluster.patch(AUTOSCALERS, name, "", target);
+    cluster.advance(SYNC_PERIOD);
+
+    assertThat(messageOf(name, "AbleToScale")).endsWith(message);
+  }
+
+  @Test
+  void reportsThatNoCustomMetricsApiIsRegistered() {
+    createDeployment("custom", 1);
+    createAutoscaler(
+        "custom",
+        """
+        {type: Object, object: {describedObject: {apiVersion: v1, kind: Service, name: a}, \
+        metric: {name: rps, selector: {matchLabels: {a: b}}}, target: {type: Value, value: 1}}}\
+        """);
+    cluster.advance(SYNC_PERIOD);
+
+    assertThat(messageOf("custom", "ScalingActive"))
+        .endsWith("no custom metrics API (custom.metrics.k8s.io) registered");
+  }
+
+  private static String messageOf(String name, String condition) {
+    return Conditions.find(cluster.get(AUTOSCALERS, name), condition)
+        .flatMap(found -> found.text("message"))
+        .orElse("");
   }
 }

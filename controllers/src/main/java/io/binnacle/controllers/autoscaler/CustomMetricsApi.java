@@ -1,0 +1,66 @@
+package io.binnacle.controllers.autoscaler;
+
+import io.binnacle.controllers.meta.ApiFailures;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Reads from the custom metrics API, in the newest version that its adapter serves.
+record CustomMetricsApi(ControllerClient client, String namespace) {
+  private static final String GROUP = "custom.metrics.k8s.io";
+  private static final String VERSION = "v1beta2";
+  private static final String OLD_VERSION = "v1beta1";
+
+  /// Returns the values of a metric; at least one.
+  ///
+  /// @param path the segments after the namespace, e.g. `pods`, `*` and the metric's name
+  /// @param selector selects the objects; may be empty
+  /// @param metricSelector selects among the series of the metric; may be empty
+  List<ObjectValue> values(List<String> path, String selector, String metricSelector)
+      throws SpiException {
+    List<ObjectValue> values;
+    try {
+      values =
+          fetch(path, Map.of("labelSelector", selector, "metricLabelSelector", metricSelector))
+              .objects("items");
+    } catch (SpiException e) {
+      throw MetricFailure.of("unable to fetch metrics from custom metrics API", e);
+    }
+    if (values.isEmpty()) {
+      throw MetricFailure.of("no metrics returned from custom metrics API");
+    }
+    return values;
+  }
+
+  /// Reads discovery only after status 404, so that the usual case takes one request.
+  private ObjectValue fetch(List<String> path, Map<String, String> query) throws SpiException {
+    try {
+      return client.fetchPath(pathIn(VERSION, path), query);
+    } catch (ApiFailure e) {
+      if (!ApiFailures.isNotFound(e) || servedVersions().contains(VERSION)) {
+        throw e;
+      }
+      return client.fetchPath(pathIn(OLD_VERSION, path), query);
+    }
+  }
+
+  private List<String> pathIn(String version, List<String> path) {
+    return Stream.concat(Stream.of("apis", GROUP, version, "namespaces", namespace), path.stream())
+        .toList();
+  }
+
+  private List<String> servedVersions() throws SpiException {
+    return client.fetchPath(List.of("apis"), Map.of()).objects("groups").stream()
+        .filter(group -> group.hasTextAt(GROUP, "name"))
+        .findFirst()
+        .orElseThrow(() -> MetricFailure.of("no custom metrics API (" + GROUP + ") registered"))
+        .objects("versions")
+        .stream()
+        .flatMap(version -> version.text("version").stream())
+        .toList();
+  }
+}
