@@ -39,9 +39,12 @@ final class CronJobController implements Controller {
   private final Informer jobs;
   private final ControllerRefManager refManager;
   private final Clock clock;
+  private final ZoneId defaultZone;
   private Optional<ReconcileQueue> queue = Optional.empty();
 
-  CronJobController(PluginContext context) {
+  /// @param defaultZone the time zone of CronJobs that specify none
+  CronJobController(ZoneId defaultZone, PluginContext context) {
+    this.defaultZone = defaultZone;
     this.cronJobs = context.informer(CRON_JOBS);
     this.jobs = context.informer(JOBS);
     this.refManager = new ControllerRefManager(CRON_JOBS, KIND, JOBS, jobs);
@@ -95,8 +98,7 @@ final class CronJobController implements Controller {
   }
 
   private Schedule parseSchedule(ObjectValue cronJob) throws ParseException {
-    ZoneId zone =
-        cronJob.text("spec", "timeZone").flatMap(TimeZones::find).orElseGet(clock::getZone);
+    ZoneId zone = cronJob.text("spec", "timeZone").flatMap(TimeZones::find).orElse(defaultZone);
     return Schedule.parse(cronJob.text("spec", "schedule").orElse(""), zone);
   }
 

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.cronjob;
 
-import io.binnacle.controllers.meta.KubeControllerFactory;
+import io.binnacle.controllers.meta.ConfiguredControllerFactory;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
 import java.util.List;
@@ -10,7 +10,11 @@ public final class CronJobPlugin implements Plugin {
   @Override
   public List<ControllerFactory<?>> controllers() {
     return List.of(
-        KubeControllerFactory.of("cronjob-controller", CronJobController::new)
-            .withAliases(List.of("cronjob")));
+        new ConfiguredControllerFactory<>(
+            "cronjob-controller",
+            List.of("cronjob"),
+            "cronjob-controller",
+            CronJobSettings.class,
+            (settings, context) -> new CronJobController(settings.zone(), context)));
   }
 }

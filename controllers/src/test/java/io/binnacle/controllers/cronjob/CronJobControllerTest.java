@@ -3,6 +3,7 @@ package io.binnacle.controllers.cronjob;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.ObjectMeta;
@@ -10,10 +11,12 @@ import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +40,8 @@ class CronJobControllerTest {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = TestCluster.start(directory, "cronjob-controller");
+    ObjectValue settings = TestCluster.parse("default-time-zone: Asia/Shanghai");
+    cluster = TestCluster.start(directory, Map.of("cronjob-controller", settings));
   }
 
   @AfterAll
@@ -242,5 +246,20 @@ class CronJobControllerTest {
     cluster.delete(JOBS, jobs().getFirst(), "propagationPolicy: Background");
     eventually("it is no longer active", () -> active() == 0);
     eventually("an event tells it", () -> hasEvent("MissingJob"));
+  }
+
+  @Test
+  void usesTheConfiguredZoneWithoutATimeZone() {
+    create(yearly(0, 0), "");
+    missMidnight();
+
+    Instant midnightInShanghai = MIDNIGHT.plus(Duration.ofHours(1));
+    assertThat(jobs()).containsExactly("report-" + midnightInShanghai.getEpochSecond() / 60);
+  }
+
+  @Test
+  void rejectsAnUnknownDefaultZone() {
+    assertThatThrownBy(new CronJobSettings("Mars/Olympus")::zone)
+        .hasMessageContaining("unknown time zone \"Mars/Olympus\"");
   }
 }
