@@ -27,10 +27,18 @@ public record MigratedPlugin(String name, String source, String driver) {
     return ALL.stream().filter(plugin -> plugin.name().equals(name)).findFirst();
   }
 
+  /// Finds a plugin by the name of its CSI driver.
+  public static Optional<MigratedPlugin> replacedBy(String driver) {
+    return ALL.stream().filter(plugin -> plugin.driver().equals(driver)).findFirst();
+  }
+
   /// Finds the plugin of a PersistentVolume.
   public static Optional<MigratedPlugin> of(ObjectValue volume) {
-    return ALL.stream()
-        .filter(plugin -> volume.at("spec", plugin.source()).isPresent())
-        .findFirst();
+    return volume.object("spec").flatMap(MigratedPlugin::ofSource);
+  }
+
+  /// Finds the plugin of a pod's volume, or of the `spec` of a PersistentVolume.
+  public static Optional<MigratedPlugin> ofSource(ObjectValue volume) {
+    return ALL.stream().filter(plugin -> volume.has(plugin.source())).findFirst();
   }
 }

@@ -26,31 +26,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Creates and deletes the VolumeAttachments of nodes, and writes to the status of nodes which
-/// volumes are attached. It reconciles nodes, and leaves volumes other than [CsiVolumes] alone.
+/// volumes are attached. It reconciles nodes, and detaches only [KnownVolumes].
 final class AttachDetachController implements Controller {
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final Function<ObjectValue, List<String>> NODE_OF_ATTACHMENT =
       AttachDetachController::nodeOfAttachment;
   private static final Function<ObjectValue, List<String>> VOLUME_OF_ATTACHMENT =
       AttachDetachController::volumeOfAttachment;
+  private static final Function<ObjectValue, List<String>> IN_TREE_VOLUMES =
+      InTreeAttachment::statusNamesOn;
 
   private final Informer nodes;
+  private final Informer.Index nodesByInTreeVolume;
   private final Informer.Index attachmentsByNode;
   private final Informer.Index attachmentsByVolume;
   private final WantedVolumes wantedVolumes;
-  private final CsiVolumes knownVolumes;
+  private final KnownVolumes knownVolumes;
   private final DetachPolicy detachPolicy;
   private final AttachmentEvents events = new AttachmentEvents();
 
   AttachDetachController(AttachDetachPlugin.Settings settings, PluginContext context) {
     nodes = context.informer(NODES);
+    nodesByInTreeVolume = nodes.index(IN_TREE_VOLUMES);
     Informer attachments = context.informer(Attachment.RESOURCE);
     attachmentsByNode = attachments.index(NODE_OF_ATTACHMENT);
     attachmentsByVolume = attachments.index(VOLUME_OF_ATTACHMENT);
     wantedVolumes = new WantedVolumes(context);
-    knownVolumes = new CsiVolumes(context.informer(WantedVolumes.VOLUMES));
+    knownVolumes = new KnownVolumes(context.informer(WantedVolumes.VOLUMES));
     detachPolicy = new DetachPolicy(context.clock(), !settings.disableForceDetachOnTimeout());
   }
 
@@ -58,8 +63,12 @@ final class AttachDetachController implements Controller {
     return attachment.text("spec", "nodeName").stream().toList();
   }
 
+  /// Returns the name of the PersistentVolume, or the status name of an inline volume.
   private static List<String> volumeOfAttachment(ObjectValue attachment) {
-    return attachment.text("spec", "source", "persistentVolumeName").stream().toList();
+    return KnownVolumes.inlineVolumeOf(attachment)
+        .map(KnownVolumes::statusName)
+        .orElseGet(
+            () -> attachment.text("spec", "source", "persistentVolumeName").stream().toList());
   }
 
   /// One worker, so that no volume is attached to two nodes at the same time.
@@ -72,6 +81,8 @@ final class AttachDetachController implements Controller {
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         new ChangeTrigger(NODES, AttachDetachController::changedNode),
+        new ChangeTrigger(NODES, this::nodesOfReleasedVolumes),
+        new ChangeTrigger(WantedVolumes.DRIVERS, this::nodesOfDriver),
         new ChangeTrigger(Pods.RESOURCE, AttachDetachController::nodesOfPod),
         new ChangeTrigger(WantedVolumes.CLAIMS, this::nodesOfClaim),
         new ChangeTrigger(WantedVolumes.VOLUMES, this::nodesOfClaimedVolume),
@@ -91,6 +102,27 @@ final class AttachDetachController implements Controller {
             .equals(new NodeAttachedVolumes(key.name(), after).relevantState())
         ? List.of()
         : List.of(key);
+  }
+
+  /// Returns the nodes that may wait for an in-tree volume which another node no longer has.
+  private Collection<ObjectKey> nodesOfReleasedVolumes(
+      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    List<String> kept = after.map(IN_TREE_VOLUMES).orElse(List.of());
+    return keysOf(
+        before.map(IN_TREE_VOLUMES).orElse(List.of()).stream()
+            .filter(name -> !kept.contains(name))
+            .flatMap(name -> knownVolumes.withStatusName(name).stream())
+            .flatMap(volume -> wantedVolumes.nodesUsingVolume(ObjectMeta.name(volume)).stream())
+            .toList());
+  }
+
+  /// Returns all nodes when the volumes of a driver begin or cease to need attachments.
+  private Collection<ObjectKey> nodesOfDriver(
+      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    return before.filter(WantedVolumes::skipsAttach).isPresent()
+            == after.filter(WantedVolumes::skipsAttach).isPresent()
+        ? List.of()
+        : nodes.list("").stream().map(ObjectMeta::key).toList();
   }
 
   /// Returns the node of a pod when the pod begins or ceases to use volumes there.
@@ -138,8 +170,10 @@ final class AttachDetachController implements Controller {
     ObjectValue attachment = after.or(() -> before).orElseThrow();
     Set<String> names = new LinkedHashSet<>(nodeOfAttachment(attachment));
     if (after.isEmpty()) {
-      volumeOfAttachment(attachment)
-          .forEach(volume -> names.addAll(wantedVolumes.nodesUsingVolume(volume)));
+      for (String volume : volumeOfAttachment(attachment)) {
+        names.addAll(wantedVolumes.nodesUsingVolume(volume));
+        names.addAll(wantedVolumes.nodesUsingInlineVolume(volume));
+      }
     }
     return keysOf(names);
   }
@@ -158,41 +192,65 @@ final class AttachDetachController implements Controller {
         attachmentsByNode.get(node.name()).stream()
             .filter(Attachment::isManaged)
             .collect(Collectors.toMap(ObjectMeta::name, attachment -> attachment));
-    List<String> surplus =
-        existing.values().stream()
-            .filter(attachment -> !wanted.containsKey(ObjectMeta.name(attachment)))
-            .filter(attachment -> mayDetach(attachment, node))
-            .map(ObjectMeta::name)
-            .sorted()
-            .toList();
-    List<String> detachable = detachPolicy.detachable(node, surplus);
+    List<String> detachable = detachPolicy.detachable(node, surplus(node, wanted, existing));
     Set<String> attached =
-        existing.values().stream()
-            .filter(AttachDetachController::isAttached)
-            .map(ObjectMeta::name)
+        Stream.concat(
+                existing.values().stream()
+                    .filter(AttachDetachController::isAttached)
+                    .map(ObjectMeta::name),
+                inTreeVolumes(node, wanted).stream())
             .filter(name -> !detachable.contains(name))
             .collect(Collectors.toSet());
     reportAttached(node, wanted, existing, attached, client);
-    detach(node, detachable.stream().map(existing::get).toList(), client);
-    attach(wanted, existing, client);
+    detach(
+        node,
+        detachable.stream().filter(existing::containsKey).map(existing::get).toList(),
+        client);
+    attach(wanted, existing, attached, client);
     return detachPolicy
         .nextTimeout(node)
         .<Result>map(Result.Again::new)
         .orElseGet(Result.Done::new);
   }
 
-  private boolean mayDetach(ObjectValue attachment, NodeAttachedVolumes node) {
-    return knownVolumes
-        .volumeOf(attachment)
-        .filter(volume -> !wantedVolumes.hasUserWithBrokenBinding(volume, node.name()))
-        .isPresent();
+  /// Returns the [VolumeOnNode#name]s of the attached volumes that no pod on a node needs.
+  private List<String> surplus(
+      NodeAttachedVolumes node, Map<String, Wanted> wanted, Map<String, ObjectValue> existing) {
+    Stream<String> csi =
+        existing.values().stream()
+            .filter(attachment -> !wanted.containsKey(ObjectMeta.name(attachment)))
+            .filter(
+                attachment ->
+                    knownVolumes.volumeOf(attachment).filter(v -> isUnused(v, node)).isPresent())
+            .map(ObjectMeta::name);
+    Stream<String> inTree =
+        node.attachedVolumes().stream()
+            .filter(name -> InTreeAttachment.isStatusName(name) && !wanted.containsKey(name))
+            .filter(
+                name -> knownVolumes.withStatusName(name).stream().allMatch(v -> isUnused(v, node)));
+    return Stream.concat(csi, inTree).sorted().toList();
   }
 
-  /// Whether an entry in the status of a node is for one of the [CsiVolumes].
+  private boolean isUnused(ObjectValue volume, NodeAttachedVolumes node) {
+    return !wantedVolumes.hasUserWithBrokenBinding(volume, node.name());
+  }
+
+  /// Returns the in-tree volumes that a node has or can get now. They need no further step.
+  private Set<String> inTreeVolumes(NodeAttachedVolumes node, Map<String, Wanted> wanted) {
+    return Stream.concat(
+            node.attachedVolumes().stream().filter(InTreeAttachment::isStatusName),
+            wanted.values().stream()
+                .filter(volume -> volume.attachment() instanceof InTreeAttachment)
+                .filter(volume -> !isBlocked(volume))
+                .map(volume -> volume.attachment().name()))
+        .collect(Collectors.toSet());
+  }
+
+  /// Whether an entry in the status of a node is for one of the [KnownVolumes].
   private boolean isKnown(Attachment entry, Map<String, ObjectValue> existing) {
     ObjectValue attachment = existing.get(entry.name());
     return attachment == null
-        ? knownVolumes.contains(entry)
+        ? !knownVolumes.withStatusName(entry.statusName()).isEmpty()
         : knownVolumes.volumeOf(attachment).isPresent();
   }
 
@@ -202,7 +260,7 @@ final class AttachDetachController implements Controller {
 
   /// Writes to the status of the node which volumes are attached and are not about to be detached.
   ///
-  /// @param attached the names of their VolumeAttachments
+  /// @param attached their [VolumeOnNode#name]s
   private void reportAttached(
       NodeAttachedVolumes node,
       Map<String, Wanted> wanted,
@@ -216,6 +274,8 @@ final class AttachDetachController implements Controller {
             Attachment.ofStatusName(statusName, node.name())
                 .filter(entry -> !attached.contains(entry.name()) && isKnown(entry, existing))
                 .isPresent());
+    boolean detachesInTree =
+        reported.removeIf(name -> InTreeAttachment.isStatusName(name) && !attached.contains(name));
     List<Wanted> added =
         wanted.values().stream()
             .filter(volume -> attached.contains(volume.attachment().name()))
@@ -223,7 +283,12 @@ final class AttachDetachController implements Controller {
             .toList();
     if (node.node().isPresent() && !reported.equals(node.attachedVolumes())) {
       Value volumes = new ListValue(reported.stream().map(node::attachedVolume).toList());
-      Value change = ObjectValue.of("status", ObjectValue.of("volumesAttached", volumes));
+      ObjectValue change = ObjectValue.of("status", ObjectValue.of("volumesAttached", volumes));
+      if (detachesInTree) {
+        // This write is the whole detachment, so it must fail if the kubelet has begun to mount.
+        Value version = node.node().get().at("metadata", "resourceVersion").orElseThrow();
+        change = change.withAt(version, "metadata", "resourceVersion");
+      }
       var _ = client.patch(NODES, new ObjectKey("", node.name()), "status", Patch.merge(change));
       added.forEach(volume -> events.succeeded(volume, client));
     }
@@ -255,34 +320,44 @@ final class AttachDetachController implements Controller {
   }
 
   private void attach(
-      Map<String, Wanted> wanted, Map<String, ObjectValue> existing, ControllerClient client)
+      Map<String, Wanted> wanted,
+      Map<String, ObjectValue> existing,
+      Set<String> attached,
+      ControllerClient client)
       throws SpiException, InterruptedException {
-    List<Wanted> attachable = new ArrayList<>();
+    List<ObjectValue> missing = new ArrayList<>();
     wanted.forEach(
         (name, volume) -> {
           if (existing.containsKey(name)) {
             Optional.ofNullable(existing.get(name))
                 .flatMap(attachment -> attachment.text("status", "attachError", "message"))
                 .ifPresent(error -> events.failed(volume, error, client));
-          } else if (isBlocked(volume)) {
+          } else if (!attached.contains(name) && isBlocked(volume)) {
             events.blocked(volume, wantedVolumes.usersElsewhere(volume), client);
-          } else {
-            attachable.add(volume);
+          } else if (volume.attachment() instanceof Attachment csi) {
+            missing.add(csi.toValue(volume.volume()));
           }
         });
     ConcurrentCalls.forEach(
-            attachable,
-            volume ->
-                client.create(
-                    Attachment.RESOURCE,
-                    "",
-                    volume.attachment().toValue(ObjectMeta.name(volume.volume()))))
+            missing, attachment -> client.create(Attachment.RESOURCE, "", attachment))
         .check();
   }
 
   /// Whether a volume that can be attached to only one node is attached to another one.
   private boolean isBlocked(Wanted wanted) {
-    return !Attachment.canBeShared(wanted.volume())
-        && !attachmentsByVolume.get(ObjectMeta.name(wanted.volume())).isEmpty();
+    if (Attachment.canBeShared(wanted.volume())) {
+      return false;
+    }
+    String statusName = wanted.attachment().statusName();
+    List<ObjectValue> holders =
+        switch (wanted.attachment()) {
+          case InTreeAttachment _ -> nodesByInTreeVolume.get(statusName);
+          case Attachment _ ->
+              attachmentsByVolume.get(
+                  InlineVolumes.isInline(wanted.volume())
+                      ? statusName
+                      : ObjectMeta.name(wanted.volume()));
+        };
+    return !holders.isEmpty();
   }
 }

@@ -1,7 +1,8 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.controllers.meta.CsiVolume;
+import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
 /// it.
 ///
 /// @param handle the driver's name for the volume
-record Attachment(String driver, String handle, String node) {
+record Attachment(String driver, String handle, String node) implements VolumeOnNode {
   static final GroupVersionResource RESOURCE =
       new GroupVersionResource("storage.k8s.io", "v1", "volumeattachments");
   private static final String NODE_STATUS_PREFIX = "kubernetes.io/csi/";
@@ -21,16 +22,9 @@ record Attachment(String driver, String handle, String node) {
   private static final Pattern NAME = Pattern.compile("csi-[0-9a-f]{64}");
 
   /// @param volume a PersistentVolume
-  /// @return empty if it is not a CSI volume
+  /// @return empty if no CSI driver handles it
   static Optional<Attachment> of(ObjectValue volume, String node) {
-    return volume
-        .object("spec", "csi")
-        .map(
-            source ->
-                new Attachment(
-                    source.text("driver").orElse(""),
-                    source.text("volumeHandle").orElse(""),
-                    node));
+    return CsiVolume.of(volume).map(csi -> new Attachment(csi.driver(), csi.handle(), node));
   }
 
   /// Returns the attachment for a name in the status of a node (see [#statusName]); empty if it is
@@ -52,17 +46,22 @@ record Attachment(String driver, String handle, String node) {
   }
 
   /// Returns the name of the VolumeAttachment.
-  String name() {
+  @Override
+  public String name() {
     return "csi-" + Sha256.hex(handle + driver + node);
   }
 
-  /// Returns the name of the volume in the status of its node.
-  String statusName() {
+  @Override
+  public String statusName() {
     return NODE_STATUS_PREFIX + driver + SEPARATOR + handle;
   }
 
   /// Returns the VolumeAttachment.
-  ObjectValue toValue(String volumeName) {
+  ObjectValue toValue(ObjectValue volume) {
+    ObjectValue source =
+        InlineVolumes.isInline(volume)
+            ? ObjectValue.of("inlineVolumeSpec", volume.at("spec").orElseThrow())
+            : ObjectValue.of("persistentVolumeName", Value.of(ObjectMeta.name(volume)));
     return ObjectValue.builder()
         .put("apiVersion", RESOURCE.apiVersion())
         .put("kind", "VolumeAttachment")
@@ -72,7 +71,7 @@ record Attachment(String driver, String handle, String node) {
             ObjectValue.builder()
                 .put("attacher", driver)
                 .put("nodeName", node)
-                .put("source", ObjectValue.of("persistentVolumeName", Value.of(volumeName)))
+                .put("source", source)
                 .build())
         .build();
   }
@@ -81,6 +80,10 @@ record Attachment(String driver, String handle, String node) {
   /// driver.
   static boolean canBeShared(ObjectValue volume) {
     List<String> modes = volume.texts("spec", "accessModes");
+    if (volume.object("spec", "gcePersistentDisk").isPresent()) {
+      // Kubernetes ignores ReadWriteMany for these disks, which never supported it.
+      return modes.stream().allMatch("ReadOnlyMany"::equals);
+    }
     return modes.isEmpty() || modes.contains("ReadWriteMany") || modes.contains("ReadOnlyMany");
   }
 }

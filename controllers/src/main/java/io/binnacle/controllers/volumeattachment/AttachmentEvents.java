@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /// Records Events for the pods that wait for a volume: each problem once, and when the volume is
 /// attached. Not thread-safe.
 final class AttachmentEvents {
-  /// The last problem of each VolumeAttachment that pods wait for, by its node and its name.
+  /// The last problem of each attachment that pods wait for, by its node and its name.
   private final Map<String, Map<String, String>> problems = new HashMap<>();
 
   /// Forgets the problems of attachments that no pod needs any more.

@@ -17,7 +17,7 @@ final class DetachPolicy {
   private final Clock clock;
   private final boolean forcesAfterTimeout;
 
-  /// Since when no pod has needed a volume, by node and by the name of the VolumeAttachment.
+  /// Since when no pod has needed a volume, by node and by [VolumeOnNode#name].
   private final Map<String, Map<String, Instant>> surplusSince = new ConcurrentHashMap<>();
 
   /// @param forcesAfterTimeout whether volumes are detached from failed nodes after a timeout

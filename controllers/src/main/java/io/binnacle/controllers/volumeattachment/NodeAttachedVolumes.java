@@ -36,17 +36,16 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
   /// Whether the kubelet has a volume mounted or is about to mount it. True for a node that no
   /// longer exists, since its machine may still run.
   ///
-  /// @param attachmentName the name of the VolumeAttachment
+  /// @param attachmentName the [VolumeOnNode#name]
   boolean uses(String attachmentName) {
     return node.isEmpty()
         || namesOf(node.get().texts("status", "volumesInUse")).contains(attachmentName);
   }
 
-  /// Returns the names of the VolumeAttachments for volumes that a node's status names.
+  /// Returns the [VolumeOnNode#name]s of the volumes that a node's status names.
   private Set<String> namesOf(List<String> statusNames) {
     return statusNames.stream()
-        .flatMap(statusName -> Attachment.ofStatusName(statusName, name).stream())
-        .map(Attachment::name)
+        .map(entry -> Attachment.ofStatusName(entry, name).map(Attachment::name).orElse(entry))
         .collect(Collectors.toSet());
   }
 
@@ -62,7 +61,7 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
   }
 
   /// Returns an entry of `status.volumesAttached`: the existing one, whose device path an in-tree
-  /// volume needs, or a new one. CSI drivers find the device by themselves.
+  /// volume needs, or a new one. CSI drivers and the kubelet find the device by themselves.
   Value attachedVolume(String statusName) {
     return node.stream()
         .flatMap(found -> found.objects("status", "volumesAttached").stream())

@@ -20,18 +20,21 @@ import java.util.function.Function;
 final class WantedVolumes {
   static final GroupVersionResource CLAIMS = GroupVersionResource.core("persistentvolumeclaims");
   static final GroupVersionResource VOLUMES = GroupVersionResource.core("persistentvolumes");
-  private static final GroupVersionResource DRIVERS =
+  static final GroupVersionResource DRIVERS =
       new GroupVersionResource("storage.k8s.io", "v1", "csidrivers");
   private static final Function<ObjectValue, List<String>> NODE = WantedVolumes::nodeOfUser;
+  private static final Function<ObjectValue, List<String>> INLINE_VOLUME =
+      WantedVolumes::inlineStatusNames;
 
   private final Informer claims;
   private final Informer volumes;
   private final Informer drivers;
   private final Informer.Index podsByNode;
   private final Informer.Index podsByClaim;
+  private final Informer.Index podsByInlineVolume;
 
   /// A volume that pods on a node use.
-  record Wanted(ObjectValue volume, Attachment attachment, List<ObjectValue> pods) {}
+  record Wanted(ObjectValue volume, VolumeOnNode attachment, List<ObjectValue> pods) {}
 
   WantedVolumes(PluginContext context) {
     Informer pods = context.informer(Pods.RESOURCE);
@@ -40,23 +43,34 @@ final class WantedVolumes {
     drivers = context.informer(DRIVERS);
     podsByNode = pods.index(NODE);
     podsByClaim = PodClaims.index(pods);
+    podsByInlineVolume = pods.index(INLINE_VOLUME);
   }
 
-  /// Returns the node on which a pod uses claims; nothing for a pod that uses none.
+  private static List<String> inlineStatusNames(ObjectValue pod) {
+    return InlineVolumes.of(pod).stream()
+        .flatMap(volume -> KnownVolumes.statusName(volume).stream())
+        .distinct()
+        .toList();
+  }
+
+  /// Returns the node on which a pod uses PVCs or attachable inline volumes; nothing for a pod
+  /// that uses none.
   static List<String> nodeOfUser(ObjectValue pod) {
     String node = Pods.node(pod);
-    return node.isEmpty() || Pods.hasEnded(pod) || PodClaims.of(pod).isEmpty()
+    return node.isEmpty()
+            || Pods.hasEnded(pod)
+            || (PodClaims.of(pod).isEmpty() && InlineVolumes.of(pod).isEmpty())
         ? List.of()
         : List.of(node);
   }
 
-  /// Returns the volumes that must be attached to a node, by the names of their VolumeAttachments.
+  /// Returns the volumes that must be attached to a node, by [VolumeOnNode#name].
   Map<String, Wanted> on(String node) {
     Map<String, Wanted> wanted = new LinkedHashMap<>();
     for (ObjectValue pod : podsByNode.get(node)) {
       for (ObjectValue volume : volumesOf(pod)) {
-        Optional<Attachment> attachment =
-            Attachment.of(volume, node).filter(found -> mustBeAttached(found.driver()));
+        Optional<VolumeOnNode> attachment =
+            VolumeOnNode.of(volume, node).filter(this::mustBeAttached);
         if (attachment.isPresent()) {
           wanted
               .computeIfAbsent(
@@ -71,7 +85,7 @@ final class WantedVolumes {
   }
 
   private List<ObjectValue> volumesOf(ObjectValue pod) {
-    List<ObjectValue> found = new ArrayList<>();
+    List<ObjectValue> found = new ArrayList<>(InlineVolumes.of(pod));
     for (ObjectValue podVolume : pod.objects("spec", "volumes")) {
       PodClaims.claimName(pod, podVolume)
           .flatMap(name -> claims.get(new ObjectKey(ObjectMeta.namespace(pod), name)))
@@ -115,11 +129,17 @@ final class WantedVolumes {
 
   /// Whether volumes of a driver must be attached. Those of shared file systems, for example, need
   /// not be.
-  private boolean mustBeAttached(String driver) {
-    return drivers
-        .get(new ObjectKey("", driver))
-        .filter(found -> found.at("spec", "attachRequired").equals(Optional.of(BoolValue.FALSE)))
-        .isEmpty();
+  private boolean mustBeAttached(VolumeOnNode volume) {
+    return !(volume instanceof Attachment csi
+        && drivers
+            .get(new ObjectKey("", csi.driver()))
+            .filter(WantedVolumes::skipsAttach)
+            .isPresent());
+  }
+
+  /// @param driver a CSIDriver
+  static boolean skipsAttach(ObjectValue driver) {
+    return driver.at("spec", "attachRequired").equals(Optional.of(BoolValue.FALSE));
   }
 
   /// Returns the nodes on which pods use a claim.
@@ -137,6 +157,13 @@ final class WantedVolumes {
         .flatMap(WantedVolumes::claimOf)
         .map(this::nodesUsing)
         .orElse(List.of());
+  }
+
+  /// Returns the nodes on which pods use an inline volume.
+  List<String> nodesUsingInlineVolume(String statusName) {
+    return podsByInlineVolume.get(statusName).stream()
+        .flatMap(pod -> nodeOfUser(pod).stream())
+        .toList();
   }
 
   private static Optional<ObjectKey> claimOf(ObjectValue volume) {

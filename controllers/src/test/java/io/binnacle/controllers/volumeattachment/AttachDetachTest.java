@@ -5,6 +5,7 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -63,6 +64,10 @@ class AttachDetachTest {
 
   /// Creates a volume, and a claim that is bound to it.
   private static void createStorage(String name, String accessMode) {
+    createStorage(name, accessMode, "csi: {driver: csi.example.com, volumeHandle: disk-" + name + "}");
+  }
+
+  private static void createStorage(String name, String accessMode, String source) {
     var _ =
         cluster.create(
             VOLUMES,
@@ -71,9 +76,9 @@ class AttachDetachTest {
             spec:
               accessModes: [%s]
               capacity: {storage: 1Gi}
-              csi: {driver: csi.example.com, volumeHandle: disk-%s}
+              %s
             """
-                .formatted(name, accessMode, name));
+                .formatted(name, accessMode, source));
     var _ =
         cluster.create(
             WantedVolumes.CLAIMS,
@@ -88,6 +93,10 @@ class AttachDetachTest {
   }
 
   private static void createPod(String name, String claim, String node) {
+    createPodWith("persistentVolumeClaim: {claimName: " + claim + "}", name, node);
+  }
+
+  private static void createPodWith(String volume, String name, String node) {
     var _ =
         cluster.create(
             Pods.RESOURCE,
@@ -96,9 +105,9 @@ class AttachDetachTest {
             spec:
               nodeName: %s
               containers: [{name: main, image: none}]
-              volumes: [{name: data, persistentVolumeClaim: {claimName: %s}}]
+              volumes: [{name: data, %s}]
             """
-                .formatted(name, node, claim));
+                .formatted(name, node, volume));
   }
 
   private static Optional<ObjectValue> attachment(String volume, String node) {
@@ -177,5 +186,79 @@ class AttachDetachTest {
     createPod("right", "c", "two");
     awaitAttachment("c", "one");
     awaitAttachment("c", "two");
+  }
+
+  private static List<String> nodesWith(String statusName) {
+    return cluster.list(NODES).stream()
+        .filter(node -> InTreeAttachment.statusNamesOn(node).contains(statusName))
+        .map(ObjectMeta::name)
+        .toList();
+  }
+
+  @Test
+  void movesAnIscsiVolumeWhenItIsUnmounted() {
+    String statusName = "kubernetes.io/iscsi/portal:iqn.2001-04.com.example:disk:1";
+    createStorage(
+        "lun",
+        "ReadWriteOnce",
+        "iscsi: {targetPortal: portal, iqn: 'iqn.2001-04.com.example:disk', lun: 1}");
+    createPod("lun-first", "lun", "one");
+    setInUse("one", "'" + statusName + "'");
+    createPod("lun-second", "lun", "two");
+    awaitEvent("Multi-Attach error for volume \"lun\" Volume is already used by pod(s) lun-first");
+
+    cluster.delete(Pods.RESOURCE, "lun-first", "gracePeriodSeconds: 0");
+    assertThat(nodesWith(statusName)).containsExactly("one");
+
+    setInUse("one", "");
+    assertThat(nodesWith(statusName)).containsExactly("two");
+  }
+
+  @Test
+  void attachesAMigratedVolumeThroughItsDriver() {
+    createStorage("ebs", "ReadWriteOnce", "awsElasticBlockStore: {volumeID: 'aws://zone/vol-1'}");
+    createPod("ebs", "ebs", "one");
+
+    String name = new Attachment("ebs.csi.aws.com", "vol-1", "one").name();
+    assertThat(cluster.get(Attachment.RESOURCE, name).object("spec", "source"))
+        .contains(TestCluster.parse("persistentVolumeName: ebs"));
+  }
+
+  @Test
+  void attachesInlineVolumes() {
+    createPodWith("fc: {wwids: [disk]}", "fc", "one");
+    assertThat(nodesWith("kubernetes.io/fc/[disk]")).containsExactly("one");
+
+    String volume = "awsElasticBlockStore: {volumeID: vol-2, fsType: xfs}";
+    createPodWith(volume, "inline-first", "one");
+    createPodWith(volume, "inline-second", "two");
+    String second = new Attachment("ebs.csi.aws.com", "vol-2", "two").name();
+    assertThat(cluster.find(Attachment.RESOURCE, second)).isEmpty();
+
+    cluster.delete(Pods.RESOURCE, "inline-first", "gracePeriodSeconds: 0");
+    assertThat(cluster.get(Attachment.RESOURCE, second).object("spec", "source", "inlineVolumeSpec", "csi"))
+        .contains(
+            TestCluster.parse(
+                """
+                driver: ebs.csi.aws.com
+                volumeHandle: vol-2
+                fsType: xfs
+                volumeAttributes: {partition: "0"}
+                """));
+  }
+
+  @Test
+  void attachesAVolumeWhenItsDriverBeginsToRequireIt() {
+    var _ =
+        cluster.create(
+            WantedVolumes.DRIVERS, "{metadata: {name: late}, spec: {attachRequired: false}}");
+    createStorage("late", "ReadWriteOnce", "csi: {driver: late, volumeHandle: disk}");
+    createPod("late", "late", "one");
+    String name = new Attachment("late", "disk", "one").name();
+    assertThat(cluster.find(Attachment.RESOURCE, name)).isEmpty();
+
+    cluster.delete(WantedVolumes.DRIVERS, "late", "");
+
+    assertThat(cluster.find(Attachment.RESOURCE, name)).isPresent();
   }
 }

@@ -63,7 +63,7 @@ class UnrecognizedVolumesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "awsElasticBlockStore: {volumeID: NAME}",
+        "awsElasticBlockStore: {volumeID: another}",
         "csi: {driver: " + DRIVER + ", volumeHandle: another}"
       })
   void keepsAttachmentThatDoesNotMatchItsPersistentVolume(String source) {
@@ -74,10 +74,15 @@ class UnrecognizedVolumesTest {
   }
 
   @Test
-  void keepsAttachmentOfInlineVolume() {
+  void keepsAttachmentOfMigratedInlineVolumeUntilItsPodIsGone() {
     createAttachment("inlineVolumeSpec: {accessModes: [ReadWriteOnce], " + CSI + "}");
+    createPod("awsElasticBlockStore: {volumeID: NAME}");
     takeOver();
     assertAttached(true);
+
+    cluster.delete(Pods.RESOURCE, name, "gracePeriodSeconds: 0");
+    passDetachTimeout();
+    assertAttached(false);
   }
 
   @Test
@@ -107,7 +112,7 @@ class UnrecognizedVolumesTest {
   @Test
   void keepsDevicePathOfInTreeVolumeWhenItUpdatesTheStatus() {
     createVolume(CSI);
-    String inTree = "{name: 'kubernetes.io/iscsi/target:0', devicePath: /dev/sdb}";
+    String inTree = "{name: 'flexvolume-example/disk', devicePath: /dev/sdb}";
     String status =
         "status: {volumesAttached: [%s, {name: '%s', devicePath: ''}]}"
             .formatted(inTree, attachment.statusName());
@@ -179,14 +184,19 @@ class UnrecognizedVolumesTest {
   }
 
   private void createPod() {
+    createPod("persistentVolumeClaim: {claimName: NAME}");
+  }
+
+  private void createPod(String volume) {
     String pod =
         """
         metadata: {name: NAME}
         spec:
           nodeName: NAME
           containers: [{name: main, image: none}]
-          volumes: [{name: data, persistentVolumeClaim: {claimName: NAME}}]
-        """;
+          volumes: [{name: data, %s}]
+        """
+            .formatted(volume);
     var _ = cluster.create(Pods.RESOURCE, named(pod));
   }
 
