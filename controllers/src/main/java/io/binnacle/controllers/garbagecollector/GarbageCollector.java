@@ -54,8 +54,7 @@ final class GarbageCollector implements Controller, Lifecycle {
     this.kinds =
         new ServedKinds(context::apiResources, context.objects(), REMOVAL_TIMEOUT, graph, absent);
     Informer apiServices = context.informer(AggregatedKinds.API_SERVICES);
-    this.aggregated =
-        new AggregatedKinds(() -> apiServices.list(""), this::isLocal, graph);
+    this.aggregated = new AggregatedKinds(() -> apiServices.list(""), this::isLocal, graph);
     this.owners = new OwnerLookup(graph, kinds, aggregated, absent);
     this.customKinds = new CustomKinds(context);
   }

@@ -20,7 +20,9 @@ public record CsiVolume(String driver, String handle) {
   public static Optional<CsiVolume> of(ObjectValue volume) {
     return volume
         .object("spec", "csi")
-        .map(csi -> new CsiVolume(csi.text("driver").orElse(""), csi.text("volumeHandle").orElse("")))
+        .map(
+            csi ->
+                new CsiVolume(csi.text("driver").orElse(""), csi.text("volumeHandle").orElse("")))
         .or(() -> MigratedPlugin.of(volume).flatMap(plugin -> migrate(plugin, volume)));
   }
 
@@ -68,7 +70,10 @@ public record CsiVolume(String driver, String handle) {
       return Optional.of("zones/" + zones);
     }
     List<Optional<String>> regions =
-        Stream.of(zones.split("__", -1)).map(zone -> firstGroup(GCE_ZONE, zone)).distinct().toList();
+        Stream.of(zones.split("__", -1))
+            .map(zone -> firstGroup(GCE_ZONE, zone))
+            .distinct()
+            .toList();
     return regions.size() == 1
         ? regions.getFirst().map(region -> "regions/" + region)
         : Optional.empty();

@@ -227,7 +227,8 @@ final class AttachDetachController implements Controller {
         node.attachedVolumes().stream()
             .filter(name -> InTreeAttachment.isStatusName(name) && !wanted.containsKey(name))
             .filter(
-                name -> knownVolumes.withStatusName(name).stream().allMatch(v -> isUnused(v, node)));
+                name ->
+                    knownVolumes.withStatusName(name).stream().allMatch(v -> isUnused(v, node)));
     return Stream.concat(csi, inTree).sorted().toList();
   }
 

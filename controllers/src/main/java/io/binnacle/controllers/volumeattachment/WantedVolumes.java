@@ -53,8 +53,8 @@ final class WantedVolumes {
         .toList();
   }
 
-  /// Returns the node on which a pod uses PVCs or attachable inline volumes; nothing for a pod
-  /// that uses none.
+  /// Returns the node on which a pod uses PVCs or attachable inline volumes; nothing for a pod that
+  /// uses none.
   static List<String> nodeOfUser(ObjectValue pod) {
     String node = Pods.node(pod);
     return node.isEmpty()

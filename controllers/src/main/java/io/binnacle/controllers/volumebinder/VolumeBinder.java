@@ -71,8 +71,8 @@ final class VolumeBinder implements Controller {
     return keys;
   }
 
-  /// Returns a volume and the claims that refer to it; while it is available, also the claims
-  /// that it could be bound to.
+  /// Returns a volume and the claims that refer to it; while it is available, also the claims that
+  /// it could be bound to.
   private Collection<ObjectKey> volumeAndClaims(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
     scheduleRetry();

@@ -167,7 +167,8 @@ class GarbageCollectorTest {
     ObjectValue before = create("adopted");
     GraphNode outdated =
         GraphNode.of(
-            new Kind("ConfigMap", new GroupVersionKind("", "v1", "ConfigMap"), CONFIG_MAPS, true, false),
+            new Kind(
+                "ConfigMap", new GroupVersionKind("", "v1", "ConfigMap"), CONFIG_MAPS, true, false),
             ObjectMeta.key(before),
             before);
     ObjectWrites writes = new ObjectWrites(cluster.client());

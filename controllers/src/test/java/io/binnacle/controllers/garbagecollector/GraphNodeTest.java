@@ -13,7 +13,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GraphNodeTest {
   private static final Kind PODS =
       new Kind(
-          "Pod", new GroupVersionKind("", "v1", "Pod"), GroupVersionResource.core("pods"), true, false);
+          "Pod",
+          new GroupVersionKind("", "v1", "Pod"),
+          GroupVersionResource.core("pods"),
+          true,
+          false);
   private static final String UID = "f81d4fae-7dec-41d0-a765-00a0c91e6bf6";
 
   private static GraphNode node(String uid, String resourceVersion) {

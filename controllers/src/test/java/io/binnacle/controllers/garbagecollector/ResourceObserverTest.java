@@ -16,7 +16,11 @@ import org.junit.jupiter.api.Timeout;
 class ResourceObserverTest {
   private static final Kind PODS =
       new Kind(
-          "Pod", new GroupVersionKind("", "v1", "Pod"), GroupVersionResource.core("pods"), true, false);
+          "Pod",
+          new GroupVersionKind("", "v1", "Pod"),
+          GroupVersionResource.core("pods"),
+          true,
+          false);
   private static final ObjectKey OWNER = new ObjectKey("default", "owner");
   private static final ObjectKey CHILD = new ObjectKey("default", "child");
 
@@ -74,7 +78,8 @@ class ResourceObserverTest {
             "Secret",
             new GroupVersionKind("", "v1", "Secret"),
             GroupVersionResource.core("secrets"),
-            true, false);
+            true,
+            false);
     graph.put(
         GraphNode.of(other, CHILD, pod("2", "{apiVersion: v1, kind: Pod, name: owner, uid: '1'}")));
     Thread ending =

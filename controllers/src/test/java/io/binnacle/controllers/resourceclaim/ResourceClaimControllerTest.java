@@ -95,7 +95,8 @@ class ResourceClaimControllerTest {
     assertThat(claim.objects("metadata", "ownerReferences").getFirst().names())
         .doesNotContain("blockOwnerDeletion");
     assertThat(cluster.get(Pods.RESOURCE, "train").objects("metadata", "managedFields"))
-        .filteredOn(entry -> entry.at("fieldsV1", "f:status", "f:resourceClaimStatuses").isPresent())
+        .filteredOn(
+            entry -> entry.at("fieldsV1", "f:status", "f:resourceClaimStatuses").isPresent())
         .singleElement()
         .satisfies(entry -> assertThat(entry.text("operation")).contains("Apply"));
 

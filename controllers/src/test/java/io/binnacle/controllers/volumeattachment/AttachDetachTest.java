@@ -64,7 +64,8 @@ class AttachDetachTest {
 
   /// Creates a volume, and a claim that is bound to it.
   private static void createStorage(String name, String accessMode) {
-    createStorage(name, accessMode, "csi: {driver: csi.example.com, volumeHandle: disk-" + name + "}");
+    createStorage(
+        name, accessMode, "csi: {driver: csi.example.com, volumeHandle: disk-" + name + "}");
   }
 
   private static void createStorage(String name, String accessMode, String source) {
@@ -236,7 +237,10 @@ class AttachDetachTest {
     assertThat(cluster.find(Attachment.RESOURCE, second)).isEmpty();
 
     cluster.delete(Pods.RESOURCE, "inline-first", "gracePeriodSeconds: 0");
-    assertThat(cluster.get(Attachment.RESOURCE, second).object("spec", "source", "inlineVolumeSpec", "csi"))
+    assertThat(
+            cluster
+                .get(Attachment.RESOURCE, second)
+                .object("spec", "source", "inlineVolumeSpec", "csi"))
         .contains(
             TestCluster.parse(
                 """

@@ -87,7 +87,12 @@ class ApplySchemaTest {
   }
 
   private ObjectValue storedSpec(String name) {
-    return definitions.engine.send("GET " + GADGETS + "/" + name).body().object("spec").orElseThrow();
+    return definitions
+        .engine
+        .send("GET " + GADGETS + "/" + name)
+        .body()
+        .object("spec")
+        .orElseThrow();
   }
 
   private static String message(Answer answer) {
@@ -123,7 +128,8 @@ class ApplySchemaTest {
           @Override
           public Mutation mutate(AdmissionRequest request, AdmissionContext context)
               throws SpiException {
-            byte[] patch = "[{\"op\":\"add\",\"path\":\"/spec/name\",\"value\":\"x\"}]".getBytes(UTF_8);
+            byte[] patch =
+                "[{\"op\":\"add\",\"path\":\"/spec/name\",\"value\":\"x\"}]".getBytes(UTF_8);
             return new Mutation.Changed(
                 context.patch(request, patch).object().orElseThrow(), List.of());
           }

@@ -49,7 +49,8 @@ sealed interface FieldType {
       case ListOf _ -> findings.error(field, "must be a list");
       case Struct struct when field.value() instanceof ObjectValue ->
           field.names().forEach(name -> struct.checkMember(field, name, findings));
-      case Struct struct -> findings.error(field, "must be a map with the fields " + struct.names());
+      case Struct struct ->
+          findings.error(field, "must be a map with the fields " + struct.names());
     }
   }
 

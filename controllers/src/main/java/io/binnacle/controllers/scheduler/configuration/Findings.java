@@ -37,7 +37,9 @@ final class Findings {
   void requireRange(ConfigField field, long min, long max) {
     long number = field.integerOr(min);
     if (number < min || number > max) {
-      invalid(field, "not in valid range [" + min + ", " + (max == Long.MAX_VALUE ? "inf)" : max + "]"));
+      invalid(
+          field,
+          "not in valid range [" + min + ", " + (max == Long.MAX_VALUE ? "inf)" : max + "]"));
     }
   }
 

@@ -43,8 +43,7 @@ final class DeviceSelectorEvaluator {
         }
       } catch (SpiException e) {
         throw new SchedulingException(
-            "%s: selector #%d: CEL %s error: %s".formatted(owner, i, stage, e.getMessage()),
-            e);
+            "%s: selector #%d: CEL %s error: %s".formatted(owner, i, stage, e.getMessage()), e);
       }
     }
     return true;

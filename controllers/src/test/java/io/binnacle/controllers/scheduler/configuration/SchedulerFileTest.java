@@ -62,7 +62,10 @@ class SchedulerFileTest {
   void settingsWithoutEffectGetANote(String fields, String path) throws Exception {
     ConfigurationReport report = report(fields);
     assertThat(report.mistakes()).isEmpty();
-    assertThat(report.notes()).singleElement().asString().startsWith("s.yaml:3: " + path + ": ignored");
+    assertThat(report.notes())
+        .singleElement()
+        .asString()
+        .startsWith("s.yaml:3: " + path + ": ignored");
   }
 
   @ParameterizedTest
@@ -81,7 +84,11 @@ class SchedulerFileTest {
           profiles: [{schedulerName: a}, {}]                                 | profiles[1].schedulerName: Required value
           """)
   void mistakesThatTheSchedulerCanRunWithAreReported(String fields, String error) throws Exception {
-    assertThat(report(fields).mistakes()).first().asString().startsWith("s.yaml:3: ").contains(error);
+    assertThat(report(fields).mistakes())
+        .first()
+        .asString()
+        .startsWith("s.yaml:3: ")
+        .contains(error);
   }
 
   @ParameterizedTest

@@ -84,7 +84,8 @@ class DeviceAllocatorTest {
         new DeviceSelectorEvaluator(
             prefix -> (_, device) -> device.text("name").orElseThrow().startsWith(prefix));
     return new DeviceFilter(
-        new PodDevices(PodInfo.of(ObjectValue.empty()), List.of(wanted), Map.of(), Optional.empty()),
+        new PodDevices(
+            PodInfo.of(ObjectValue.empty()), List.of(wanted), Map.of(), Optional.empty()),
         new DeviceInventory(objects, pending),
         new DeviceMatcher(objects, selectors),
         new BindingConditions(() -> now = now.plusMillis(1), Duration.ofMinutes(10)),
@@ -277,7 +278,10 @@ class DeviceAllocatorTest {
   @Test
   void prefersDevicesWithoutBindingConditions() {
     addSlice(
-        "a", 1, 1, "allNodes: true, devices: [{name: x, bindsToNode: true, bindingConditions: [Up]}]");
+        "a",
+        1,
+        1,
+        "allNodes: true, devices: [{name: x, bindsToNode: true, bindingConditions: [Up]}]");
     addSlice("b", 1, 1, "perDeviceNodeSelection: true, devices: [{name: z, allNodes: true}]");
     assertThat(outcome("count: 2")).isEqualTo("r=z r=x");
     assertThat(allocation(exactly("")).has("nodeSelector")).isFalse();

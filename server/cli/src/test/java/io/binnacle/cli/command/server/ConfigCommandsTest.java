@@ -189,8 +189,7 @@ class ConfigCommandsTest {
 
   @Test
   void theSchedulersFileIsChecked() throws Exception {
-    assertRejected(
-        checkScheduler("profiles: {}"), "s.yaml:3: profiles: must be a list");
+    assertRejected(checkScheduler("profiles: {}"), "s.yaml:3: profiles: must be a list");
     assertRejected(checkScheduler("```"), "line 3 is a Markdown code fence");
     CommandRun valid = checkScheduler("parallelism: 4");
     assertThat(valid.out()).startsWith("note: ").contains("s.yaml:3: parallelism: ignored");
