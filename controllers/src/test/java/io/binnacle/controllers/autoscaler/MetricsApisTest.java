@@ -2,6 +2,7 @@ package io.binnacle.controllers.autoscaler;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.controllermanager.client.LoopbackClient;
@@ -61,5 +62,15 @@ class MetricsApisTest {
     assertThat(apis.podMetrics("rps", "a=b", "c=d")).hasSize(1);
     assertThat(apis.objectMetric("rps", GroupVersionResource.core("services"), "s", "c=d"))
         .isEqualTo(2000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"..", "a/b", "%2F", ""})
+  void sendsNoRequestForAnInvalidMetricName(String metric) {
+    FakeApi api = new FakeApi();
+
+    assertThatThrownBy(() -> new MetricsApis(api.client(), "ns").podMetrics(metric, "", ""))
+        .hasMessageContaining("path segment");
+    assertThat(api.requests()).isEmpty();
   }
 }
