@@ -99,6 +99,7 @@ class StoredServerKeysTest {
   @Test
   void anotherAuthorityIsRefused() throws Exception {
     write(AUTHORITY, "a\n" + OTHER_HASH);
-    assertThatThrownBy(() -> enforceAuthority("b")).hasMessageContaining("the server \"a\" uses this store");
+    assertThatThrownBy(() -> enforceAuthority("b"))
+        .hasMessageContaining("the server \"a\" uses this store");
   }
 }

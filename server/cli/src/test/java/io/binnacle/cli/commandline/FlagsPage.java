@@ -7,32 +7,13 @@ import java.util.stream.Stream;
 
 /// The reference of the server's flags.
 final class FlagsPage {
-  private static final String INTRODUCTION =
-      """
-      These flags configure `binnacle dev` and `binnacle server`. The [cluster membership](#cluster-membership) flags apply
-      only to `server`. `binnacle --help-all` prints the same list.
-
-      Each flag is also a key in the [configuration file](configuration.md) and an environment variable: `--data-dir` is
-      `data-dir` and `BINNACLE_DATA_DIR`. A flag overrides the variable, and the variable overrides the file. The exceptions:
-
-      - `--config` has no key.
-      %s
-      - A port variable whose value contains `://` is ignored, because Kubernetes sets such variables for Services.
-
-      A flag without a value in the tables is a Boolean: write `--scheduler` or `--scheduler=false`. For the syntax of
-      durations, sizes and paths, see [Configuration file](configuration.md#syntax).
-
-      A flag that can be repeated is a list in the file, and also accepts comma-separated values. The following flags do not
-      split at commas, and their variables separate values with semicolons:
-      %s.
-      """;
 
   private FlagsPage() {}
 
   static String text() {
     List<HelpSection> topics = HelpSection.byTopic(_ -> true);
     Markdown page = new Markdown("Server flags", "Setting.java");
-    page.add(INTRODUCTION.formatted(irregularKeys(), semicolonSeparatedFlags()));
+    page.add(introduction());
     for (HelpSection topic : topics) {
       page.add("## " + topic.title());
       page.addTable(
@@ -40,6 +21,28 @@ final class FlagsPage {
           topic.entries().stream().map(FlagsPage::row).toList());
     }
     return page.text();
+  }
+
+  private static String introduction() {
+    return """
+    These flags configure `binnacle dev` and `binnacle server`. The [cluster membership](#cluster-membership) flags apply
+    only to `server`. `binnacle --help-all` prints the same list.
+
+    Each flag is also a key in the [configuration file](configuration.md) and an environment variable: `--data-dir` is
+    `data-dir` and `BINNACLE_DATA_DIR`. A flag overrides the variable, and the variable overrides the file. The exceptions:
+
+    - `--config` has no key.
+    %s
+    - A port variable whose value contains `://` is ignored, because Kubernetes sets such variables for Services.
+
+    A flag without a value in the tables is a Boolean: write `--scheduler` or `--scheduler=false`. For the syntax of
+    durations, sizes and paths, see [Configuration file](configuration.md#syntax).
+
+    A flag that can be repeated is a list in the file, and also accepts comma-separated values. The following flags do not
+    split at commas, and their variables separate values with semicolons:
+    %s.
+    """
+        .formatted(irregularKeys(), semicolonSeparatedFlags());
   }
 
   private static String irregularKeys() {

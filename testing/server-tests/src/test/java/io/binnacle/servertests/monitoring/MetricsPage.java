@@ -8,7 +8,7 @@ import io.binnacle.server.context.MetricHelp;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -25,8 +25,8 @@ final class MetricsPage {
   private MetricsPage() {}
 
   /// Returns the names of all metrics on the page.
-  static SortedSet<String> names() {
-    SortedSet<String> names = new TreeSet<>(MetricHelp.load().keySet());
+  static NavigableSet<String> names() {
+    NavigableSet<String> names = new TreeSet<>(MetricHelp.load().keySet());
     JarResource.text(MetricsPage.class, "registered-metrics.txt")
         .lines()
         .filter(line -> !line.startsWith("#"))
