@@ -259,7 +259,7 @@ class CronJobControllerTest {
 
   @Test
   void rejectsAnUnknownDefaultZone() {
-    assertThatThrownBy(new CronJobSettings("Mars/Olympus")::zone)
+    assertThatThrownBy(() -> new CronJobSettings("Mars/Olympus"))
         .hasMessageContaining("unknown time zone \"Mars/Olympus\"");
   }
 }

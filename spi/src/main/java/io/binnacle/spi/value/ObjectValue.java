@@ -118,6 +118,8 @@ public final class ObjectValue implements Value {
 
   /// Whether the value at `path` is the string `text`, as in `pod.hasTextAt("Running", "status",
   /// "phase")`. A missing value equals no string, not even the empty one.
+  ///
+  /// @since 1.3
   public boolean hasTextAt(String text, String... path) {
     return at(path).orElse(null) instanceof TextValue found && found.text().equals(text);
   }
@@ -151,6 +153,8 @@ public final class ObjectValue implements Value {
 
   /// The objects in the list at `path`, without items of other types; an empty list when it is
   /// missing or not a list. The result is unmodifiable.
+  ///
+  /// @since 1.3
   public List<ObjectValue> objects(String... path) {
     List<ObjectValue> objects = new ArrayList<>();
     for (Value item : items(path)) {
@@ -163,6 +167,8 @@ public final class ObjectValue implements Value {
 
   /// The strings in the list at `path`, without items of other types; an empty list when it is
   /// missing or not a list. The result is unmodifiable.
+  ///
+  /// @since 1.3
   public List<String> texts(String... path) {
     List<String> texts = new ArrayList<>();
     for (Value item : items(path)) {
