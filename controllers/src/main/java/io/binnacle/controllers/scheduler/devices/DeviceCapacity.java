@@ -27,7 +27,8 @@ final class DeviceCapacity {
     Map<String, Quantity> consumed = new HashMap<>();
     for (String name : capacities.names()) {
       Quantity total = ResourceList.at(capacities, name).quantity("value");
-      ObjectValue policy = capacities.object(name, "requestPolicy").orElse(ObjectValue.empty());
+      ObjectValue policy =
+          device.spec().object("capacity", name, "requestPolicy").orElse(ObjectValue.empty());
       Optional<Quantity> amount =
           requested.has(name)
               ? roundUp(requested.quantity(name), policy)
