@@ -14,6 +14,8 @@ markdown_extensions:
   - pymdownx.superfences
   - toc:
       permalink: true
+# The index of the decision records links to them.
+not_in_nav: /design/decisions/0*
 validation:
   links:
     anchors: warn

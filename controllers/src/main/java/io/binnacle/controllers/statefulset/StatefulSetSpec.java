@@ -58,7 +58,9 @@ record StatefulSetSpec(ObjectValue set) {
   /// Whether a missing pod is created from the old template. Without `rollingUpdate` there is no
   /// partition, and the status shows which pods the rollout has not reached.
   boolean isCreatedFromOldTemplate(int ordinal) {
-    return isRollingUpdate() && set.object("spec", "updateStrategy", "rollingUpdate").isEmpty()
+    boolean lacksPartition =
+        isRollingUpdate() && set.object("spec", "updateStrategy", "rollingUpdate").isEmpty();
+    return lacksPartition
         ? ordinal - firstOrdinal() < FieldValues.number(set, "status", "currentReplicas")
         : keepsOldTemplate(ordinal);
   }

@@ -1,20 +1,34 @@
 package io.binnacle.controllers.scheduler.configuration;
 
-import static io.binnacle.controllers.scheduler.configuration.FieldType.ANY;
-import static io.binnacle.controllers.scheduler.configuration.FieldType.BOOLEAN;
-import static io.binnacle.controllers.scheduler.configuration.FieldType.DURATION;
-import static io.binnacle.controllers.scheduler.configuration.FieldType.INT32;
-import static io.binnacle.controllers.scheduler.configuration.FieldType.INT64;
-import static io.binnacle.controllers.scheduler.configuration.FieldType.NUMBER;
-import static io.binnacle.controllers.scheduler.configuration.FieldType.STRING;
-
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.scheduler.configuration.FieldType.ListOf;
+import io.binnacle.controllers.scheduler.configuration.FieldType.Scalar;
 import io.binnacle.controllers.scheduler.configuration.FieldType.Struct;
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.NumberValue.IntegerNumber;
+import io.binnacle.spi.value.TextValue;
 import java.util.List;
 import java.util.Map;
 
 /// The fields of `kubescheduler.config.k8s.io/v1`.
 final class ConfigurationSchema {
+  private static final FieldType ANY = new Scalar("any value", _ -> true);
+  private static final FieldType STRING = new Scalar("a string", TextValue.class::isInstance);
+  private static final FieldType BOOLEAN = new Scalar("true or false", BoolValue.class::isInstance);
+  private static final FieldType NUMBER = new Scalar("a number", NumberValue.class::isInstance);
+  private static final FieldType INT64 = new Scalar("an integer", IntegerNumber.class::isInstance);
+  private static final FieldType INT32 =
+      new Scalar(
+          "a 32-bit integer",
+          value -> value instanceof IntegerNumber(long number) && number == (int) number);
+  private static final FieldType DURATION =
+      new Scalar(
+          "a duration such as 15s",
+          value ->
+              value instanceof TextValue text
+                  && GoDuration.parse(text.text()) instanceof GoDuration.Valid);
+
   static final String API_VERSION = "kubescheduler.config.k8s.io/v1";
   static final String KIND = "KubeSchedulerConfiguration";
 

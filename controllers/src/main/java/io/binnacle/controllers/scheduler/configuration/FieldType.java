@@ -1,13 +1,8 @@
 package io.binnacle.controllers.scheduler.configuration;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.time.GoDuration;
-import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NumberValue;
-import io.binnacle.spi.value.NumberValue.IntegerNumber;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,21 +12,6 @@ import java.util.function.Predicate;
 /// The type of a field in a configuration file. As in Go's strict decoding, names are
 /// case-sensitive, unknown fields are errors, and null fits every type.
 sealed interface FieldType {
-  FieldType ANY = new Scalar("any value", _ -> true);
-  FieldType STRING = new Scalar("a string", TextValue.class::isInstance);
-  FieldType BOOLEAN = new Scalar("true or false", BoolValue.class::isInstance);
-  FieldType NUMBER = new Scalar("a number", NumberValue.class::isInstance);
-  FieldType INT64 = new Scalar("an integer", IntegerNumber.class::isInstance);
-  FieldType INT32 =
-      new Scalar(
-          "a 32-bit integer",
-          value -> value instanceof IntegerNumber(long number) && number == (int) number);
-  FieldType DURATION =
-      new Scalar(
-          "a duration such as 15s",
-          value ->
-              value instanceof TextValue text
-                  && GoDuration.parse(text.text()) instanceof GoDuration.Valid);
 
   /// Adds the errors of a field and of everything below it.
   default void check(ConfigField field, Findings findings) {

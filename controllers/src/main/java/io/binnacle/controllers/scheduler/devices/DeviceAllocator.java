@@ -111,7 +111,7 @@ final class DeviceAllocator {
       return true;
     }
     for (Demand demand : demands.get(index)) {
-      long room = MAX_DEVICES_PER_CLAIM - chosen.of(demand.request().claim()).size();
+      long room = (long) MAX_DEVICES_PER_CLAIM - chosen.of(demand.request().claim()).size();
       if (demand.count() > 0
           && demand.count() <= room
           && (demand.request().wantsAll()

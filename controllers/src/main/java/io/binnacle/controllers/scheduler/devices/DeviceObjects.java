@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 ///
 /// @param slicesByNode has the slices that several nodes can use under an empty name
 /// @param extendedClaimsByPod the claims for extended resources, by the uids of their pods
+@SuppressWarnings("UnnecessaryLambda") // An informer identifies an index by its function instance.
 record DeviceObjects(
     Informer claims,
     Informer classes,

@@ -218,8 +218,9 @@ class ConfigCommandsTest {
         controllers:
           serviceaccount-token-controller: {root-ca-file: '%s'}
           certificatesigningrequest-signing-controller: {cluster-signing-duration: 1h}
-        """;
-    assertThat(check(sections.formatted(ca)).err()).isEmpty();
+        """
+            .formatted(ca);
+    assertThat(check(sections).err()).isEmpty();
   }
 
   @Test
