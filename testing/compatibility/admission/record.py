@@ -2,7 +2,7 @@
 
     record.py KUBE_APISERVER...
 
-KUBE_APISERVER is the command that starts kube-apiserver and runs the command after it; CONTRIBUTING.md has it.
+KUBE_APISERVER is the command that starts kube-apiserver and runs the command after it; see ../README.md.
 Writes the responses into testing/server-tests/src/test/resources/io/binnacle/servertests/admission/requests.yaml.
 """
 

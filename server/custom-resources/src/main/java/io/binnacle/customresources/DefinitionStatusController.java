@@ -53,6 +53,10 @@ public final class DefinitionStatusController implements ServerController {
   /// The stored definitions that this controller has read, by name.
   private final Map<String, KnownDefinition> knownDefinitions = new HashMap<>();
 
+  /// The definitions that were served although the write that established them failed, by name and
+  /// with that status. Clients may have used them, so they keep their names after a change.
+  private final Map<String, ObjectValue> servedAhead = new HashMap<>();
+
   /// Whether a definition has changed since the current reconciliation began.
   private volatile boolean isRoundOutdated;
 
@@ -171,6 +175,7 @@ public final class DefinitionStatusController implements ServerController {
       }
     }
     knownDefinitions.keySet().retainAll(existing);
+    servedAhead.keySet().retainAll(existing);
     unsettled.sort(Comparator.comparing(definition -> definition.known().isEstablished()));
     return unsettled;
   }
@@ -187,9 +192,18 @@ public final class DefinitionStatusController implements ServerController {
     }
     ObjectValue definition = version.value();
     SchemaAssessment assessment = assess(definition, before.assessment());
-    ObjectValue updated = withStatus(version, assessment);
+    Optional<ObjectValue> resumed = withServedStatus(definition);
+    ObjectValue updated = withStatus(version, resumed.orElse(definition), assessment);
+    if (resumed.isPresent() && !isServed(version, updated)) {
+      return;
+    }
     OptionalLong written = updated.equals(definition) ? OptionalLong.empty() : update(updated);
     boolean isCurrent = written.isPresent() || updated.equals(definition);
+    if (!isCurrent && DefinitionConditions.isTrue(updated, DefinitionConditions.ESTABLISHED)) {
+      servedAhead.put(version.key().name(), before.withStatusOf(updated));
+    } else {
+      servedAhead.remove(version.key().name());
+    }
     // Remembered at once, so that the next definitions do not get the same names.
     KnownDefinition now =
         new KnownDefinition(
@@ -217,8 +231,28 @@ public final class DefinitionStatusController implements ServerController {
     }
   }
 
-  private ObjectValue withStatus(ObjectVersion version, SchemaAssessment assessment) {
-    ObjectValue definition = version.value();
+  /// Returns a definition with the names and conditions under which it was served before a client's
+  /// change overtook its first status; empty if that did not happen.
+  private Optional<ObjectValue> withServedStatus(ObjectValue definition) {
+    if (DefinitionConditions.isTrue(definition, DefinitionConditions.ESTABLISHED)
+        || definition.text("metadata", "deletionTimestamp").isPresent()) {
+      return Optional.empty();
+    }
+    String uid = DefinitionStatusWriter.uid(definition);
+    return definition
+        .text("metadata", "name")
+        .map(servedAhead::get)
+        .filter(earlier -> DefinitionStatusWriter.uid(earlier).equals(uid))
+        .flatMap(earlier -> earlier.object("status"))
+        .map(
+            status ->
+                definition
+                    .withAt(status.get("acceptedNames").orElseThrow(), "status", "acceptedNames")
+                    .withAt(status.get("conditions").orElseThrow(), "status", "conditions"));
+  }
+
+  private ObjectValue withStatus(
+      ObjectVersion version, ObjectValue definition, SchemaAssessment assessment) {
     Instant now = time.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     ObjectValue checked = withSchemaConditions(definition, assessment, now);
     boolean sameNames =

@@ -41,6 +41,7 @@ final class DefinitionsFixture implements AutoCloseable {
           new CustomResourceConverterFactory(
               new WebhookClient(new EndpointServiceResolver(objects, new Random(7)))));
   volatile boolean leads = true;
+  volatile Runnable beforeStatusWrite = () -> {};
   private final List<Thread> threads = new ArrayList<>();
 
   DefinitionsFixture() throws Exception {}
@@ -59,7 +60,15 @@ final class DefinitionsFixture implements AutoCloseable {
     runController(
         "status",
         new DefinitionStatusController(
-            engine.catalog, store, engine.operations, served, () -> leads, ServerTime.system()));
+            engine.catalog,
+            store,
+            request -> {
+              beforeStatusWrite.run();
+              return engine.operations.dispatch(request);
+            },
+            served,
+            () -> leads,
+            ServerTime.system()));
     runController(
         "deletion",
         new InstanceDeletionController(

@@ -68,6 +68,27 @@ class ServedDefinitionsTest {
   }
 
   @Test
+  void aServedDefinitionKeepsItsNamesIfAConflictingChangeOvertakesItsFirstStatus() {
+    fixture.define("widgets.example.com", "Widget", "v1");
+    fixture.awaitCondition("widgets.example.com", "Established=True");
+    fixture.beforeStatusWrite =
+        () -> {
+          fixture.beforeStatusWrite = () -> {};
+          var _ =
+              fixture.engine.send(
+                  "PATCH " + DefinitionsFixture.DEFINITIONS + "/" + NAME,
+                  "{\"spec\":{\"names\":{\"singular\":\"widget\"}}}",
+                  "application/merge-patch+json");
+        };
+
+    fixture.define(NAME, "Gadget", "v1");
+
+    fixture.awaitCondition(NAME, "NamesAccepted=False SingularConflict");
+    assertThat(fixture.conditions(NAME)).anyMatch(found -> found.startsWith("Established=True"));
+    assertThat(status("GET " + GADGETS)).isEqualTo(200);
+  }
+
+  @Test
   void aDefinitionIsEstablishedAsSoonAsItIsServed() {
     List<Duration> delays = new ArrayList<>();
     for (int i = 0; i < 10; i++) {

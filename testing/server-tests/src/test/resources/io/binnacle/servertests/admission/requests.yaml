@@ -1,5 +1,5 @@
 # Requests that are sent one after the other to a server with every admission plugin that is off by default but AlwaysDeny,
-# with the answers of kube-apiserver 1.36.3. CONTRIBUTING.md tells how they are recorded. `see` has JSON pointers to values
+# with the answers of kube-apiserver 1.36.3. testing/compatibility/README.md tells how they are recorded. `see` has JSON pointers to values
 # of the response that belong to the answer.
 
 # NamespaceAutoProvision
