@@ -3,13 +3,18 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.testing.ProcessResult;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// kustomize, as kubectl has it: a base, and two overlays with patches, generators and replacements
 /// of their own.
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 class KustomizeIT extends KubectlTest {
   private static final Path FOLDER = ModulePaths.RESOURCES.resolve("kustomize");
 

@@ -3,6 +3,7 @@ package io.binnacle.compatibility.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.cluster.NodeClient.Answer;
+import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// CustomResourceDefinitions that come, change and go on real servers.
-@Tag(Tier.FULL)
+@Tag(Tier.LONG)
+@Tag(Suite.FAULTS)
 class DefinitionsIT {
   private static final Duration WITHIN = Duration.ofSeconds(60);
   private static final int ROUNDS = 5;

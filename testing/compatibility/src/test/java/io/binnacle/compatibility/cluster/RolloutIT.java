@@ -3,6 +3,7 @@ package io.binnacle.compatibility.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.cluster.NodeClient.Answer;
+import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The node that runs the controllers is killed in the middle of a rollout.
-@Tag(Tier.FULL)
+@Tag(Tier.LONG)
+@Tag(Suite.FAULTS)
 class RolloutIT {
   private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
   private static final String PODS = "/api/v1/namespaces/default/pods";

@@ -3,6 +3,8 @@ package io.binnacle.compatibility.fabric8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.Told;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
@@ -21,9 +23,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Watches, informers, waiting and elections.
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 class Fabric8FollowIT extends Fabric8Test {
   private static final long WITHIN_SECONDS = 30;
 
