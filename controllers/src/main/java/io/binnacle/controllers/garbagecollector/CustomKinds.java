@@ -3,7 +3,6 @@ package io.binnacle.controllers.garbagecollector;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.ObjectReader;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Checks whether the server already serves the kinds of all CustomResourceDefinitions. The server
 /// begins to serve them shortly after it has reported a definition. Thread-safe.
@@ -26,7 +26,7 @@ final class CustomKinds {
   /// The delay before the next check.
   static final Duration SERVING_DELAY = Duration.ofMillis(100);
 
-  private final PluginContext context;
+  private final Supplier<List<ApiResource>> resources;
 
   /// The served versions of the established definitions, by name. Definitions are large, so only
   /// this is remembered of them.
@@ -35,11 +35,13 @@ final class CustomKinds {
   /// The names of the definitions that existed at the last check.
   private final Set<String> previous = new HashSet<>();
 
-  /// The names of the CRDs with a conversion webhook.
+  /// The names of the CRDs that have or had a conversion webhook. A watch that the webhook has
+  /// stalled catches up only some time after the webhook is removed.
   private final Set<String> convertedByWebhook = new HashSet<>();
 
-  CustomKinds(PluginContext context) {
-    this.context = context;
+  /// @param resources returns what the server serves now
+  CustomKinds(Supplier<List<ApiResource>> resources) {
+    this.resources = resources;
   }
 
   /// Called for each change of a definition.
@@ -49,14 +51,16 @@ final class CustomKinds {
         .filter(definition -> Conditions.isTrue(definition, "Established"))
         .ifPresent(
             definition -> established.put(ObjectMeta.name(definition), servedVersions(definition)));
-    before.map(ObjectMeta::name).ifPresent(convertedByWebhook::remove);
+    if (after.isEmpty()) {
+      before.map(ObjectMeta::name).ifPresent(convertedByWebhook::remove);
+    }
     after
         .filter(definition -> definition.hasTextAt("Webhook", "spec", "conversion", "strategy"))
         .map(ObjectMeta::name)
         .ifPresent(convertedByWebhook::add);
   }
 
-  synchronized boolean hasConversionWebhook(Kind kind) {
+  synchronized boolean hasUsedConversionWebhook(Kind kind) {
     return convertedByWebhook.contains(kind.resource().qualifiedResource());
   }
 
@@ -78,7 +82,7 @@ final class CustomKinds {
 
   synchronized boolean areServed() {
     Map<String, String> served = new HashMap<>();
-    for (ApiResource resource : context.apiResources()) {
+    for (ApiResource resource : resources.get()) {
       served.put(resource.address().qualifiedResource(), resource.address().version());
     }
     boolean areServed = true;

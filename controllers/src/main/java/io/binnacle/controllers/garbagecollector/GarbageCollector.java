@@ -56,7 +56,7 @@ final class GarbageCollector implements Controller, Lifecycle {
     Informer apiServices = context.informer(AggregatedKinds.API_SERVICES);
     this.aggregated = new AggregatedKinds(() -> apiServices.list(""), this::isLocal, graph);
     this.owners = new OwnerLookup(graph, kinds, aggregated, absent);
-    this.customKinds = new CustomKinds(context);
+    this.customKinds = new CustomKinds(context::apiResources);
   }
 
   @Override
@@ -214,7 +214,7 @@ final class GarbageCollector implements Controller, Lifecycle {
         .check();
     // A dependent that keeps its reference is deleted as soon as it appears in the graph.
     List<Kind> incomplete = new ArrayList<>(aggregated.collectable(client));
-    incomplete.addAll(kinds.possiblyIncomplete(customKinds::hasConversionWebhook));
+    incomplete.addAll(kinds.possiblyIncomplete(customKinds::hasUsedConversionWebhook));
     for (Kind kind : incomplete) {
       ConcurrentCalls.forEach(
               fetchDependents(owner, kind, client),
