@@ -2,6 +2,7 @@ package io.binnacle.controllers.resourceclaim;
 
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.pod.PodClaims;
 import io.binnacle.controllers.pod.PodResourceClaim;
 import io.binnacle.controllers.pod.Pods;
@@ -24,7 +25,6 @@ import java.util.function.Function;
 /// Creates the ResourceClaims that a pod needs from templates, and records their names in its
 /// status. Reserves the claims of pods that were assigned to a node without the scheduler.
 final class ResourceClaimCreation {
-  private static final int MAX_CONSUMERS = 256;
   private static final String STATUSES = "resourceClaimStatuses";
   private static final Function<ObjectValue, List<String>> OWNER = ResourceClaimCreation::ownerOf;
 
@@ -140,27 +140,19 @@ final class ResourceClaimCreation {
     for (PodResourceClaim entry : PodResourceClaim.of(pod)) {
       Optional<ObjectValue> claim = find(pod, entry).filter(found -> canReserve(found, pod, entry));
       if (claim.isPresent()) {
-        List<Value> consumers = new ArrayList<>(claim.get().items("status", "reservedFor"));
-        consumers.add(
-            ObjectValue.builder()
-                .put("resource", "pods")
-                .put("name", ObjectMeta.name(pod))
-                .put("uid", ObjectMeta.uid(pod))
-                .build());
         var _ =
             client.update(
                 ResourceClaimController.CLAIMS,
                 "status",
-                claim.get().withAt(new ListValue(consumers), "status", "reservedFor"));
+                ResourceClaims.withReservation(claim.get(), pod));
       }
     }
   }
 
   private static boolean canReserve(ObjectValue claim, ObjectValue pod, PodResourceClaim entry) {
-    List<ObjectValue> consumers = claim.objects("status", "reservedFor");
-    return claim.at("status", "allocation").isPresent()
-        && consumers.size() < MAX_CONSUMERS
-        && consumers.stream().noneMatch(consumer -> consumer.hasTextAt(ObjectMeta.uid(pod), "uid"))
+    return ResourceClaims.isAllocated(claim)
+        && !ResourceClaims.isFull(claim)
+        && !ResourceClaims.isReservedFor(claim, pod)
         && (entry.template().isEmpty() || PodClaims.wasCreatedFor(pod, claim));
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.controllers.resourceclaim;
 import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.pod.PodResourceClaim;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
@@ -21,9 +22,6 @@ import java.util.Optional;
 /// the last one, and deletes claims that were created for such a pod.
 final class ResourceClaimRelease {
   private static final GroupVersionResource CLAIMS = ResourceClaimController.CLAIMS;
-
-  /// The scheduler sets this finalizer before it allocates devices.
-  private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
 
   private final Informer pods;
 
@@ -69,7 +67,7 @@ final class ResourceClaimRelease {
   /// Saves the remaining reservations. If there are none, the devices are freed for other claims.
   private static void saveReservations(
       ObjectValue claim, List<Value> remaining, ControllerClient client) throws SpiException {
-    boolean isProtected = Finalizers.has(claim, FINALIZER);
+    boolean isProtected = Finalizers.has(claim, ResourceClaims.FINALIZER);
     ObjectValue changed =
         remaining.isEmpty()
             ? claim.withoutAt("status", "reservedFor")
@@ -78,8 +76,8 @@ final class ResourceClaimRelease {
       changed = changed.withoutAt("status", "allocation");
     }
     ObjectValue saved = changed.equals(claim) ? claim : client.update(CLAIMS, "status", changed);
-    if (isProtected && saved.at("status", "allocation").isEmpty()) {
-      var _ = client.update(CLAIMS, "", Finalizers.without(saved, FINALIZER));
+    if (isProtected && !ResourceClaims.isAllocated(saved)) {
+      var _ = client.update(CLAIMS, "", Finalizers.without(saved, ResourceClaims.FINALIZER));
     }
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.controllers.tainteviction;
 
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -23,18 +24,13 @@ final class DeviceClaims {
   }
 
   private static List<String> poolsOf(ObjectValue claim) {
-    return devices(claim).stream()
+    return ResourceClaims.results(claim).stream()
         .map(device -> pool(device.text("driver"), device.text("pool")))
         .toList();
   }
 
   static String pool(Optional<String> driver, Optional<String> pool) {
     return driver.orElse("") + "/" + pool.orElse("");
-  }
-
-  /// Returns the devices that are allocated to a claim.
-  static List<ObjectValue> devices(ObjectValue claim) {
-    return claim.objects("status", "allocation", "devices", "results");
   }
 
   /// Returns the pods that use devices of a pool.
@@ -54,7 +50,7 @@ final class DeviceClaims {
   List<ObjectValue> claimsOf(ObjectValue pod) {
     return pod.objects("spec", "resourceClaims").stream()
         .flatMap(reference -> claimOf(pod, reference).stream())
-        .filter(claim -> isReservedFor(pod, claim))
+        .filter(claim -> ResourceClaims.isReservedFor(claim, pod))
         .toList();
   }
 
@@ -78,10 +74,5 @@ final class DeviceClaims {
 
   private Optional<ObjectValue> find(ObjectValue pod, Optional<String> name) {
     return name.flatMap(text -> claims.get(new ObjectKey(ObjectMeta.namespace(pod), text)));
-  }
-
-  private static boolean isReservedFor(ObjectValue pod, ObjectValue claim) {
-    return claim.objects("status", "reservedFor").stream()
-        .anyMatch(user -> user.hasTextAt(ObjectMeta.uid(pod), "uid"));
   }
 }

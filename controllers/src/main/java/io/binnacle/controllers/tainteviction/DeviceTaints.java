@@ -2,6 +2,7 @@ package io.binnacle.controllers.tainteviction;
 
 import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.apimachinery.pod.Toleration;
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.value.ObjectValue;
@@ -52,7 +53,9 @@ final class DeviceTaints {
 
   /// Returns when the pods that use a claim must be deleted; empty if they may stay.
   Optional<Instant> evictionOf(ObjectValue claim) {
-    return DeviceClaims.devices(claim).stream().flatMap(this::evictionsOf).min(Instant::compareTo);
+    return ResourceClaims.results(claim).stream()
+        .flatMap(this::evictionsOf)
+        .min(Instant::compareTo);
   }
 
   private Stream<Instant> evictionsOf(ObjectValue allocated) {

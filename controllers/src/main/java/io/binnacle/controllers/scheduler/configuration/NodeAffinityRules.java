@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.configuration;
 
+import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.apimachinery.name.NameRules;
 import java.util.List;
 
@@ -43,7 +44,7 @@ record NodeAffinityRules(Findings findings) {
       case "Exists", "DoesNotExist" -> require(items.isEmpty(), values, "must be empty");
       case "Gt", "Lt" ->
           require(
-              items.size() == 1 && isInteger(items.getFirst().text()),
+              items.size() == 1 && GoInteger.parse(items.getFirst().text()).isPresent(),
               values,
               "must have exactly one integer");
       default -> findings.requireOneOf(operator, OPERATORS);
@@ -56,15 +57,6 @@ record NodeAffinityRules(Findings findings) {
   private void require(boolean condition, ConfigField values, String rule) {
     if (!condition) {
       findings.invalid(values, rule + " for this operator");
-    }
-  }
-
-  private static boolean isInteger(String text) {
-    try {
-      var _ = Long.parseLong(text);
-      return true;
-    } catch (NumberFormatException _) {
-      return false;
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
@@ -15,12 +16,12 @@ import java.util.Optional;
 record BindingConditions(InstantSource clock, Duration timeout) {
 
   static boolean areRequiredBy(ObjectValue claim) {
-    return DeviceObjects.results(claim).stream()
+    return ResourceClaims.results(claim).stream()
         .anyMatch(result -> !result.items("bindingConditions").isEmpty());
   }
 
   static boolean areMet(ObjectValue claim) {
-    return DeviceObjects.results(claim).stream()
+    return ResourceClaims.results(claim).stream()
         .allMatch(
             result ->
                 result.texts("bindingConditions").stream()
@@ -29,7 +30,7 @@ record BindingConditions(InstantSource clock, Duration timeout) {
 
   /// Returns why the devices will not become ready; empty if they are ready or still may be.
   Optional<String> failure(ObjectValue claim) {
-    for (ObjectValue result : DeviceObjects.results(claim)) {
+    for (ObjectValue result : ResourceClaims.results(claim)) {
       for (String type : result.texts("bindingFailureConditions")) {
         Optional<ObjectValue> failed = trueCondition(claim, result, type);
         if (failed.isPresent()) {

@@ -2,7 +2,9 @@ package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
@@ -10,15 +12,11 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /// Writes the scheduler's changes to ResourceClaims.
 record ClaimWriter(ControllerClient client) {
   private static final GroupVersionResource CLAIMS = DynamicResources.CLAIMS;
-  private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
-  private static final int CONFLICT = 409;
 
   /// The limit for updates of a claim that other pods reserve at the same time.
   private static final int MAX_ATTEMPTS = 20;
@@ -27,11 +25,6 @@ record ClaimWriter(ControllerClient client) {
   @FunctionalInterface
   private interface Update {
     ObjectValue apply(ObjectValue claim) throws ApiFailure;
-  }
-
-  static boolean isReservedFor(ObjectValue claim, PodInfo pod) {
-    return claim.objects("status", "reservedFor").stream()
-        .anyMatch(consumer -> consumer.hasTextAt(pod.uid(), "uid"));
   }
 
   /// Creates a claim under a generated name.
@@ -44,29 +37,22 @@ record ClaimWriter(ControllerClient client) {
   /// @param allocation the new allocation; empty if the claim has one
   ObjectValue reserve(ObjectValue claim, Optional<ObjectValue> allocation, PodInfo pod)
       throws ApiFailure {
-    ObjectValue consumer =
-        ObjectValue.builder()
-            .put("resource", "pods")
-            .put("name", pod.key().name())
-            .put("uid", pod.uid())
-            .build();
     return retrying(
         claim,
         latest -> {
           ObjectValue current = latest;
           if (allocation.isPresent()) {
-            if (!Finalizers.has(current, FINALIZER)) {
-              current = client.update(CLAIMS, "", Finalizers.with(current, FINALIZER));
+            if (!Finalizers.has(current, ResourceClaims.FINALIZER)) {
+              current =
+                  client.update(CLAIMS, "", Finalizers.with(current, ResourceClaims.FINALIZER));
             }
             current = current.withAt(allocation.get(), "status", "allocation");
           }
-          if (isReservedFor(current, pod)) {
+          if (ResourceClaims.isReservedFor(current, pod.object())) {
             return current;
           }
-          List<Value> consumers = new ArrayList<>(current.items("status", "reservedFor"));
-          consumers.add(consumer);
           return client.update(
-              CLAIMS, "status", current.withAt(new ListValue(consumers), "status", "reservedFor"));
+              CLAIMS, "status", ResourceClaims.withReservation(current, pod.object()));
         });
   }
 
@@ -87,7 +73,10 @@ record ClaimWriter(ControllerClient client) {
 
   void delete(ObjectValue claim) throws ApiFailure {
     var _ =
-        retrying(claim, latest -> client.update(CLAIMS, "", Finalizers.without(latest, FINALIZER)));
+        retrying(
+            claim,
+            latest ->
+                client.update(CLAIMS, "", Finalizers.without(latest, ResourceClaims.FINALIZER)));
     client.delete(CLAIMS, ObjectMeta.key(claim), ObjectMeta.deleteOptions(claim));
   }
 
@@ -98,7 +87,7 @@ record ClaimWriter(ControllerClient client) {
       try {
         return update.apply(current);
       } catch (ApiFailure e) {
-        if (e.status().code() != CONFLICT || attempt == MAX_ATTEMPTS) {
+        if (e.kind() != ErrorKind.CONFLICT || attempt == MAX_ATTEMPTS) {
           throw e;
         }
         current =

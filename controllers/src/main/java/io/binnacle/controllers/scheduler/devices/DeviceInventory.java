@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ final class DeviceInventory {
   private PoolUsage readUsage(Pool.Id id) {
     List<ObjectValue> results = new ArrayList<>(pending.getOrDefault(id, List.of()));
     for (ObjectValue claim : objects.claimsByPool().get(id.toString())) {
-      results.addAll(DeviceObjects.results(claim));
+      results.addAll(ResourceClaims.results(claim));
     }
     return PoolUsage.of(pool(id), results);
   }

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
@@ -32,7 +33,7 @@ record DeviceObjects(
       slice -> List.of(Pool.Id.ofSlice(slice).toString());
   private static final Function<ObjectValue, List<String>> ALLOCATED_POOLS =
       claim ->
-          results(claim).stream()
+          ResourceClaims.results(claim).stream()
               .map(result -> Pool.Id.ofResult(result).toString())
               .distinct()
               .toList();
@@ -54,11 +55,6 @@ record DeviceObjects(
         claims.index(ALLOCATED_POOLS),
         claims.index(POD),
         classes.index(RESOURCES));
-  }
-
-  /// Returns the devices that are allocated to a claim.
-  static List<ObjectValue> results(ObjectValue claim) {
-    return claim.objects("status", "allocation", "devices", "results");
   }
 
   Optional<ObjectValue> deviceClass(String name) {

@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.PodClaims;
@@ -41,9 +42,6 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
 
   /// The resources whose changes can make pods schedulable that wait for devices.
   public static final List<GroupVersionResource> RESOURCES = List.of(CLAIMS, SLICES, CLASSES);
-
-  /// The number of pods that can use a claim together.
-  private static final int MAX_CONSUMERS = 256;
 
   private static final Duration FILTER_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration BINDING_TIMEOUT = Duration.ofMinutes(10);
@@ -135,10 +133,9 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
 
   /// Returns why a pod can use a claim on no node.
   private Optional<String> obstacle(ObjectValue claim, PodInfo pod) {
-    if (PodDevices.isAllocated(claim)) {
+    if (ResourceClaims.isAllocated(claim)) {
       boolean isFull =
-          claim.items("status", "reservedFor").size() >= MAX_CONSUMERS
-              && !ClaimWriter.isReservedFor(claim, pod);
+          ResourceClaims.isFull(claim) && !ResourceClaims.isReservedFor(claim, pod.object());
       return isFull ? Optional.of("resourceclaim in use") : Optional.empty();
     }
     if (shared.pending().containsKey(ObjectMeta.uid(claim))) {
@@ -255,8 +252,8 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
       PodInfo pod, Optional<ObjectValue> before, Optional<ObjectValue> after) {
     ObjectValue claim = after.or(() -> before).orElseThrow();
     boolean freesDevices =
-        before.filter(PodDevices::isAllocated).isPresent()
-            && !before.map(DeviceObjects::results).equals(after.map(DeviceObjects::results));
+        before.filter(ResourceClaims::isAllocated).isPresent()
+            && !before.map(ResourceClaims::results).equals(after.map(ResourceClaims::results));
     return freesDevices
         || PodResourceClaim.keysOf(pod.object()).contains(ObjectMeta.key(claim))
         || (after.isEmpty() && PodClaims.wasCreatedFor(pod.object(), claim));

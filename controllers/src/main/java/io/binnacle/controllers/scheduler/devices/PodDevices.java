@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.PodClaims;
 import io.binnacle.controllers.pod.PodResourceClaim;
@@ -62,16 +63,12 @@ record PodDevices(
     return claims.isEmpty() && extendedResources.isEmpty();
   }
 
-  static boolean isAllocated(ObjectValue claim) {
-    return claim.at("status", "allocation").isPresent();
-  }
-
   List<ObjectValue> allocated() {
-    return claims.stream().filter(PodDevices::isAllocated).toList();
+    return claims.stream().filter(ResourceClaims::isAllocated).toList();
   }
 
   List<ObjectValue> unallocated() {
-    return claims.stream().filter(claim -> !isAllocated(claim)).toList();
+    return claims.stream().filter(claim -> !ResourceClaims.isAllocated(claim)).toList();
   }
 
   /// Whether nodes can differ in which entries of `firstAvailable` they satisfy.

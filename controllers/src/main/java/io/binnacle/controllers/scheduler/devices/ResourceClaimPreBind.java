@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.pod.PodResourceClaim;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -127,7 +128,7 @@ final class ResourceClaimPreBind implements PreBind {
     if (claim.isEmpty() || written.isOutdated(claim.get())) {
       return new Progress.Waiting();
     }
-    if (!PodDevices.isAllocated(claim.get())) {
+    if (!ResourceClaims.isAllocated(claim.get())) {
       return new Progress.Failed("claim " + key + " got deallocated elsewhere in the meantime");
     }
     return binding
