@@ -176,7 +176,10 @@ final class CommitWriter {
       journal.reserve(bytes);
       return Optional.empty();
     } catch (IOException e) {
-      LOG.atError().setCause(e).log("cannot reserve space for new writes; rejecting them");
+      LOG.atError()
+          .setCause(e)
+          .log(
+              "cannot reserve disk space for the H2 journal; rejecting writes until space is freed");
       return Optional.of(
           new StorageException(
               StorageException.Code.NO_SPACE,

@@ -162,7 +162,9 @@ final class JournalApplier {
                     "stopped before all changes were in the tables; the journal contains the rest");
             return;
           }
-          LOG.atError().setCause(e).log("failed to write the tables; retrying");
+          LOG.atError()
+              .setCause(e)
+              .log("cannot write to the H2 database; retrying; check the disk and its free space");
           setProblem(Optional.of(e));
           pause(RETRY_DELAY_NANOS);
         }

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler;
 
 import io.binnacle.controllers.scheduler.configuration.Profiles;
-import io.binnacle.controllers.scheduler.configuration.SchedulerFile;
+import io.binnacle.controllers.scheduler.configuration.SchedulerConfigurationFile;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
@@ -40,14 +40,14 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
     if (settings.config().isEmpty()) {
       return ConfigurationReport.EMPTY;
     }
-    SchedulerFile file = SchedulerFile.read(settings.config().get());
+    SchedulerConfigurationFile file = SchedulerConfigurationFile.read(settings.config().get());
     checkedFiles.put(settings.config().get(), file.content());
     return file.report();
   }
 
   private ObjectValue contentOf(Path file) throws SpiException {
     ObjectValue checked = checkedFiles.get(file);
-    return checked == null ? SchedulerFile.read(file).content() : checked;
+    return checked == null ? SchedulerConfigurationFile.read(file).content() : checked;
   }
 
   @Override

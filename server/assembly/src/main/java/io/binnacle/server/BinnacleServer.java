@@ -18,15 +18,15 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /// A server with the Kubernetes API, as the program that runs it sees it. [ServerAssembly] and
-/// [StoreStartup] start its parts, and [RunningParts] stops them. Thread-safe.
+/// [StoreStartup] start its parts, and [RunningComponents] stops them. Thread-safe.
 public final class BinnacleServer implements NodeServer {
-  private final RunningParts parts;
+  private final RunningComponents parts;
   private final ServerContext context;
   private final ServerKeys keys;
-  private final StoreParts store;
+  private final StorageComponents store;
   private final ApiRequestHandler requests;
 
-  private BinnacleServer(RunningParts parts, ServerAssembly.Result assembled) {
+  private BinnacleServer(RunningComponents parts, ServerAssembly.Result assembled) {
     this.parts = parts;
     this.context = parts.context();
     this.keys = assembled.keys();
@@ -133,7 +133,7 @@ public final class BinnacleServer implements NodeServer {
       ServerOrigin origin,
       PathHandler processPaths)
       throws StartException {
-    RunningParts parts = new RunningParts(options, plugins, environment);
+    RunningComponents parts = new RunningComponents(options, plugins, environment);
     ServerAssembly assembly = new ServerAssembly(parts, origin, processPaths);
     return new BinnacleServer(parts, parts.context().lifecycle().begin(assembly::run));
   }

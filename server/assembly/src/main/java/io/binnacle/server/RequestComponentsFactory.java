@@ -29,7 +29,7 @@ import io.binnacle.server.authorization.ConfiguredAuthorizers;
 import io.binnacle.server.authorization.NodeAuthorization;
 import io.binnacle.server.authorization.StartupHealthAuthorizer;
 import io.binnacle.server.context.ServerContext;
-import io.binnacle.server.health.HealthAndMetricsHandler;
+import io.binnacle.server.health.HealthAndMetricsRoutes;
 import io.binnacle.server.health.ServerHealthChecks;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.pki.ServerKeys;
@@ -202,7 +202,7 @@ final class RequestComponentsFactory {
     HealthReporter health = new HealthReporter(healthChecks(), sliMetrics);
     Supplier<String> authority = () -> address.get().getAuthority();
     return List.of(
-        HealthAndMetricsHandler.routes(health, server.metrics(), sliMetrics),
+        HealthAndMetricsRoutes.routes(health, server.metrics(), sliMetrics),
         new PathIndex(server.catalog(), aggregation::remoteApis, health),
         new DiscoveryHandler(server.catalog()::established, aggregation::remoteApis, authority),
         openApi,

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 /// The first phase of startup, on the caller's thread: wires and starts everything that needs no
 /// store, and listens. [StoreStartup] runs the second phase at the same time.
 final class ServerAssembly {
-  private final RunningParts parts;
+  private final RunningComponents parts;
   private final ServerContext server;
   private final ServerOptions options;
   private final ServerOrigin origin;
@@ -32,10 +32,10 @@ final class ServerAssembly {
   private final NewlyEnforcedObjects newlyEnforced;
 
   /// The parts that exist when the first phase has ended.
-  record Result(ServerKeys keys, StoreParts store, ApiRequestHandler requests) {}
+  record Result(ServerKeys keys, StorageComponents store, ApiRequestHandler requests) {}
 
   /// @param processPaths handles authorized requests about the whole process, such as its log
-  ServerAssembly(RunningParts parts, ServerOrigin origin, PathHandler processPaths) {
+  ServerAssembly(RunningComponents parts, ServerOrigin origin, PathHandler processPaths) {
     this.parts = parts;
     this.server = parts.context();
     this.options = server.options();
@@ -56,7 +56,7 @@ final class ServerAssembly {
     Optional<EtcdEndpointLifecycle> etcd = origin.openEtcdEndpoint(server);
     etcd.ifPresent(parts::add);
     server.background().start("file-watcher", server.fileWatcher()::run);
-    StoreParts store = StoreParts.create(server, origin, etcd);
+    StorageComponents store = StorageComponents.create(server, origin, etcd);
     parts.setStorage(store.storage());
     CompletableFuture<RequestComponents> whenListening = new CompletableFuture<>();
     StoreStartup startup = new StoreStartup(parts, origin, store, newlyEnforced, whenListening);
@@ -83,7 +83,7 @@ final class ServerAssembly {
   }
 
   private RequestComponents createComponents(
-      StoreParts store, ServerKeys keys, List<ServiceIpRange> ranges) throws SpiException {
+      StorageComponents store, ServerKeys keys, List<ServiceIpRange> ranges) throws SpiException {
     RequestComponentsFactory factory =
         new RequestComponentsFactory(server, store.storage(), keys, parts.listener()::address);
     Optional<AuditLog> auditLog = factory.openAuditLog();

@@ -22,7 +22,7 @@ import io.binnacle.server.context.FeatureMetrics;
 import io.binnacle.server.context.MemoryShortage;
 import io.binnacle.server.context.MetricHelp;
 import io.binnacle.server.extension.Extensions;
-import io.binnacle.server.health.HealthAndMetricsHandler;
+import io.binnacle.server.health.HealthAndMetricsRoutes;
 import io.binnacle.server.health.ServerHealthChecks;
 import io.binnacle.server.health.StorageHealthChecks;
 import io.binnacle.server.lifecycle.BackgroundTasks;
@@ -144,7 +144,7 @@ final class StoreOnlyServer implements NodeServer {
                 clock,
                 metrics::recordClientCertificate,
                 rotation::noteClient),
-            HealthAndMetricsHandler.routes(
+            HealthAndMetricsRoutes.routes(
                 new HealthReporter(healthChecks(backend), sliMetrics), metrics, sliMetrics),
             processPaths,
             new StartupErrors(backend, System::nanoTime));

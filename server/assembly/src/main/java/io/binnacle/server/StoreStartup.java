@@ -23,19 +23,19 @@ import java.util.function.UnaryOperator;
 /// The second phase of startup: starts the store and everything that needs it. It runs on its own
 /// thread, because the store may have to wait for other members.
 final class StoreStartup {
-  private final RunningParts parts;
+  private final RunningComponents parts;
   private final ServerContext server;
   private final ServerOrigin origin;
-  private final StoreParts store;
+  private final StorageComponents store;
   private final NewlyEnforcedObjects newlyEnforced;
   private final Future<RequestComponents> whenListening;
   private volatile Optional<ControllerManager> controllers = Optional.empty();
 
   /// @param whenListening completes when [ServerAssembly] has finished
   StoreStartup(
-      RunningParts parts,
+      RunningComponents parts,
       ServerOrigin origin,
-      StoreParts store,
+      StorageComponents store,
       NewlyEnforcedObjects newlyEnforced,
       Future<RequestComponents> whenListening) {
     this.parts = parts;

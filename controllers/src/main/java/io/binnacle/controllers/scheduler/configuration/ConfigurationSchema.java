@@ -117,7 +117,7 @@ final class ConfigurationSchema {
   private ConfigurationSchema() {}
 
   /// Adds the errors that kube-scheduler finds while it decodes the file.
-  static void check(ConfigField file, Findings findings) {
+  static void check(ConfigField file, ValidationResults findings) {
     findings.requireOneOf(file.child("apiVersion"), List.of(API_VERSION));
     findings.requireOneOf(file.child("kind"), List.of(KIND));
     CONFIGURATION.check(file, findings);
@@ -129,7 +129,8 @@ final class ConfigurationSchema {
   }
 
   /// kube-scheduler does not decode the arguments of plugins that have none, or that it lacks.
-  private static void checkArguments(String plugin, ConfigField arguments, Findings findings) {
+  private static void checkArguments(
+      String plugin, ConfigField arguments, ValidationResults findings) {
     Struct type = ARGUMENTS.get(plugin);
     if (type == null) {
       return;

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 sealed interface FieldType {
 
   /// Adds the errors of a field and of everything below it.
-  default void check(ConfigField field, Findings findings) {
+  default void check(ConfigField field, ValidationResults findings) {
     if (!field.isSet()) {
       return;
     }
@@ -57,7 +57,7 @@ sealed interface FieldType {
       return String.join(", ", new TreeSet<>(fields.keySet()));
     }
 
-    private void checkMember(ConfigField parent, String name, Findings findings) {
+    private void checkMember(ConfigField parent, String name, ValidationResults findings) {
       FieldType type = fields.get(name);
       if (type == null) {
         findings.error(

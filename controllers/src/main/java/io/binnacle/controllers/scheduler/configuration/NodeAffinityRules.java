@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Validates the `addedAffinity` of the plugin NodeAffinity. kube-scheduler only requires that it
 /// can build the selectors, which is less than the API requires of a pod.
-record NodeAffinityRules(Findings findings) {
+record NodeAffinityRules(ValidationResults findings) {
   private static final List<String> OPERATORS =
       List.of("In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt");
 

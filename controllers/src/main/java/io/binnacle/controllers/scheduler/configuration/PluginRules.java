@@ -9,7 +9,7 @@ import java.util.Set;
 /// Validates which plugins a profile enables, as kube-scheduler does when it builds the profile.
 ///
 /// @param plugins the field `plugins` of the profile
-record PluginRules(ConfigField plugins, Findings findings) {
+record PluginRules(ConfigField plugins, ValidationResults findings) {
   /// The extension points whose plugins can be chosen. A plugin's other steps run with these.
   static final Set<String> CONFIGURABLE_POINTS =
       Set.of(UpstreamPlugins.MULTI_POINT, "filter", "postFilter", "score");
@@ -79,7 +79,7 @@ record PluginRules(ConfigField plugins, Findings findings) {
       findings.ignored(config, "plugin " + FieldError.quote(name) + " does not exist");
     } else if (!name.equals("NodeResourcesFit") || isEnabled(name)) {
       // kube-scheduler validates the arguments of NodeResourcesFit only when it creates the plugin.
-      new ArgumentRules(findings).check(name, config.child("args"));
+      new PluginArgsRules(findings).check(name, config.child("args"));
     }
   }
 

@@ -30,8 +30,8 @@ public final class Profiles {
 
   /// Returns the profiles by their `schedulerName`.
   ///
-  /// @param configuration the content of a [SchedulerFile]; if it is empty, only the default
-  ///   profile exists
+  /// @param configuration the content of a [SchedulerConfigurationFile]; if it is empty, only the
+  ///   default profile exists
   /// @throws SpiException when a plugin cannot be created
   public static Map<String, Profile> of(ObjectValue configuration, PluginContext context)
       throws SpiException {

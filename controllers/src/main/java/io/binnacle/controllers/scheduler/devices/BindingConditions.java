@@ -58,7 +58,7 @@ record BindingConditions(InstantSource clock, Duration timeout) {
   private static Optional<ObjectValue> trueCondition(
       ObjectValue claim, ObjectValue result, String type) {
     return claim.objects("status", "devices").stream()
-        .filter(status -> Pool.Id.ofResult(status).equals(Pool.Id.ofResult(result)))
+        .filter(status -> ResourcePool.Id.ofResult(status).equals(ResourcePool.Id.ofResult(result)))
         .filter(status -> status.text("device").equals(result.text("device")))
         .flatMap(status -> status.objects("conditions").stream())
         .filter(found -> found.hasTextAt(type, "type") && found.hasTextAt("True", "status"))

@@ -16,7 +16,11 @@ import java.util.Optional;
 /// @param spec the entry in the slice's `devices`
 /// @param counters what the device consumes while it is allocated, by counter set
 record Device(
-    Pool.Id pool, String name, ObjectValue spec, Reach reach, Map<String, ResourceList> counters) {
+    ResourcePool.Id pool,
+    String name,
+    ObjectValue spec,
+    Reach reach,
+    Map<String, ResourceList> counters) {
 
   /// The nodes that can use a device.
   ///
@@ -34,7 +38,7 @@ record Device(
   }
 
   /// @param slice the `spec` of a ResourceSlice
-  static List<Device> allOf(Pool.Id pool, ObjectValue slice) {
+  static List<Device> allOf(ResourcePool.Id pool, ObjectValue slice) {
     Reach shared = Reach.of(slice);
     return slice.objects("devices").stream()
         .map(
@@ -51,7 +55,7 @@ record Device(
   private static Map<String, ResourceList> countersOf(ObjectValue spec) {
     Map<String, ResourceList> counters = new HashMap<>();
     for (ObjectValue consumption : spec.objects("consumesCounters")) {
-      counters.put(consumption.text("counterSet").orElse(""), Pool.counters(consumption));
+      counters.put(consumption.text("counterSet").orElse(""), ResourcePool.counters(consumption));
     }
     return Map.copyOf(counters);
   }

@@ -17,12 +17,12 @@ final class DeviceAllocator {
   private static final int MAX_DEVICES_PER_CLAIM = 32;
 
   private final Node node;
-  private final List<Pool> pools;
+  private final List<ResourcePool> pools;
   private final List<Device> devices;
   private final DeviceMatcher matcher;
   private final InstantSource clock;
   private final Instant deadline;
-  private final ChosenDevices chosen;
+  private final PartialAllocation chosen;
 
   /// The alternatives for each request of all claims.
   private final List<List<Demand>> demands = new ArrayList<>();
@@ -43,31 +43,31 @@ final class DeviceAllocator {
     this.pools = inventory.poolsOn(node);
     this.devices =
         pools.stream()
-            .filter(pool -> pool.state() == Pool.State.USABLE)
+            .filter(pool -> pool.state() == ResourcePool.State.USABLE)
             .flatMap(pool -> pool.devices().stream())
             .toList();
     this.matcher = matcher;
     this.clock = clock;
     this.deadline = deadline;
-    this.chosen = new ChosenDevices(inventory);
+    this.chosen = new PartialAllocation(inventory);
   }
 
   /// Returns an allocation for each claim; empty if the node cannot satisfy all of them.
   ///
   /// @throws SchedulingException if a claim is faulty, or the time is over
-  Optional<List<Allocation>> allocate(List<ObjectValue> claims) {
+  Optional<List<ClaimAllocation>> allocate(List<ObjectValue> claims) {
     claims.forEach(this::addDemands);
     if (!satisfy(0)) {
       return Optional.empty();
     }
     return Optional.of(
         claims.stream()
-            .map(claim -> new Allocation(claim, chosen.of(ObjectMeta.key(claim))))
+            .map(claim -> new ClaimAllocation(claim, chosen.of(ObjectMeta.key(claim))))
             .toList());
   }
 
   boolean hasInvalidPools() {
-    return pools.stream().anyMatch(pool -> pool.state() == Pool.State.INVALID);
+    return pools.stream().anyMatch(pool -> pool.state() == ResourcePool.State.INVALID);
   }
 
   private void addDemands(ObjectValue claim) {
@@ -88,12 +88,13 @@ final class DeviceAllocator {
     if (!request.wantsAll()) {
       return new Demand(request, request.count(), List.of());
     }
-    for (Pool pool : pools) {
-      if (pool.state() != Pool.State.USABLE) {
+    for (ResourcePool pool : pools) {
+      if (pool.state() != ResourcePool.State.USABLE) {
         throw request.failure(
             "asks for all devices, but resource pool %s is currently %s"
                 .formatted(
-                    pool.id(), pool.state() == Pool.State.INVALID ? "invalid" : "being updated"));
+                    pool.id(),
+                    pool.state() == ResourcePool.State.INVALID ? "invalid" : "being updated"));
       }
     }
     List<Device> all =
@@ -127,7 +128,7 @@ final class DeviceAllocator {
     DeviceRequest request = demand.request();
     int before = chosen.size();
     for (Device device : demand.all()) {
-      Optional<Choice> choice = available(request, device);
+      Optional<ChosenDevice> choice = available(request, device);
       if (choice.isEmpty()) {
         chosen.truncate(before);
         return false;
@@ -156,7 +157,7 @@ final class DeviceAllocator {
     }
     int before = chosen.size();
     for (int i = from; i < devices.size(); i++) {
-      Optional<Choice> choice = candidate(request, devices.get(i));
+      Optional<ChosenDevice> choice = candidate(request, devices.get(i));
       if (choice.isPresent()) {
         chosen.add(choice.get());
         if (take(request, missing - 1, i + 1, index)) {
@@ -180,11 +181,11 @@ final class DeviceAllocator {
         == count;
   }
 
-  private Optional<Choice> candidate(DeviceRequest request, Device device) {
+  private Optional<ChosenDevice> candidate(DeviceRequest request, Device device) {
     return available(request, device).filter(_ -> chosen.satisfiesConstraints(request, device));
   }
 
-  private Optional<Choice> available(DeviceRequest request, Device device) {
+  private Optional<ChosenDevice> available(DeviceRequest request, Device device) {
     if (clock.instant().isAfter(deadline)) {
       throw new SchedulingException(
           "node %s: timed out trying to allocate devices".formatted(node.name()));

@@ -19,7 +19,7 @@ record DeviceConstraint(int index, String attribute, boolean isDistinct) {
   }
 
   /// @param chosen the devices that the claim has so far
-  boolean allows(Device device, List<Choice> chosen) {
+  boolean allows(Device device, List<ChosenDevice> chosen) {
     Optional<Value> value = device.attribute(attribute);
     return value.isPresent()
         && chosen.stream()

@@ -53,7 +53,7 @@ record DeviceFilter(
   }
 
   /// Returns the new allocations on a node; empty if the node lacks devices.
-  Optional<List<Allocation>> allocate(Node node) {
+  Optional<List<ClaimAllocation>> allocate(Node node) {
     return run(allocator(node), claimsToAllocate(node));
   }
 
@@ -69,7 +69,7 @@ record DeviceFilter(
     return new DeviceAllocator(node, inventory, matcher, clock, deadline);
   }
 
-  private static Optional<List<Allocation>> run(
+  private static Optional<List<ClaimAllocation>> run(
       DeviceAllocator allocator, List<ObjectValue> claims) {
     try {
       return allocator.allocate(claims);

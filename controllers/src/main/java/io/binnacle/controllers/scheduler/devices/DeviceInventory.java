@@ -16,33 +16,33 @@ import java.util.stream.Stream;
 /// node first needs it. Not thread-safe.
 final class DeviceInventory {
   /// Devices that need no preparation come first; then the order is by name, as upstream's.
-  private static final Comparator<Pool> PREFERRED_FIRST =
-      Comparator.comparing(Pool::hasBindingConditions)
+  private static final Comparator<ResourcePool> PREFERRED_FIRST =
+      Comparator.comparing(ResourcePool::hasBindingConditions)
           .thenComparing(pool -> pool.id().driver())
           .thenComparing(pool -> pool.id().name());
 
-  private final DeviceObjects objects;
-  private final Map<Pool.Id, List<ObjectValue>> pending;
-  private final List<Pool.Id> sharedPools;
-  private final Map<Pool.Id, Pool> pools = new HashMap<>();
-  private final Map<Pool.Id, PoolUsage> usages = new HashMap<>();
+  private final DeviceInformers objects;
+  private final Map<ResourcePool.Id, List<ObjectValue>> pending;
+  private final List<ResourcePool.Id> sharedPools;
+  private final Map<ResourcePool.Id, ResourcePool> pools = new HashMap<>();
+  private final Map<ResourcePool.Id, PoolUsage> usages = new HashMap<>();
 
   /// @param pending the allocations that are being written
-  DeviceInventory(DeviceObjects objects, Collection<ObjectValue> pending) {
+  DeviceInventory(DeviceInformers objects, Collection<ObjectValue> pending) {
     this.objects = objects;
     this.pending =
         pending.stream()
             .flatMap(allocation -> allocation.objects("devices", "results").stream())
-            .collect(Collectors.groupingBy(Pool.Id::ofResult));
+            .collect(Collectors.groupingBy(ResourcePool.Id::ofResult));
     this.sharedPools = poolIds("").distinct().toList();
   }
 
-  private Stream<Pool.Id> poolIds(String nodeName) {
-    return objects.slicesByNode().get(nodeName).stream().map(Pool.Id::ofSlice);
+  private Stream<ResourcePool.Id> poolIds(String nodeName) {
+    return objects.slicesByNode().get(nodeName).stream().map(ResourcePool.Id::ofSlice);
   }
 
   /// Returns the pools of a node, each with only the devices that the node can use.
-  List<Pool> poolsOn(Node node) {
+  List<ResourcePool> poolsOn(Node node) {
     return Stream.concat(poolIds(node.name()), sharedPools.stream())
         .distinct()
         .map(id -> pool(id).on(node))
@@ -51,15 +51,16 @@ final class DeviceInventory {
         .toList();
   }
 
-  private Pool pool(Pool.Id id) {
-    return pools.computeIfAbsent(id, _ -> Pool.of(id, objects.slicesByPool().get(id.toString())));
+  private ResourcePool pool(ResourcePool.Id id) {
+    return pools.computeIfAbsent(
+        id, _ -> ResourcePool.of(id, objects.slicesByPool().get(id.toString())));
   }
 
-  PoolUsage usage(Pool.Id id) {
+  PoolUsage usage(ResourcePool.Id id) {
     return usages.computeIfAbsent(id, this::readUsage);
   }
 
-  private PoolUsage readUsage(Pool.Id id) {
+  private PoolUsage readUsage(ResourcePool.Id id) {
     List<ObjectValue> results = new ArrayList<>(pending.getOrDefault(id, List.of()));
     for (ObjectValue claim : objects.claimsByPool().get(id.toString())) {
       results.addAll(ResourceClaims.results(claim));

@@ -8,15 +8,15 @@ import java.util.Map;
 /// Checks devices against the selectors of requests and of their DeviceClasses during one attempt
 /// to schedule a pod. Remembers the results, which a search needs many times. Not thread-safe.
 final class DeviceMatcher {
-  private final DeviceObjects objects;
+  private final DeviceInformers objects;
   private final DeviceSelectorEvaluator selectors;
   private final Map<Match, Boolean> results = new HashMap<>();
 
   /// @param className part of the key since requests for extended resources differ between nodes
   private record Match(
-      ObjectKey claim, String request, String className, Pool.Id pool, String device) {}
+      ObjectKey claim, String request, String className, ResourcePool.Id pool, String device) {}
 
-  DeviceMatcher(DeviceObjects objects, DeviceSelectorEvaluator selectors) {
+  DeviceMatcher(DeviceInformers objects, DeviceSelectorEvaluator selectors) {
     this.objects = objects;
     this.selectors = selectors;
   }

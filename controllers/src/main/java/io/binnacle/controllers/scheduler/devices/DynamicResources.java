@@ -55,7 +55,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   /// @param pending the allocations that are being written, by the uid of the claim, or of the pod
   ///   if the claim is not created yet
   private record Shared(
-      DeviceObjects objects,
+      DeviceInformers objects,
       DeviceSelectorEvaluator selectors,
       Map<String, ObjectValue> pending,
       Clock clock,
@@ -72,7 +72,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   public static DynamicResources of(PluginContext context) {
     Shared shared =
         new Shared(
-            DeviceObjects.of(
+            DeviceInformers.of(
                 context.informer(CLAIMS), context.informer(SLICES), context.informer(CLASSES)),
             new DeviceSelectorEvaluator(context::deviceSelector),
             new HashMap<>(),
@@ -165,7 +165,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
     return PodDevices.of(pod, shared.objects())
         .filter(PodDevices::hasAlternatives)
-        .map(needs -> new AlternativesScorer(filter(needs)));
+        .map(needs -> new FirstAvailableScorer(filter(needs)));
   }
 
   @Override
@@ -182,7 +182,8 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
       claims.add(new ResourceClaimPreBind.Claim(claim, Optional.empty(), List.of()));
     }
     Map<String, ObjectValue> pending = new HashMap<>();
-    for (Allocation found : filter.allocate(node.node()).orElseThrow(DynamicResources::outdated)) {
+    for (ClaimAllocation found :
+        filter.allocate(node.node()).orElseThrow(DynamicResources::outdated)) {
       ObjectValue allocation =
           found
               .toValue(node.node(), filter.matcher()::classSpec, shared.random())
@@ -223,13 +224,13 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     if (misplaced.isPresent()) {
       return new Result.Frees(
           "deallocation of ResourceClaim completed",
-          client -> new ClaimWriter(client).deallocate(misplaced.get()));
+          client -> new ResourceClaimWriter(client).deallocate(misplaced.get()));
     }
     Optional<ObjectValue> leftover = filter.needs().leftover();
     if (leftover.isPresent()) {
       return new Result.Frees(
           "deletion of ResourceClaim completed",
-          client -> new ClaimWriter(client).delete(leftover.get()));
+          client -> new ResourceClaimWriter(client).delete(leftover.get()));
     }
     return new Result.Fails("still not schedulable", /* endsNomination= */ false);
   }

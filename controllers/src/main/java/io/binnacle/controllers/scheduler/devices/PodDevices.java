@@ -26,7 +26,7 @@ record PodDevices(
     Optional<ObjectValue> leftover) {
 
   /// @return empty until all claims exist, and while one is being deleted or is another pod's
-  static Optional<PodDevices> of(PodInfo pod, DeviceObjects objects) {
+  static Optional<PodDevices> of(PodInfo pod, DeviceInformers objects) {
     Map<String, ObjectValue> claims = new LinkedHashMap<>();
     for (PodResourceClaim entry : PodResourceClaim.of(pod.object())) {
       if (entry.isUnneeded()) {

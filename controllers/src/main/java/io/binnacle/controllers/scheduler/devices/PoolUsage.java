@@ -21,12 +21,12 @@ record PoolUsage(
 
   /// @param results the results of allocations, of any pools. A result may be listed twice: as
   ///   pending, and in its claim.
-  static PoolUsage of(Pool pool, List<ObjectValue> results) {
+  static PoolUsage of(ResourcePool pool, List<ObjectValue> results) {
     Set<String> exclusive = new HashSet<>();
     Map<String, ResourceList> shared = new HashMap<>();
     Set<List<String>> shares = new HashSet<>();
     for (ObjectValue result : results) {
-      if (result.flag("adminAccess") || !Pool.Id.ofResult(result).equals(pool.id())) {
+      if (result.flag("adminAccess") || !ResourcePool.Id.ofResult(result).equals(pool.id())) {
         continue;
       }
       String device = result.text("device").orElse("");

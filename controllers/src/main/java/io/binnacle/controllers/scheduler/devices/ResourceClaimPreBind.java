@@ -99,7 +99,7 @@ final class ResourceClaimPreBind implements PreBind {
   }
 
   private void write(Claim claim, ControllerClient client) throws SpiException {
-    ClaimWriter writer = new ClaimWriter(client);
+    ResourceClaimWriter writer = new ResourceClaimWriter(client);
     boolean isNew = !claim.mappings().isEmpty();
     ObjectValue object = isNew ? writer.create(claim.object()) : claim.object();
     if (isNew) {
@@ -168,7 +168,7 @@ final class ResourceClaimPreBind implements PreBind {
     if (!isWaiting) {
       return;
     }
-    ClaimWriter writer = new ClaimWriter(client);
+    ResourceClaimWriter writer = new ResourceClaimWriter(client);
     if (created.isPresent()) {
       writer.delete(created.get());
     }

@@ -77,8 +77,8 @@ class DeviceAllocatorTest {
   private DeviceFilter filter(ObjectValue... wanted) {
     ObjectValue gpu =
         TestCluster.parse("{metadata: {name: gpu}, spec: {config: [{opaque: {driver: class}}]}}");
-    DeviceObjects objects =
-        DeviceObjects.of(
+    DeviceInformers objects =
+        DeviceInformers.of(
             new FakeInformer(claims), new FakeInformer(slices), new FakeInformer(List.of(gpu)));
     DeviceSelectorEvaluator selectors =
         new DeviceSelectorEvaluator(
@@ -303,7 +303,7 @@ class DeviceAllocatorTest {
     assertThat(allocation(claim).objects("devices", "config"))
         .map(config -> config.text("source").orElseThrow() + config.texts("requests"))
         .containsExactly("FromClass[r/z, s]", "FromClaim[r/z]", "FromClaim[r]", "FromClaim[]");
-    assertThat(new AlternativesScorer(filter(claim)).score(NodeInfo.of(NODE, List.of())))
+    assertThat(new FirstAvailableScorer(filter(claim)).score(NodeInfo.of(NODE, List.of())))
         .isEqualTo(7);
   }
 }

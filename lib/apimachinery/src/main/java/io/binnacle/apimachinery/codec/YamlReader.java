@@ -48,7 +48,7 @@ public final class YamlReader {
     try {
       return toParsedDocument(Yaml.onlyDocument(yaml, JsonReader.MAX_DEPTH));
     } catch (YamlSyntaxException e) {
-      String hint = PastedText.findLeftover(yaml).map(found -> "; " + found).orElse("");
+      String hint = CopyPasteArtifacts.findLeftover(yaml).map(found -> "; " + found).orElse("");
       throw new MalformedException(e.getMessage() + hint);
     }
   }

@@ -13,11 +13,11 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /// The devices that the allocator has chosen for a ResourceClaim.
-record Allocation(ObjectValue claim, List<Choice> choices) {
+record ClaimAllocation(ObjectValue claim, List<ChosenDevice> choices) {
 
   /// Returns the requests or subrequests that got devices, in the order of the claim.
   private List<DeviceRequest> requests() {
-    return choices.stream().map(Choice::request).distinct().toList();
+    return choices.stream().map(ChosenDevice::request).distinct().toList();
   }
 
   /// Returns a score that is higher the earlier the chosen entries of `firstAvailable` are.

@@ -11,7 +11,8 @@ import java.util.Map;
 /// The newest generation of the ResourceSlices of a pool.
 ///
 /// @param counterSets the counters that the devices share, by the names of their sets
-record Pool(Id id, State state, List<Device> devices, Map<String, ResourceList> counterSets) {
+record ResourcePool(
+    Id id, State state, List<Device> devices, Map<String, ResourceList> counterSets) {
 
   /// What identifies a pool in the cluster.
   record Id(String driver, String name) {
@@ -41,8 +42,8 @@ record Pool(Id id, State state, List<Device> devices, Map<String, ResourceList> 
   }
 
   /// @param slices all ResourceSlices of the pool, sorted by name
-  static Pool of(Id id, List<ObjectValue> slices) {
-    long generation = slices.stream().mapToLong(Pool::generation).max().orElse(0);
+  static ResourcePool of(Id id, List<ObjectValue> slices) {
+    long generation = slices.stream().mapToLong(ResourcePool::generation).max().orElse(0);
     List<ObjectValue> specs =
         slices.stream()
             .filter(slice -> generation(slice) == generation)
@@ -62,7 +63,7 @@ record Pool(Id id, State state, List<Device> devices, Map<String, ResourceList> 
             && devices.stream().map(Device::name).distinct().count() == devices.size()
             && devices.stream().allMatch(device -> hasCountersOf(device, counterSets));
     State ifComplete = isValid ? State.USABLE : State.INVALID;
-    return new Pool(
+    return new ResourcePool(
         id, isComplete ? ifComplete : State.INCOMPLETE, devices, Map.copyOf(counterSets));
   }
 
@@ -91,10 +92,10 @@ record Pool(Id id, State state, List<Device> devices, Map<String, ResourceList> 
   }
 
   /// Returns the pool with only the devices that a node can use.
-  Pool on(Node node) {
+  ResourcePool on(Node node) {
     List<Device> reachable =
         devices.stream().filter(device -> device.reach().includes(node)).toList();
-    return new Pool(id, state, reachable, counterSets);
+    return new ResourcePool(id, state, reachable, counterSets);
   }
 
   boolean hasBindingConditions() {

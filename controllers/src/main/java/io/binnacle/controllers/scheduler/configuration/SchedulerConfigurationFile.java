@@ -18,14 +18,14 @@ import java.util.List;
 /// A `KubeSchedulerConfiguration` file with which the scheduler can run.
 ///
 /// @param report the mistakes and notes, each with its file and line
-public record SchedulerFile(ObjectValue content, ConfigurationReport report) {
+public record SchedulerConfigurationFile(ObjectValue content, ConfigurationReport report) {
 
   /// @throws SpiException with the file and line, if the scheduler cannot run with the file
-  public static SchedulerFile read(Path file) throws SpiException {
+  public static SchedulerConfigurationFile read(Path file) throws SpiException {
     return parse(file.toString(), TextFile.read(file));
   }
 
-  static SchedulerFile parse(String name, String text) throws SpiException {
+  static SchedulerConfigurationFile parse(String name, String text) throws SpiException {
     byte[] yaml = text.getBytes(StandardCharsets.UTF_8);
     try {
       return validate(name, YamlReader.parseFile(yaml), YamlLines.of(yaml));
@@ -34,13 +34,13 @@ public record SchedulerFile(ObjectValue content, ConfigurationReport report) {
     }
   }
 
-  private static SchedulerFile validate(String name, ParsedDocument parsed, YamlLines lines)
-      throws SpiException {
+  private static SchedulerConfigurationFile validate(
+      String name, ParsedDocument parsed, YamlLines lines) throws SpiException {
     if (!(NumberNormalizer.normalize(parsed.value()) instanceof ObjectValue content)) {
       throw SpiException.misconfigured(
           name + ":" + lines.lineOf("") + ": must contain a " + ConfigurationSchema.KIND);
     }
-    Findings findings = new Findings();
+    ValidationResults findings = new ValidationResults();
     for (String path : parsed.duplicates()) {
       findings.error(new ConfigField(path, NullValue.NULL), "is specified twice");
     }
@@ -50,15 +50,16 @@ public record SchedulerFile(ObjectValue content, ConfigurationReport report) {
       new ConfigurationRules(findings).check(root);
     }
     List<String> errors = describe(findings.errors(), name, lines);
-    if (!errors.isEmpty() && !(parsed.duplicates().isEmpty() && LenientCheck.accepts(content))) {
+    if (!errors.isEmpty()
+        && !(parsed.duplicates().isEmpty() && LegacyConfigurationCheck.accepts(content))) {
       throw SpiException.misconfigured(String.join("; ", errors));
     }
-    return new SchedulerFile(
+    return new SchedulerConfigurationFile(
         content, new ConfigurationReport(errors, describe(findings.notes(), name, lines)));
   }
 
   private static List<String> describe(
-      List<Findings.Finding> findings, String name, YamlLines lines) {
+      List<ValidationResults.Finding> findings, String name, YamlLines lines) {
     return findings.stream()
         .sorted(Comparator.comparingInt(finding -> lines.lineOf(finding.path())))
         .map(

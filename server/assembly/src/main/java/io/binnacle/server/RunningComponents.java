@@ -15,13 +15,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Owns the parts of a server that must be closed, and closes them in order. A server may stop at
 /// any point of its startup, so each part is added as soon as it exists. Thread-safe.
-final class RunningParts {
+final class RunningComponents {
   private final ServerContext context;
   private final ApiListener listener;
   private final List<AutoCloseable> services = new CopyOnWriteArrayList<>();
   private volatile Optional<ServerStorage> storage = Optional.empty();
 
-  RunningParts(ServerOptions options, PluginRegistry plugins, ServerEnvironment environment) {
+  RunningComponents(ServerOptions options, PluginRegistry plugins, ServerEnvironment environment) {
     this.context =
         ServerContext.create(options, plugins, environment, new ServerLifecycle(this::close));
     this.listener = new ApiListener(context.names(), options.securePort());

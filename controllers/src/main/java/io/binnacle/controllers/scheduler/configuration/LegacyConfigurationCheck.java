@@ -12,7 +12,7 @@ import java.util.Set;
 /// Decides whether the scheduler still runs with a file that kube-scheduler rejects. Release 0.2.0
 /// checked only what this class checks, and an upgrade must not stop a cluster that worked. Do not
 /// extend these lists: a file that uses anything newer must be valid.
-final class LenientCheck {
+final class LegacyConfigurationCheck {
   private static final String PERCENTAGE = "percentageOfNodesToScore";
   private static final Set<String> OF_CONFIGURATION =
       Set.of("apiVersion", "kind", "profiles", "extenders", PERCENTAGE);
@@ -26,7 +26,7 @@ final class LenientCheck {
           "PodTopologySpread", Set.of("defaultConstraints", "defaultingType"),
           "InterPodAffinity", Set.of("hardPodAffinityWeight"));
 
-  private LenientCheck() {}
+  private LegacyConfigurationCheck() {}
 
   static boolean accepts(ObjectValue file) {
     if (file.isEmpty()) {
@@ -37,7 +37,7 @@ final class LenientCheck {
         && file.text("apiVersion").orElse("").startsWith("kubescheduler.config.k8s.io/")
         && hasNoExtenders(file)
         && hasOnly(file, OF_CONFIGURATION)
-        && profiles.stream().allMatch(LenientCheck::acceptsProfile)
+        && profiles.stream().allMatch(LegacyConfigurationCheck::acceptsProfile)
         && profiles.stream().map(Profiles::nameOf).distinct().count() == profiles.size();
   }
 
@@ -56,12 +56,13 @@ final class LenientCheck {
     ObjectValue plugins = profile.object("plugins").orElse(ObjectValue.empty());
     return hasOnly(profile, OF_PROFILE)
         && plugins.names().stream().allMatch(point -> accepts(point, PluginSet.of(plugins, point)))
-        && profile.objects("pluginConfig").stream().allMatch(LenientCheck::acceptsConfig);
+        && profile.objects("pluginConfig").stream()
+            .allMatch(LegacyConfigurationCheck::acceptsConfig);
   }
 
   private static boolean accepts(String point, PluginSet set) {
     return (set.isEmpty() || PluginRules.CONFIGURABLE_POINTS.contains(point))
-        && set.enabled().keySet().stream().allMatch(LenientCheck::exists)
+        && set.enabled().keySet().stream().allMatch(LegacyConfigurationCheck::exists)
         && set.disabled().stream().noneMatch(PluginCatalog.ALWAYS_ENABLED::contains)
         && set.disabled().stream().allMatch(name -> name.equals(PluginSet.ALL) || exists(name));
   }

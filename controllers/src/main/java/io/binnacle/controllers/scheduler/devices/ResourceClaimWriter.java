@@ -15,7 +15,7 @@ import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
 /// Writes the scheduler's changes to ResourceClaims.
-record ClaimWriter(ControllerClient client) {
+record ResourceClaimWriter(ControllerClient client) {
   private static final GroupVersionResource CLAIMS = DynamicResources.CLAIMS;
 
   /// The limit for updates of a claim that other pods reserve at the same time.

@@ -6,10 +6,10 @@ import java.util.Optional;
 
 /// Finds what copying from a web page leaves in YAML. The parser's errors for it name no cause, and
 /// often another line.
-final class PastedText {
+final class CopyPasteArtifacts {
   private static final char NO_BREAK_SPACE = '\u00a0';
 
-  private PastedText() {}
+  private CopyPasteArtifacts() {}
 
   /// Describes the first such line; empty if there is none.
   static Optional<String> findLeftover(byte[] yaml) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// @param slicesByNode has the slices that several nodes can use under an empty name
 /// @param extendedClaimsByPod the claims for extended resources, by the uids of their pods
 @SuppressWarnings("UnnecessaryLambda") // An informer identifies an index by its function instance.
-record DeviceObjects(
+record DeviceInformers(
     Informer claims,
     Informer classes,
     Informer.Index slicesByNode,
@@ -30,11 +30,11 @@ record DeviceObjects(
   private static final Function<ObjectValue, List<String>> NODE =
       slice -> List.of(slice.text("spec", "nodeName").orElse(""));
   private static final Function<ObjectValue, List<String>> POOL =
-      slice -> List.of(Pool.Id.ofSlice(slice).toString());
+      slice -> List.of(ResourcePool.Id.ofSlice(slice).toString());
   private static final Function<ObjectValue, List<String>> ALLOCATED_POOLS =
       claim ->
           ResourceClaims.results(claim).stream()
-              .map(result -> Pool.Id.ofResult(result).toString())
+              .map(result -> ResourcePool.Id.ofResult(result).toString())
               .distinct()
               .toList();
   private static final Function<ObjectValue, List<String>> POD =
@@ -46,8 +46,8 @@ record DeviceObjects(
                   deviceClass.text("spec", "extendedResourceName").stream())
               .toList();
 
-  static DeviceObjects of(Informer claims, Informer slices, Informer classes) {
-    return new DeviceObjects(
+  static DeviceInformers of(Informer claims, Informer slices, Informer classes) {
+    return new DeviceInformers(
         claims,
         classes,
         slices.index(NODE),

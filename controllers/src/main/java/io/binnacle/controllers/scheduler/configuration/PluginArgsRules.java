@@ -7,7 +7,7 @@ import java.util.Set;
 
 /// Validates the well-typed `args` of plugins as kube-scheduler does, and notes those that have no
 /// effect here.
-record ArgumentRules(Findings findings) {
+record PluginArgsRules(ValidationResults findings) {
   private static final String FIXED = "the scheduler does not implement this argument";
   private static final String BY_SHAPE = "RequestedToCapacityRatio";
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// Collects the errors and notes about a configuration file. Confined to one thread.
-final class Findings {
+final class ValidationResults {
   private final List<Finding> errors = new ArrayList<>();
   private final List<Finding> notes = new ArrayList<>();
 

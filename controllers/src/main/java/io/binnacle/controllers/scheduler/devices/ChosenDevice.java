@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 /// A device that the allocator has chosen for a request.
 ///
 /// @param consumed what the request consumes of the device's capacity
-record Choice(DeviceRequest request, Device device, ResourceList consumed) {
+record ChosenDevice(DeviceRequest request, Device device, ResourceList consumed) {
 
   /// Returns the entry for the `results` of an allocation.
   ObjectValue toResult(RandomGenerator random) {

@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The devices that a search has chosen so far, and the rules for adding another. Not thread-safe.
-final class ChosenDevices {
+final class PartialAllocation {
   private final DeviceInventory inventory;
-  private final List<Choice> choices = new ArrayList<>();
+  private final List<ChosenDevice> choices = new ArrayList<>();
 
-  ChosenDevices(DeviceInventory inventory) {
+  PartialAllocation(DeviceInventory inventory) {
     this.inventory = inventory;
   }
 
-  void add(Choice choice) {
+  void add(ChosenDevice choice) {
     choices.add(choice);
   }
 
@@ -31,7 +31,7 @@ final class ChosenDevices {
     choices.subList(size, choices.size()).clear();
   }
 
-  List<Choice> of(ObjectKey claim) {
+  List<ChosenDevice> of(ObjectKey claim) {
     return choices.stream().filter(choice -> choice.request().claim().equals(claim)).toList();
   }
 
@@ -45,20 +45,20 @@ final class ChosenDevices {
         && (device.isShareable() || choicesOf(device).findAny().isEmpty());
   }
 
-  private Stream<Choice> choicesOf(Device device) {
+  private Stream<ChosenDevice> choicesOf(Device device) {
     return choices.stream().filter(choice -> choice.device().isSame(device));
   }
 
   /// Returns the choice of a device; empty if too little of its capacity is left.
-  Optional<Choice> withCapacity(DeviceRequest request, Device device) {
+  Optional<ChosenDevice> withCapacity(DeviceRequest request, Device device) {
     ResourceList used =
         device.isShareable()
             ? choicesOf(device)
-                .map(Choice::consumed)
+                .map(ChosenDevice::consumed)
                 .reduce(inventory.usage(device.pool()).consumedCapacity(device), ResourceList::plus)
             : ResourceList.none();
     return DeviceCapacity.consume(device, request.capacity(), used)
-        .map(consumed -> new Choice(request, device, consumed));
+        .map(consumed -> new ChosenDevice(request, device, consumed));
   }
 
   /// Whether the counters of its pool suffice for a device. A shared device consumes them once.
@@ -72,7 +72,7 @@ final class ChosenDevices {
       return true;
     }
     Map<String, Device> consumers = new HashMap<>();
-    for (Choice choice : choices) {
+    for (ChosenDevice choice : choices) {
       if (choice.device().pool().equals(device.pool()) && !usage.isShared(choice.device())) {
         consumers.put(choice.device().name(), choice.device());
       }

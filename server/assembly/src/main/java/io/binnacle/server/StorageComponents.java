@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /// The store of a server, and the parts that are created around it before it starts.
 ///
 /// @param existed whether the data directory had a store before this start
-record StoreParts(
+record StorageComponents(
     StorageBackend backend,
     boolean existed,
     FeatureSettings features,
@@ -26,7 +26,7 @@ record StoreParts(
     Optional<ServerRotation> rotation,
     Optional<EtcdEndpointLifecycle> etcd) {
 
-  static StoreParts create(
+  static StorageComponents create(
       ServerContext server, ServerOrigin origin, Optional<EtcdEndpointLifecycle> etcd)
       throws SpiException {
     ServerOptions options = server.options();
@@ -36,7 +36,7 @@ record StoreParts(
     Supplier<Encryption> encryption = ConfiguredEncryption.start(server);
     ServerStorage storage =
         new ServerStorage(server.environment().storage().apply(backend), server, encryption);
-    return new StoreParts(
+    return new StorageComponents(
         backend,
         existed,
         features,

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SchedulerFileTest {
+class SchedulerConfigurationFileTest {
   private static final String HEADER =
       "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n";
 
   private static ConfigurationReport report(String fields) throws SpiException {
-    return SchedulerFile.parse("s.yaml", HEADER + fields).report();
+    return SchedulerConfigurationFile.parse("s.yaml", HEADER + fields).report();
   }
 
   private static String withArguments(String plugin, String args) {
@@ -117,7 +117,10 @@ class SchedulerFileTest {
 
   @Test
   void anOldVersionIsAMistake() throws Exception {
-    assertThat(SchedulerFile.parse("s.yaml", HEADER.replace("v1", "v1beta1")).report().mistakes())
+    assertThat(
+            SchedulerConfigurationFile.parse("s.yaml", HEADER.replace("v1", "v1beta1"))
+                .report()
+                .mistakes())
         .singleElement()
         .asString()
         .startsWith("s.yaml:1: apiVersion: Unsupported value");

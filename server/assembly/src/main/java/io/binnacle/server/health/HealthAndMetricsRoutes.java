@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Answers requests for health checks and metrics. Thread-safe.
-public final class HealthAndMetricsHandler {
+public final class HealthAndMetricsRoutes {
   private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-  private HealthAndMetricsHandler() {}
+  private HealthAndMetricsRoutes() {}
 
   /// As in kube-apiserver, these paths accept every method.
   public static PathHandler routes(

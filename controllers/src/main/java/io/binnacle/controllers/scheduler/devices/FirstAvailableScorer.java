@@ -5,11 +5,11 @@ import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import java.util.List;
 
 /// Prefers the nodes on which claims get the earlier entries of their `firstAvailable`.
-record AlternativesScorer(DeviceFilter filter) implements NodeScorer {
+record FirstAvailableScorer(DeviceFilter filter) implements NodeScorer {
   @Override
   public long score(NodeInfo node) {
     return filter.allocate(node.node()).orElse(List.of()).stream()
-        .mapToLong(Allocation::score)
+        .mapToLong(ClaimAllocation::score)
         .sum();
   }
 
