@@ -1,8 +1,8 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.pod.Restarts;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.util.Comparator;
@@ -17,16 +17,10 @@ final class RemovalOrder {
           .thenComparingInt(pod -> PHASES.indexOf(Pods.phase(pod)))
           .thenComparing(Pods::isReady)
           .thenComparing(pod -> Pods.readySince(pod).orElse(Instant.MAX), Comparator.reverseOrder())
-          .thenComparingInt(pod -> -restarts(pod))
+          .thenComparing(Restarts.MOST_FIRST)
           .thenComparing(
-              pod -> ObjectMeta.created(pod).orElse(Instant.MAX), Comparator.reverseOrder());
+              pod -> ObjectMeta.created(pod).orElse(Instant.MAX), Comparator.reverseOrder())
+          .thenComparingInt(pod -> CompletionIndex.of(pod).orElse(-1));
 
   private RemovalOrder() {}
-
-  private static int restarts(ObjectValue pod) {
-    return pod.objects("status", "containerStatuses").stream()
-        .mapToInt(container -> FieldValues.number(container, "restartCount"))
-        .max()
-        .orElse(0);
-  }
 }

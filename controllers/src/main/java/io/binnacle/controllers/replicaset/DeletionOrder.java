@@ -1,8 +1,8 @@
 package io.binnacle.controllers.replicaset;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.pod.Restarts;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +41,7 @@ final class DeletionOrder {
         .thenComparingInt(DeletionOrder::deletionCost)
         .thenComparingInt(pod -> -podsByNode.getOrDefault(Pods.node(pod), 0))
         .thenComparingInt(pod -> magnitude(Pods.readySince(pod)))
-        .thenComparingInt(pod -> -restarts(pod))
+        .thenComparing(Restarts.MOST_FIRST)
         .thenComparingInt(pod -> magnitude(ObjectMeta.created(pod)))
         .thenComparing(ObjectMeta::uid);
   }
@@ -52,13 +52,6 @@ final class DeletionOrder {
     } catch (NumberFormatException malformed) {
       return 0;
     }
-  }
-
-  private static int restarts(ObjectValue pod) {
-    return pod.objects("status", "containerStatuses").stream()
-        .mapToInt(container -> FieldValues.number(container, "restartCount"))
-        .max()
-        .orElse(0);
   }
 
   /// Returns the order of magnitude of an age, so that among pods of about the same age chance
