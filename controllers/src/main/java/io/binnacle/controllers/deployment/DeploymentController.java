@@ -1,8 +1,8 @@
 package io.binnacle.controllers.deployment;
 
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ControllerRefManager;
-import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.Pods;
@@ -67,7 +67,7 @@ final class DeploymentController implements Controller {
     }
     String namespace = ObjectMeta.namespace(before.get());
     return OwnerReference.controllerOf(before.get())
-        .filter(owner -> owner.kind().equals(ReplicaSets.KIND))
+        .filter(owner -> owner.kind().kind().equals(ReplicaSets.KIND.kind()))
         .flatMap(owner -> replicaSets.get(new ObjectKey(namespace, owner.name())))
         .flatMap(OwnerReference::controllerOf)
         .flatMap(owner -> deployments.get(new ObjectKey(namespace, owner.name())))

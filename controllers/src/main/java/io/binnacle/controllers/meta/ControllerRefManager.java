@@ -100,9 +100,10 @@ public final class ControllerRefManager {
         });
   }
 
+  /// Ignores the `apiVersion`: objects of old clusters still refer to `extensions/v1beta1`.
   private Optional<ObjectKey> ownerOf(ObjectValue object) {
     return OwnerReference.controllerOf(object)
-        .filter(owner -> owner.kind().equals(ownerKind))
+        .filter(owner -> owner.kind().kind().equals(ownerKind.kind()))
         .map(owner -> new ObjectKey(ObjectMeta.namespace(object), owner.name()));
   }
 

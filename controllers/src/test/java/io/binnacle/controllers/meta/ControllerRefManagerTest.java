@@ -97,6 +97,13 @@ class ControllerRefManagerTest {
                 + " controller: true}]");
     assertThat(keys.of(Optional.of(owned), Optional.empty()))
         .containsExactly(new ObjectKey("default", "old"));
+    ObjectValue legacy =
+        pod(
+            "ownerReferences: [{apiVersion: extensions/v1beta1, kind: ReplicaSet, name: web,"
+                + " uid: '1', controller: true}]");
+    assertThat(keys.of(Optional.of(legacy), Optional.empty()))
+        .as("an earlier API version")
+        .containsExactly(web);
     assertThat(keys.of(Optional.of(owned), Optional.of(ORPHAN)))
         .as("released")
         .containsExactly(new ObjectKey("default", "old"), web);
