@@ -55,8 +55,12 @@ final class DaemonPod {
             .put("effect", effect)
             .build();
     // Replaces the same toleration with a time limit.
-    tolerations.removeIf(existing -> existing.without("tolerationSeconds").equals(toleration));
-    tolerations.add(toleration);
+    tolerations.replaceAll(
+        existing ->
+            existing.without("tolerationSeconds").equals(toleration) ? toleration : existing);
+    if (!tolerations.contains(toleration)) {
+      tolerations.add(toleration);
+    }
   }
 
   /// Returns a pod without a node affinity; see [#withNode].
@@ -110,6 +114,7 @@ final class DaemonPod {
         .flatMap(required -> required.objects("nodeSelectorTerms").stream())
         .flatMap(term -> term.objects("matchFields").stream())
         .filter(field -> field.hasTextAt("metadata.name", "key"))
+        .filter(field -> field.hasTextAt("In", "operator"))
         .map(field -> field.texts("values"))
         .filter(names -> names.size() == 1)
         .map(List::getFirst)

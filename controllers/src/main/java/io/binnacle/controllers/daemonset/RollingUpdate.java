@@ -43,8 +43,8 @@ record RollingUpdate(DaemonState state) {
         unavailableNodes++;
       }
     }
-    // Without any limit nothing would ever be updated.
-    int limit = Math.max(1, state.maxUnavailable());
+    // With a limit of 0 nothing would be updated. That is right if no node can get a new pod.
+    int limit = Math.max(state.desired() > 0 ? 1 : 0, state.maxUnavailable());
     List<ObjectValue> surplus = new ArrayList<>(unavailable);
     candidates.stream()
         .limit(Math.max(0, limit - unavailableNodes - unavailable.size()))

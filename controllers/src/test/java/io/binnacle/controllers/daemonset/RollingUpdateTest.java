@@ -1,0 +1,33 @@
+package io.binnacle.controllers.daemonset;
+
+import static io.binnacle.controllers.cluster.TestCluster.parse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RollingUpdateTest {
+  @ParameterizedTest
+  @CsvSource({"10%, 0, 0", "0, 10%, 0", "1, 0, 1"})
+  void percentagesOfNoNodesAllowNoDeletion(String maxUnavailable, String maxSurge, int deleted) {
+    ObjectValue daemonSet =
+        parse(
+            """
+            spec:
+              updateStrategy:
+                type: RollingUpdate
+                rollingUpdate: {maxUnavailable: %s, maxSurge: %s}
+            """
+                .formatted(maxUnavailable, maxSurge));
+    ObjectValue node =
+        parse("{metadata: {name: one}, spec: {taints: [{key: a, effect: NoSchedule}]}}");
+    ObjectValue pod =
+        parse("{spec: {nodeName: one}, status: {conditions: [{type: Ready, status: 'True'}]}}");
+    DaemonState state =
+        DaemonState.of(daemonSet, "new", List.of(node), List.of(pod), Instant.EPOCH);
+    assertThat(new RollingUpdate(state).plan().surplus()).hasSize(deleted);
+  }
+}
