@@ -1,12 +1,13 @@
 package io.binnacle.controllers.daemonset;
 
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.RetryLimit;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.PodControl;
 import io.binnacle.controllers.pod.Pods;
@@ -17,6 +18,7 @@ import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -49,6 +51,7 @@ final class DaemonSetController implements Controller {
   private final RevisionHistory history;
   private final FailedPodBackoff backoff = new FailedPodBackoff();
   private final Clock clock;
+  private final RetryLimit retryLimit = new RetryLimit();
 
   DaemonSetController(PluginContext context) {
     this.daemonSets = context.informer(DAEMON_SETS);
@@ -59,6 +62,11 @@ final class DaemonSetController implements Controller {
         new RevisionHistory(
             DAEMON_SETS, KIND, DaemonPod.HASH, context.informer(RevisionHistory.RESOURCE));
     this.clock = context.clock();
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue queue) {
+    retryLimit.setQueue(queue);
   }
 
   @Override
@@ -148,13 +156,14 @@ final class DaemonSetController implements Controller {
     if (!updated.equals(daemonSet)) {
       var _ = client.update(DAEMON_SETS, "status", updated);
     }
+    Optional<Duration> delay =
+        Stream.concat(planner.delay().stream(), status.nextAvailability().stream())
+            .min(Duration::compareTo);
     if (failure.isPresent()) {
+      delay.ifPresent(limit -> retryLimit.retryWithin(key, limit));
       throw failure.get();
     }
-    return Stream.concat(planner.delay().stream(), status.nextAvailability().stream())
-        .min(Duration::compareTo)
-        .<Result>map(Result.Again::new)
-        .orElseGet(Result.Done::new);
+    return delay.<Result>map(Result.Again::new).orElseGet(Result.Done::new);
   }
 
   private static void recordEndedPod(ObjectValue pod, PodControl podControl) {

@@ -1,10 +1,11 @@
 package io.binnacle.controllers.job;
 
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.controllers.meta.ControllerRefManager;
-import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
+import io.binnacle.controllers.meta.RetryLimit;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -12,6 +13,7 @@ import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -40,6 +42,7 @@ final class JobController implements Controller {
   private final Informer.Index trackedPods;
   private final ControllerRefManager refManager;
   private final Clock clock;
+  private final RetryLimit retryLimit = new RetryLimit();
   private final Map<ObjectKey, JobBackoff> backoffs = new ConcurrentHashMap<>();
 
   /// The backoff of the Job with a uid. A new Job with the same name starts without a backoff.
@@ -53,6 +56,11 @@ final class JobController implements Controller {
         new ControllerRefManager(JOBS, KIND, Pods.RESOURCE, pods)
             .withFinalizer(TrackingFinalizer.NAME);
     this.clock = context.clock();
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue queue) {
+    retryLimit.setQueue(queue);
   }
 
   @Override
@@ -74,12 +82,9 @@ final class JobController implements Controller {
   public Result reconcile(ObjectKey key, ControllerClient client)
       throws SpiException, InterruptedException {
     Optional<ObjectValue> found = jobs.get(key);
-    if (found.filter(job -> JobSpec.of(job).isManagedElsewhere()).isPresent()) {
-      return new Result.Done();
-    }
-    Optional<ObjectValue> running = found.filter(job -> !JobStatus.hasEnded(job));
+    Optional<ObjectValue> running = found.filter(JobController::needsFinalizers);
     releaseOrphans(key, running, client);
-    if (running.isEmpty()) {
+    if (running.filter(job -> !JobSpec.of(job).isManagedElsewhere()).isEmpty()) {
       backoffs.remove(key);
       return new Result.Done();
     }
@@ -91,20 +96,32 @@ final class JobController implements Controller {
             .filter(existing -> existing.uid().equals(uid))
             .map(JobBackoff::backoff)
             .orElse(Backoff.NONE);
-    return new JobReconciliation(job, pods, backoff, client, clock.instant())
-        .run(counted -> backoffs.put(key, new JobBackoff(uid, counted)));
+    JobReconciliation reconciliation =
+        new JobReconciliation(job, pods, backoff, client, clock.instant());
+    try {
+      return reconciliation.run(counted -> backoffs.put(key, new JobBackoff(uid, counted)));
+    } catch (SpiException e) {
+      reconciliation.timeToDeadline().ifPresent(limit -> retryLimit.retryWithin(key, limit));
+      throw e;
+    }
+  }
+
+  /// Whether the pods of a Job keep their finalizer. If another controller manages the Job, that
+  /// controller removes it.
+  private static boolean needsFinalizers(ObjectValue job) {
+    return !JobStatus.hasEnded(job) || JobSpec.of(job).isManagedElsewhere();
   }
 
   /// Removes the finalizer from pods that no running Job will count.
   ///
-  /// @param running the Job with the key, unless it has ended
+  /// @param running the Job with the key, if its pods need the finalizer
   private void releaseOrphans(ObjectKey key, Optional<ObjectValue> running, ControllerClient client)
       throws SpiException, InterruptedException {
     List<ObjectValue> orphans = orphans(trackedPods.get(key.toString()), running);
     if (!orphans.isEmpty() && !key.name().isEmpty()) {
       // The informer of pods may be ahead of that of Jobs.
       orphans =
-          orphans(orphans, client.fetch(JOBS, key, "").filter(job -> !JobStatus.hasEnded(job)));
+          orphans(orphans, client.fetch(JOBS, key, "").filter(JobController::needsFinalizers));
     }
     ConcurrentCalls.forEach(orphans, pod -> TrackingFinalizer.removeFromOrphan(pod, client))
         .check();

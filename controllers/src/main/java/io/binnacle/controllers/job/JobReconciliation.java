@@ -230,10 +230,15 @@ final class JobReconciliation {
     client.recordEvent(podControl.owner(), type, reason, message);
   }
 
+  /// Returns how long the Job may still run; empty if that is not limited.
+  Optional<Duration> timeToDeadline() {
+    return rules.timeToDeadline();
+  }
+
   /// Returns when to reconcile the Job again even if no object changes.
   private Result next(PodPlan plan) {
     return Stream.concat(
-            rules.timeToDeadline().stream(),
+            timeToDeadline().stream(),
             plan instanceof PodPlan.Wait(Duration delay) ? Stream.of(delay) : Stream.empty())
         .min(Duration::compareTo)
         .<Result>map(Result.Again::new)

@@ -1,11 +1,12 @@
 package io.binnacle.controllers.replicaset;
 
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
+import io.binnacle.controllers.meta.RetryLimit;
 import io.binnacle.controllers.pod.PodControl;
 import io.binnacle.controllers.pod.PodTemplate;
 import io.binnacle.controllers.pod.Pods;
@@ -15,6 +16,7 @@ import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
@@ -36,6 +38,7 @@ final class ReplicaSetController implements Controller {
   private final Informer owners;
   private final ControllerRefManager refManager;
   private final Clock clock;
+  private final RetryLimit retryLimit = new RetryLimit();
 
   ReplicaSetController(ReplicaKind kind, PluginContext context) {
     this.kind = kind;
@@ -44,6 +47,11 @@ final class ReplicaSetController implements Controller {
         new ControllerRefManager(
             kind.resource(), kind.kind(), Pods.RESOURCE, context.informer(Pods.RESOURCE));
     this.clock = context.clock();
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue queue) {
+    retryLimit.setQueue(queue);
   }
 
   @Override
@@ -82,13 +90,12 @@ final class ReplicaSetController implements Controller {
     if (!updated.equals(owner)) {
       var _ = client.update(kind.resource(), "status", updated);
     }
+    Optional<Duration> delay = status.nextAvailability().map(time -> Duration.between(now, time));
     if (failure.isPresent()) {
+      delay.ifPresent(limit -> retryLimit.retryWithin(key, limit));
       throw failure.get();
     }
-    return status
-        .nextAvailability()
-        .<Result>map(time -> new Result.Again(Duration.between(now, time)))
-        .orElseGet(Result.Done::new);
+    return delay.<Result>map(Result.Again::new).orElseGet(Result.Done::new);
   }
 
   private static boolean isTerminating(ObjectValue pod) {

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.replicaset;
 
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
@@ -67,7 +67,7 @@ record ReplicaStatus(ObjectValue owner, List<ObjectValue> active, Instant now) {
             FAILURE,
             "True",
             lacksPods ? "FailedCreate" : "FailedDelete",
-            String.valueOf(failure.get().getMessage())),
+            (lacksPods ? "" : "unable to delete pods: ") + failure.get().getMessage()),
         now);
   }
 

@@ -12,6 +12,7 @@ import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -444,5 +445,41 @@ class JobControllerTest {
     eventually("the Job is complete", () -> is("Complete"));
     assertThat(status("succeeded")).isEqualTo(40);
     assertThat(pods()).hasSize(40);
+  }
+
+  @Test
+  void meetsItsDeadlineWhilePodsAreRejected() {
+    var _ =
+        cluster.create(
+            JOBS,
+            """
+            metadata: {name: work}
+            spec:
+              activeDeadlineSeconds: 90
+              template:
+                spec:
+                  restartPolicy: Never
+                  priorityClassName: missing
+                  containers: [{name: main, image: none}]
+            """);
+    cluster.advance(Duration.ofSeconds(91));
+    assertThat(reasonOf("Failed")).isEqualTo("DeadlineExceeded");
+  }
+
+  @Test
+  void releasesThePodsOfAnEarlierJobWithTheNameOfAJobManagedElsewhere() {
+    var _ = create("managedBy: example.com/queue");
+    var _ =
+        cluster.create(
+            Pods.RESOURCE,
+            """
+            metadata:
+              name: earlier
+              finalizers: [batch.kubernetes.io/job-tracking]
+              ownerReferences:
+              - {apiVersion: batch/v1, kind: Job, name: work, uid: earlier, controller: true}
+            spec: {containers: [{name: main, image: none}]}
+            """);
+    assertThat(TrackingFinalizer.isOn(cluster.get(Pods.RESOURCE, "earlier"))).isFalse();
   }
 }

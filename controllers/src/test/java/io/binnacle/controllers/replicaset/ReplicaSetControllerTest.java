@@ -8,12 +8,14 @@ import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
+import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.PodControl;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -234,5 +236,24 @@ class ReplicaSetControllerTest {
         "the status counts them",
         () ->
             cluster.get(CONTROLLERS, "old").integer("status", "replicas").equals(Optional.of(2L)));
+  }
+
+  @Test
+  void countsAvailablePodsOnTimeWhileNewPodsAreRejected() {
+    var _ = create("web", 1);
+    String status =
+        "status: {phase: Running, conditions: [{type: Ready, status: 'True', lastTransitionTime: '%s'}]}"
+            .formatted(Timestamps.seconds(cluster.now()));
+    var _ = cluster.patch(Pods.RESOURCE, ObjectMeta.name(pods().getFirst()), "status", status);
+    var _ =
+        cluster.patch(
+            REPLICA_SETS,
+            "web",
+            "",
+            "spec: {replicas: 2, minReadySeconds: 90, template: {spec: {priorityClassName: no-such}}}");
+    assertThat(status("web", "availableReplicas")).isEmpty();
+    cluster.advance(Duration.ofSeconds(91));
+    assertThat(pods()).hasSize(1);
+    assertThat(status("web", "availableReplicas")).contains(1L);
   }
 }
