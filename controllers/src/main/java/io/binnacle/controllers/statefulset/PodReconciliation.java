@@ -52,7 +52,7 @@ record PodReconciliation(
     }
     List<Surplus> surplus = surplus();
     for (Surplus each : surplus) {
-      control.claims().setOwners(each.pod(), each.ordinal());
+      var _ = control.claims().setOwners(each.pod(), each.ordinal());
     }
     if (surplus.isEmpty()) {
       return true;
@@ -75,7 +75,7 @@ record PodReconciliation(
     ConcurrentCalls.slowStart(
             surplus(),
             each -> {
-              control.claims().setOwners(each.pod(), each.ordinal());
+              var _ = control.claims().setOwners(each.pod(), each.ordinal());
               control.delete(each.pod());
             })
         .check();

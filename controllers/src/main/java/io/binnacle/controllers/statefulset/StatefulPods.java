@@ -10,6 +10,7 @@ import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// Creates, updates and deletes single pods of a StatefulSet with their claims, and records Events
 /// about this.
@@ -19,13 +20,18 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
   /// to be deleted.
   void create(int ordinal, Revision revision) throws SpiException {
     ObjectValue pod = new PodIdentity(spec, ordinal).podOf(revision.template(), revision.name());
-    if (claims.waitForDeletion(ordinal, ObjectMeta.name(pod))) {
+    if (claims.belongToEarlierPod(ordinal, ObjectMeta.name(pod))) {
       return;
     }
     try {
       claims.create(pod, ordinal);
+      Optional<String> deletions = claims.describeDeletions(ordinal);
+      if (deletions.isPresent()) {
+        recordFailure("Create", pod, deletions.get());
+        return;
+      }
       var _ = client.create(Pods.RESOURCE, ObjectMeta.namespace(spec.set()), pod);
-    } catch (ApiFailure e) {
+    } catch (SpiException e) {
       recordFailure("Create", pod, e);
       throw e;
     }
@@ -35,20 +41,24 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
   /// Restores the labels, volumes and claims of a pod if they are not as they must be.
   void restore(ObjectValue pod, int ordinal) throws SpiException {
     ObjectValue updated = new PodIdentity(spec, ordinal).applyTo(pod);
+    boolean isChanged = !updated.equals(pod);
+    boolean isPending = Pods.phase(pod).equals("Pending");
+    if (isPending || isChanged) {
+      claims.create(pod, ordinal);
+    }
     try {
-      if (Pods.phase(pod).equals("Pending") || !updated.equals(pod)) {
-        claims.create(pod, ordinal);
+      boolean hasNewOwners = claims.setOwners(pod, ordinal);
+      if (isChanged) {
+        var _ = client.update(Pods.RESOURCE, "", updated);
       }
-      claims.setOwners(pod, ordinal);
-      if (updated.equals(pod)) {
-        return;
+      // Kubernetes reports new owners of claims as an update of their pod, unless it is pending.
+      if (isChanged || (hasNewOwners && !isPending)) {
+        recordSuccess("Update", pod);
       }
-      var _ = client.update(Pods.RESOURCE, "", updated);
-    } catch (ApiFailure e) {
+    } catch (SpiException e) {
       recordFailure("Update", pod, e);
       throw e;
     }
-    recordSuccess("Update", pod);
   }
 
   /// Deletes a pod, unless it is being deleted already.
@@ -76,17 +86,21 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
             .formatted(action, ObjectMeta.name(pod), ObjectMeta.name(spec.set())));
   }
 
-  private void recordFailure(String action, ObjectValue pod, ApiFailure failure) {
+  private void recordFailure(String action, ObjectValue pod, SpiException failure) {
     // A conflict is not worth an Event: the next attempt sees the other change.
-    if (failure.kind() == ErrorKind.CONFLICT || ApiFailures.isNamespaceTerminating(failure)) {
+    if (failure.kind() == ErrorKind.CONFLICT
+        || (failure instanceof ApiFailure e && ApiFailures.isNamespaceTerminating(e))) {
       return;
     }
+    recordFailure(action, pod, String.valueOf(failure.getMessage()));
+  }
+
+  private void recordFailure(String action, ObjectValue pod, String error) {
     client.recordEvent(
         spec.set(),
         EventType.WARNING,
         "Failed" + action,
         "%s Pod %s in StatefulSet %s failed error: %s"
-            .formatted(
-                action, ObjectMeta.name(pod), ObjectMeta.name(spec.set()), failure.getMessage()));
+            .formatted(action, ObjectMeta.name(pod), ObjectMeta.name(spec.set()), error));
   }
 }

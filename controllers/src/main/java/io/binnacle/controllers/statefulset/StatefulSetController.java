@@ -6,6 +6,7 @@ import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.RetryLimit;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -13,6 +14,7 @@ import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -44,6 +46,7 @@ final class StatefulSetController implements Controller {
   private final ControllerRefManager refManager;
   private final RevisionHistory history;
   private final Clock clock;
+  private final RetryLimit retryLimit = new RetryLimit();
 
   StatefulSetController(PluginContext context) {
     this.sets = context.informer(RESOURCE);
@@ -53,6 +56,11 @@ final class StatefulSetController implements Controller {
     this.history =
         new RevisionHistory(RESOURCE, KIND, HASH_LABEL, context.informer(RevisionHistory.RESOURCE));
     this.clock = context.clock();
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue queue) {
+    retryLimit.setQueue(queue);
   }
 
   @Override
@@ -121,6 +129,10 @@ final class StatefulSetController implements Controller {
     StatefulSetStatus status = new StatefulSetStatus(spec, pods.values(), now);
     ObjectValue updated = status.update(current, update);
     ObjectValue written = updated.equals(set) ? set : client.update(RESOURCE, "status", updated);
+    deleteUnused(spec, revisions, List.of(current, update.revision()), pods, client);
+    Optional<Duration> delay = status.nextAvailability().map(time -> Duration.between(now, time));
+    // In case the changes below fail.
+    delay.ifPresent(limit -> retryLimit.retryWithin(ObjectMeta.key(set), limit));
     if (!ObjectMeta.isBeingDeleted(set)) {
       StatefulPods control =
           new StatefulPods(client, spec, new VolumeClaims(client, spec, volumeClaims));
@@ -131,11 +143,7 @@ final class StatefulSetController implements Controller {
         var _ = client.update(RESOURCE, "status", StatefulSetStatus.withOneLessCurrent(written));
       }
     }
-    deleteUnused(spec, revisions, List.of(current, update.revision()), pods, client);
-    return status
-        .nextAvailability()
-        .<Result>map(time -> new Result.Again(Duration.between(now, time)))
-        .orElseGet(Result.Done::new);
+    return delay.<Result>map(Result.Again::new).orElseGet(Result.Done::new);
   }
 
   /// Returns the pods by their ordinals.

@@ -40,7 +40,9 @@ record StatefulSetStatus(StatefulSetSpec spec, Collection<ObjectValue> pods, Ins
         .put("currentRevision", isComplete ? newest : current.name())
         .put("updateRevision", newest)
         .put("collisionCount", update.collisions());
-    return spec.set().with("status", status.build());
+    ObjectValue result = spec.set().with("status", status.build());
+    // As in Kubernetes, conditions that other clients have set stay until the status changes.
+    return result.equals(spec.set().withoutAt("status", "conditions")) ? spec.set() : result;
   }
 
   /// Returns a StatefulSet whose status no longer counts one pod of the current revision.

@@ -13,7 +13,10 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The PersistentVolumeClaims of a StatefulSet's pods, created from its `volumeClaimTemplates`.
 ///
@@ -26,35 +29,46 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer info
         new ObjectKey(ObjectMeta.namespace(spec.set()), spec.claimName(template, ordinal)));
   }
 
-  /// Whether a new pod must wait until an earlier claim with the same name is deleted.
-  boolean waitForDeletion(int ordinal, String podName) {
-    for (ObjectValue template : spec.claimTemplates()) {
-      Optional<ObjectValue> claim = find(template, ordinal);
-      if (claim.filter(ObjectMeta::isBeingDeleted).isPresent()) {
-        client.recordEvent(
-            spec.set(),
-            EventType.WARNING,
-            "FailedCreate",
-            "Create Pod %s in StatefulSet %s failed error: pvc %s is being deleted"
-                .formatted(
-                    podName, ObjectMeta.name(spec.set()), spec.claimName(template, ordinal)));
-        return true;
-      }
-      if (spec.deletesClaimsOfSurplusPods()
-          && claim.filter(old -> ClaimOwners.belongsToEarlierPod(old, podName)).isPresent()) {
-        return true;
-      }
-    }
-    return false;
+  private Stream<ObjectValue> existing(int ordinal) {
+    return spec.claimTemplates().stream().flatMap(template -> find(template, ordinal).stream());
   }
 
-  /// Creates the missing claims of a pod, which may not exist yet itself.
+  /// Whether garbage collection has yet to delete a claim of an earlier pod with the same name.
+  boolean belongToEarlierPod(int ordinal, String podName) {
+    return spec.deletesClaimsOfSurplusPods()
+        && existing(ordinal).anyMatch(claim -> ClaimOwners.belongsToEarlierPod(claim, podName));
+  }
+
+  /// Returns a message about the claims of a pod that are being deleted; empty if there are none.
+  Optional<String> describeDeletions(int ordinal) {
+    return combine(
+        existing(ordinal)
+            .filter(ObjectMeta::isBeingDeleted)
+            .map(claim -> "pvc " + ObjectMeta.name(claim) + " is being deleted")
+            .toList());
+  }
+
+  /// Combines error messages as Kubernetes does.
+  private static Optional<String> combine(List<String> messages) {
+    return messages.size() > 1
+        ? Optional.of("[" + String.join(", ", messages) + "]")
+        : messages.stream().findFirst();
+  }
+
+  /// Creates the missing claims of a pod, which may not exist yet itself. A claim that is rejected
+  /// does not prevent the others.
   void create(ObjectValue pod, int ordinal) throws SpiException {
     ClaimOwners owners = new ClaimOwners(spec, pod, ordinal);
+    List<String> rejections = new ArrayList<>();
     for (ObjectValue template : spec.claimTemplates()) {
       if (find(template, ordinal).isEmpty()) {
-        create(owners.applyTo(claimOf(template, ordinal)), ObjectMeta.name(pod));
+        tryCreate(owners.applyTo(claimOf(template, ordinal)), ObjectMeta.name(pod))
+            .ifPresent(rejections::add);
       }
+    }
+    Optional<String> message = combine(rejections);
+    if (message.isPresent()) {
+      throw new SpiException(ErrorKind.CALLER, "CLAIM_NOT_CREATED", message.get());
     }
   }
 
@@ -73,7 +87,8 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer info
         .without("status");
   }
 
-  private void create(ObjectValue claim, String podName) throws SpiException {
+  /// @return why the claim was rejected; empty if it was created
+  private Optional<String> tryCreate(ObjectValue claim, String podName) throws ApiFailure {
     String name = ObjectMeta.name(claim);
     String set = ObjectMeta.name(spec.set());
     try {
@@ -83,21 +98,26 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer info
           EventType.NORMAL,
           "SuccessfulCreate",
           "Create Claim %s Pod %s in StatefulSet %s success".formatted(name, podName, set));
+      return Optional.empty();
     } catch (ApiFailure e) {
-      if (e.kind() != ErrorKind.CONFLICT && !ApiFailures.isNamespaceTerminating(e)) {
-        client.recordEvent(
-            spec.set(),
-            EventType.WARNING,
-            "FailedCreate",
-            "Create Claim %s for Pod %s in StatefulSet %s failed error: %s"
-                .formatted(name, podName, set, e.getMessage()));
+      if (e.kind() == ErrorKind.CONFLICT || ApiFailures.isNamespaceTerminating(e)) {
+        throw e;
       }
-      throw e;
+      client.recordEvent(
+          spec.set(),
+          EventType.WARNING,
+          "FailedCreate",
+          "Create Claim %s for Pod %s in StatefulSet %s failed error: %s"
+              .formatted(name, podName, set, e.getMessage()));
+      return Optional.of("failed to create PVC " + name + ": " + e.getMessage());
     }
   }
 
   /// Sets the owners of the claims of a pod.
-  void setOwners(ObjectValue pod, int ordinal) throws SpiException {
+  ///
+  /// @return whether any claim has changed
+  boolean setOwners(ObjectValue pod, int ordinal) throws SpiException {
+    boolean isAnyChanged = false;
     ClaimOwners owners = new ClaimOwners(spec, pod, ordinal);
     for (ObjectValue template : spec.claimTemplates()) {
       Optional<ObjectValue> claim = find(template, ordinal);
@@ -119,8 +139,21 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer info
                 + " controller, the retention policy is ignored for this claim");
       }
       if (isChanged) {
-        var _ = client.update(RESOURCE, "", assigned);
+        updateOwners(assigned);
+        isAnyChanged = true;
       }
+    }
+    return isAnyChanged;
+  }
+
+  private void updateOwners(ObjectValue claim) throws SpiException {
+    try {
+      var _ = client.update(RESOURCE, "", claim);
+    } catch (ApiFailure e) {
+      String message =
+          "could not update claim %s for delete policy ownerRefs: %s"
+              .formatted(ObjectMeta.name(claim), e.getMessage());
+      throw new SpiException(e.kind(), "CLAIM_NOT_UPDATED", message, e);
     }
   }
 }

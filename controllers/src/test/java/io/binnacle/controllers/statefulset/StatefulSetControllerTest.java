@@ -396,4 +396,46 @@ class StatefulSetControllerTest {
                 .anyMatch(event -> event.hasTextAt("ConflictingController", "reason")));
     assertThat(ownersOf("disk-db-0")).containsExactly("a");
   }
+
+  private static void awaitEvent(String prefix) {
+    eventually(
+        "an Event starts with " + prefix,
+        () ->
+            cluster.list(GroupVersionResource.core("events")).stream()
+                .filter(event -> event.hasTextAt(ObjectMeta.uid(db()), "involvedObject", "uid"))
+                .anyMatch(event -> event.text("message").orElse("").startsWith(prefix)));
+  }
+
+  @Test
+  void reportsANewRetentionPolicyAsAnUpdateOfThePod() {
+    var _ = create("v1", 1, CLAIMS);
+    awaitRunning("db-0 v1");
+    change("spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}");
+    awaitEvent("Update Pod db-0 in StatefulSet db successful");
+  }
+
+  @Test
+  void keepsConditionsOfOtherClients() {
+    var _ = create("v1", 0, "");
+    var _ = cluster.patch(SETS, "db", "status", "status: {conditions: [{type: A, status: 'True'}]}");
+    assertThat(db().items("status", "conditions")).hasSize(1);
+  }
+
+  @Test
+  void createsOtherClaimsAndDeletesOldRevisionsIfAClaimIsRejected() {
+    String rejected =
+        CLAIMS.replace("volumeClaimTemplates:\n", "").replace("disk", "bad").replace("fast", "a b");
+    var _ =
+        create(
+            "v1",
+            0,
+            "revisionHistoryLimit: 0\n" + CLAIMS.replace("Templates:\n", "Templates:\n" + rejected));
+    change("spec: {replicas: 1, template: {spec: {containers: [{name: main, image: v2}]}}}");
+    awaitEvent("Create Pod db-0 in StatefulSet db failed error: failed to create PVC bad-db-0: ");
+    assertThat(claims()).containsExactly("disk-db-0");
+    setImage("v3");
+    assertThat(cluster.list(RevisionHistory.RESOURCE))
+        .extracting(revision -> revision.integer("revision").orElseThrow())
+        .containsExactlyInAnyOrder(1L, 3L);
+  }
 }
