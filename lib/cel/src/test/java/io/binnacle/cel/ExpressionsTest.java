@@ -16,6 +16,8 @@ import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +93,20 @@ class ExpressionsTest {
       }
     }
     return tests;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"EST, 7", "MST, 5", "HST, 2", "ROC, 20", "GMT+0, 12", "GMT-0, 12", "Factory, 12"})
+  void acceptsTimeZoneNamesThatTheJdkOmits(String zone, int hours) {
+    assertThat(answer("timestamp('2024-07-01T12:00:00Z').getHours('%s')".formatted(zone)))
+        .endsWith(" " + hours);
+  }
+
+  @Test
+  void usesTheTimeZoneOfTheServerForLocal() {
+    int hours = Instant.EPOCH.atZone(ZoneId.systemDefault()).getHour();
+
+    assertThat(answer("timestamp('1970-01-01T00:00:00Z').getHours('Local')")).endsWith(" " + hours);
   }
 
   /// As upstream, which looks once in a hundred turns whether the request is cancelled.

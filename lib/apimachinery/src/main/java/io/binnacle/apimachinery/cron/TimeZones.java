@@ -1,15 +1,22 @@
 package io.binnacle.apimachinery.cron;
 
-import java.time.zone.ZoneRulesProvider;
-import java.util.Set;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.zone.ZoneRulesProvider;
+import java.util.Map;
 import java.util.Optional;
 
 /// Finds time zones by their names in the IANA database.
 public final class TimeZones {
-  /// Names of the database that the JDK leaves out of its own.
-  private static final Set<String> ONLY_SHORT_IDS = Set.of("EST", "MST", "HST");
+  /// The links of the database that the JDK omits, with their targets.
+  private static final Map<String, String> OMITTED_LINKS =
+      Map.of(
+          "EST", "America/Panama",
+          "MST", "America/Phoenix",
+          "HST", "Pacific/Honolulu",
+          "ROC", "Asia/Taipei",
+          "GMT+0", "Etc/GMT",
+          "GMT-0", "Etc/GMT");
 
   private TimeZones() {}
 
@@ -18,11 +25,9 @@ public final class TimeZones {
     if (name.isEmpty() || name.equals("Factory")) {
       return Optional.of(ZoneOffset.UTC);
     }
-    if (ONLY_SHORT_IDS.contains(name)) {
-      return Optional.of(ZoneId.of(name, ZoneId.SHORT_IDS));
-    }
-    return ZoneRulesProvider.getAvailableZoneIds().contains(name)
-        ? Optional.of(ZoneId.of(name))
+    String id = OMITTED_LINKS.getOrDefault(name, name);
+    return ZoneRulesProvider.getAvailableZoneIds().contains(id)
+        ? Optional.of(ZoneId.of(id))
         : Optional.empty();
   }
 }

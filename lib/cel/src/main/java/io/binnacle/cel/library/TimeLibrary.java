@@ -1,5 +1,6 @@
 package io.binnacle.cel.library;
 
+import io.binnacle.apimachinery.cron.TimeZones;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.cel.library.Implementation.Binary;
@@ -11,9 +12,8 @@ import io.binnacle.cel.value.CelTimestamp;
 import io.binnacle.cel.value.CelValue;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.temporal.ChronoField;
-import java.time.zone.ZoneRulesException;
-import java.time.zone.ZoneRulesProvider;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -66,11 +66,9 @@ final class TimeLibrary {
       CelTimestamp time, String zone, ToIntFunction<LocalDateTime> part) {
     int colon = zone.indexOf(':');
     if (colon < 0) {
-      try {
-        return new CelInt(part.applyAsInt(time.atOffset(offset(zone, time.seconds()))));
-      } catch (ZoneRulesException unknown) {
-        return new CelError("unknown time zone " + zone);
-      }
+      return offset(zone, time.seconds())
+          .<CelValue>map(offset -> new CelInt(part.applyAsInt(time.atOffset(offset))))
+          .orElseGet(() -> new CelError("unknown time zone " + zone));
     }
     String hours = zone.substring(0, colon);
     String minutes = zone.substring(colon + 1);
@@ -83,12 +81,12 @@ final class TimeLibrary {
     return new CelInt(part.applyAsInt(time.atOffset(offset * 60)));
   }
 
-  private static int offset(String zone, long seconds) {
-    return zone.isEmpty() || zone.equals("UTC")
-        ? 0
-        : ZoneRulesProvider.getRules(zone, false)
-            .getOffset(Instant.ofEpochSecond(seconds))
-            .getTotalSeconds();
+  /// Returns the seconds east of UTC; empty if the time zone is unknown.
+  private static Optional<Integer> offset(String name, long seconds) {
+    Optional<ZoneId> zone =
+        name.equals("Local") ? Optional.of(ZoneId.systemDefault()) : TimeZones.find(name);
+    return zone.map(
+        id -> id.getRules().getOffset(Instant.ofEpochSecond(seconds)).getTotalSeconds());
   }
 
   private static Optional<String> error(String number) {
