@@ -1,5 +1,6 @@
 package io.binnacle.controllers.autoscaler;
 
+import io.binnacle.controllers.discovery.Discovery;
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -54,13 +55,10 @@ record CustomMetricsApi(ControllerClient client, String namespace) {
   }
 
   private List<String> servedVersions() throws SpiException {
-    return client.fetchPath(List.of("apis"), Map.of()).objects("groups").stream()
-        .filter(group -> group.hasTextAt(GROUP, "name"))
-        .findFirst()
-        .orElseThrow(() -> MetricFailure.of("no custom metrics API (" + GROUP + ") registered"))
-        .objects("versions")
-        .stream()
-        .flatMap(version -> version.text("version").stream())
-        .toList();
+    List<String> versions = new Discovery(client).versionsOf(GROUP);
+    if (versions.isEmpty()) {
+      throw MetricFailure.of("no custom metrics API (" + GROUP + ") registered");
+    }
+    return versions;
   }
 }

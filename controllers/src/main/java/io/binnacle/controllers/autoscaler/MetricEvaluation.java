@@ -11,8 +11,10 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Calculates the number of replicas that each metric of an autoscaler requires.
 ///
@@ -29,6 +31,9 @@ record MetricEvaluation(
     List<ApiResource> served,
     AutoscalerSettings settings,
     Instant now) {
+  private static final String NO_PODS =
+      "no pods returned by selector while calculating replica count";
+  private static final Set<String> OPERATORS = Set.of("In", "NotIn", "Exists", "DoesNotExist");
 
   /// Returns the number of replicas that a metric requires.
   ///
@@ -106,7 +111,9 @@ record MetricEvaluation(
   }
 
   private PodGroups groupPods(Map<String, PodMetric> metrics, boolean isCpu) throws SpiException {
-    requirePods();
+    if (pods.isEmpty()) {
+      throw MetricFailure.of(NO_PODS);
+    }
     PodGroups groups = PodGroups.of(pods, metrics, isCpu, settings, now);
     if (groups.values().isEmpty()) {
       throw MetricFailure.of("did not receive metrics for targeted pods (pods might be unready)");
@@ -114,17 +121,12 @@ record MetricEvaluation(
     return groups;
   }
 
-  private void requirePods() throws SpiException {
-    if (pods.isEmpty()) {
-      throw MetricFailure.of("no pods returned by selector while calculating replica count");
-    }
-  }
-
   private MetricProposal evaluatePods(ObjectValue source) throws SpiException {
     String name = metricName(source);
+    String query = metricSelector(source);
     Map<String, PodMetric> metrics;
     try {
-      metrics = apis.podMetrics(name, selector, metricSelector(source));
+      metrics = apis.podMetrics(name, selector, query);
     } catch (SpiException e) {
       throw MetricFailure.of("unable to get metric " + name, e);
     }
@@ -143,7 +145,14 @@ record MetricEvaluation(
     return source.text("metric", "name").orElse("");
   }
 
-  private static String metricSelector(ObjectValue source) {
+  /// The API server does not validate this selector. Without it, the query would match all series.
+  private static String metricSelector(ObjectValue source) throws SpiException {
+    for (ObjectValue expression : source.objects("metric", "selector", "matchExpressions")) {
+      String operator = expression.text("operator").orElse("");
+      if (!OPERATORS.contains(operator)) {
+        throw MetricFailure.of("\"%s\" is not a valid label selector operator".formatted(operator));
+      }
+    }
     Optional<ObjectValue> selector = source.object("metric", "selector");
     return selector.isEmpty() ? "" : LabelSelector.of(selector).toString();
   }
@@ -156,10 +165,11 @@ record MetricEvaluation(
     ObjectValue described = source.object("describedObject").orElse(ObjectValue.empty());
     String kind = described.text("kind").orElse("");
     String name = described.text("name").orElse("");
+    String query = metricSelector(source);
     long value;
     try {
-      GroupVersionResource resource = ScaleTarget.resourceOf(described, served);
-      value = apis.objectMetric(metricName(source), resource, name, metricSelector(source));
+      GroupVersionResource resource = ScaleTarget.resourceOf(described, served, apis.client());
+      value = apis.objectMetric(metricName(source), resource, name, query);
     } catch (SpiException e) {
       throw MetricFailure.of(
           "unable to get metric %s on %s %s/%s"
@@ -189,7 +199,11 @@ record MetricEvaluation(
   private MetricProposal proposeForWorkload(
       String type, ObjectValue source, long value, String description) throws SpiException {
     Optional<Long> share = PodMetric.milli(source.at("target", "averageValue"));
-    if (share.isPresent()) {
+    Optional<Long> total = PodMetric.milli(source.at("target", "value"));
+    // If both are set, the target's type decides for an Object metric, but not for an External one.
+    boolean prefersTotal =
+        type.equals("Object") && total.isPresent() && source.hasTextAt("Value", "target", "type");
+    if (share.isPresent() && !prefersTotal) {
       return proposal(
           calculation.byShare(value, share.get(), existing),
           description,
@@ -197,15 +211,21 @@ record MetricEvaluation(
           source.without("target"),
           amount("averageValue", Math.ceilDiv(value, Math.max(1, existing))));
     }
-    requirePods();
+    if (total.isEmpty()) {
+      throw MetricFailure.of(
+          "invalid %s metric source: neither a value target nor an average value target was set"
+              .formatted(type.toLowerCase(Locale.ROOT)));
+    }
+    if (pods.isEmpty() && !calculation.isTolerated((double) value / total.get())) {
+      throw MetricFailure.of("unable to calculate ready pods: " + NO_PODS);
+    }
     int ready =
         (int)
             pods.stream()
                 .filter(pod -> Pods.phase(pod).equals("Running") && Pods.isReady(pod))
                 .count();
-    long target = PodMetric.milli(source.at("target", "value")).orElse(0L);
     return proposal(
-        calculation.byValue(value, target, ready),
+        calculation.byValue(value, total.get(), ready),
         description,
         type,
         source.without("target"),

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
+import io.binnacle.apimachinery.pod.PodResources;
+import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
@@ -21,17 +23,25 @@ final class PodRequests {
       throws SpiException {
     Map<String, Long> requests = new HashMap<>();
     for (ObjectValue pod : pods) {
-      Optional<Long> podRequest =
-          container.isEmpty() ? request(pod.object("spec"), resource) : Optional.empty();
+      boolean isPodLevel =
+          container.isEmpty() && !ResourceList.at(pod, "spec", "resources", "requests").isEmpty();
       requests.put(
           ObjectMeta.name(pod),
-          podRequest.isPresent() ? podRequest.get() : ofContainers(pod, resource, container));
+          isPodLevel ? ofPod(pod, resource) : ofContainers(pod, resource, container));
     }
     return requests;
   }
 
-  private static Optional<Long> request(Optional<ObjectValue> holder, String resource) {
-    return PodMetric.milli(holder.flatMap(found -> found.at("resources", "requests", resource)));
+  /// With any pod-level request, the overhead counts too, and a container may have no request.
+  private static long ofPod(ObjectValue pod, String resource) throws SpiException {
+    ResourceList requests =
+        PodResources.of(pod).requests().plus(ResourceList.at(pod, "spec", "overhead"));
+    return PodMetric.milli(requests.toValue().get(resource))
+        .orElseThrow(
+            () ->
+                MetricFailure.of(
+                    "missing pod-level request for %s in Pod %s"
+                        .formatted(resource, ObjectMeta.name(pod))));
   }
 
   private static long ofContainers(ObjectValue pod, String resource, Optional<String> container)
@@ -43,7 +53,7 @@ final class PodRequests {
       if (container.isEmpty() || container.get().equals(name)) {
         isFound = true;
         sum +=
-            request(Optional.of(candidate), resource)
+            PodMetric.milli(candidate.at("resources", "requests", resource))
                 .orElseThrow(
                     () ->
                         MetricFailure.of(

@@ -30,7 +30,7 @@ record ReplicaCalculation(int current, double downTolerance, double upTolerance)
         .map(tolerance -> tolerance.amount().doubleValue());
   }
 
-  private boolean isTolerated(double ratio) {
+  boolean isTolerated(double ratio) {
     return 1 - downTolerance <= ratio && ratio <= 1 + upTolerance;
   }
 

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
+import io.binnacle.controllers.discovery.Discovery;
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.KindNames;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -30,19 +30,21 @@ record ScaleTarget(GroupVersionResource resource, ObjectValue scale) {
       ObjectValue autoscaler, List<ApiResource> served, ControllerClient client)
       throws SpiException {
     ObjectValue reference = autoscaler.object("spec", "scaleTargetRef").orElse(ObjectValue.empty());
-    GroupVersionResource resource = resourceOf(reference, served);
+    GroupVersionResource resource = resourceOf(reference, served, client);
     String name = reference.text("name").orElse("");
     return new ScaleTarget(
         resource, fetch(resource, new ObjectKey(ObjectMeta.namespace(autoscaler), name), client));
   }
 
   /// Returns the resource of an object that a reference with `apiVersion` and `kind` names.
-  static GroupVersionResource resourceOf(ObjectValue reference, List<ApiResource> served)
+  static GroupVersionResource resourceOf(
+      ObjectValue reference, List<ApiResource> served, ControllerClient client)
       throws SpiException {
     GroupVersionKind kind =
         GroupVersionKind.of(
             reference.text("apiVersion").orElse(""), reference.text("kind").orElse(""));
-    return KindNames.resourceOf(kind, served)
+    return new Discovery(client)
+        .resourceOf(kind, served)
         .orElseThrow(
             () ->
                 MetricFailure.of(

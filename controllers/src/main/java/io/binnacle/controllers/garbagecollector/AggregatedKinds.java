@@ -1,5 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
+import io.binnacle.controllers.discovery.Discovery;
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
@@ -102,7 +103,7 @@ final class AggregatedKinds {
     for (String version : versionsOf(group)) {
       List<ApiResource> resources;
       try {
-        resources = fetchResources(group, version, client);
+        resources = new Discovery(client).resourcesOf(group, version);
       } catch (ApiFailure e) {
         logFailure(group + "/" + version, e);
         resources =
@@ -121,21 +122,6 @@ final class AggregatedKinds {
         .addKeyValue("api", api)
         .addKeyValue("error", failure.getMessage())
         .log("cannot read an aggregated API for garbage collection");
-  }
-
-  private static List<ApiResource> fetchResources(
-      String group, String version, ControllerClient client) throws ApiFailure {
-    return client.fetchPath(List.of("apis", group, version), Map.of()).objects("resources").stream()
-        .map(
-            resource ->
-                new ApiResource(
-                    new GroupVersionResource(group, version, resource.text("name").orElse("")),
-                    resource.text("kind").orElse(""),
-                    resource.flag("namespaced"),
-                    Set.copyOf(resource.texts("verbs"))))
-        // A subresource has a slash in its name, and often the kind of its resource.
-        .filter(resource -> !resource.address().resource().contains("/"))
-        .toList();
   }
 
   private List<Kind> collectable(List<ApiResource> resources) {
@@ -191,7 +177,8 @@ final class AggregatedKinds {
   static boolean isServed(Kind kind, ControllerClient client) throws ApiFailure {
     GroupVersionResource address = kind.resource();
     try {
-      return fetchResources(address.group(), address.version(), client).stream()
+      return new Discovery(client)
+          .resourcesOf(address.group(), address.version()).stream()
           .anyMatch(
               resource -> resource.address().equals(address) && resource.verbs().contains("get"));
     } catch (ApiFailure e) {

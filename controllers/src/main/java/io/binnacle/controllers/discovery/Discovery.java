@@ -1,0 +1,86 @@
+package io.binnacle.controllers.discovery;
+
+import io.binnacle.controllers.meta.ApiFailures;
+import io.binnacle.controllers.meta.KindNames;
+import io.binnacle.spi.controller.ApiResource;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Reads which groups, versions and resources the API serves. Nothing is cached.
+public record Discovery(ControllerClient client) {
+  /// Returns the resource of a kind, whatever its version. Sends requests only for a kind that the
+  /// server does not serve itself.
+  ///
+  /// @param local the resources that the server serves itself
+  /// @throws ApiFailure if an unavailable version of the group could have the kind
+  public Optional<GroupVersionResource> resourceOf(GroupVersionKind kind, List<ApiResource> local)
+      throws ApiFailure {
+    Optional<GroupVersionResource> found = KindNames.resourceOf(kind, local);
+    return found.isPresent() ? found : aggregatedResourceOf(kind);
+  }
+
+  private Optional<GroupVersionResource> aggregatedResourceOf(GroupVersionKind kind)
+      throws ApiFailure {
+    List<ApiFailure> failures = new ArrayList<>();
+    for (String version : versionsOf(kind.group())) {
+      try {
+        Optional<GroupVersionResource> found =
+            KindNames.resourceOf(kind, resourcesOf(kind.group(), version));
+        if (found.isPresent()) {
+          return found;
+        }
+      } catch (ApiFailure e) {
+        if (!ApiFailures.isNotFound(e)) {
+          failures.add(e);
+        }
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
+    return Optional.empty();
+  }
+
+  /// Returns the versions of a named group, the preferred one first; none for an unknown group.
+  public List<String> versionsOf(String group) throws ApiFailure {
+    return client.fetchPath(List.of("apis"), Map.of()).objects("groups").stream()
+        .filter(served -> served.hasTextAt(group, "name"))
+        .flatMap(served -> served.objects("versions").stream())
+        .flatMap(version -> version.text("version").stream())
+        .toList();
+  }
+
+  /// Returns the resources of a version, without subresources.
+  public List<ApiResource> resourcesOf(String group, String version) throws ApiFailure {
+    return entriesOf(group, version).stream()
+        .map(
+            entry ->
+                new ApiResource(
+                    new GroupVersionResource(group, version, entry.text("name").orElse("")),
+                    entry.text("kind").orElse(""),
+                    entry.flag("namespaced"),
+                    Set.copyOf(entry.texts("verbs"))))
+        // A subresource has a slash in its name, and often the kind of its resource.
+        .filter(resource -> !resource.address().resource().contains("/"))
+        .toList();
+  }
+
+  public boolean hasSubresource(GroupVersionResource resource, String subresource)
+      throws ApiFailure {
+    return entriesOf(resource.group(), resource.version()).stream()
+        .anyMatch(entry -> entry.hasTextAt(resource.resource() + "/" + subresource, "name"));
+  }
+
+  private List<ObjectValue> entriesOf(String group, String version) throws ApiFailure {
+    List<String> path = group.isEmpty() ? List.of("api", version) : List.of("apis", group, version);
+    return client.fetchPath(path, Map.of()).objects("resources");
+  }
+}

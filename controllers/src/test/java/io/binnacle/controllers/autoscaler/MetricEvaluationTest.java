@@ -1,0 +1,114 @@
+package io.binnacle.controllers.autoscaler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.controllers.cluster.FakeApi;
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The workload has two replicas, and every metric has the value 100.
+class MetricEvaluationTest {
+  private static final ObjectValue READY_POD =
+      TestCluster.parse("status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}");
+
+  private final FakeApi api = new FakeApi();
+
+  @BeforeEach
+  void serveMetrics() {
+    api.respond("GET /apis", "groups: [{name: example.com, versions: [version: v1]}]");
+    api.respond("GET /apis/example.com/v1", "resources: [{name: queues, kind: Queue}]");
+    api.respond(
+        "GET /apis/custom.metrics.k8s.io/v1beta2/namespaces/ns/queues.example.com/a/length",
+        "items: [value: '100']");
+    api.respond(
+        "GET /apis/external.metrics.k8s.io/v1beta1/namespaces/ns/length", "items: [value: '100']");
+  }
+
+  private int replicas(String type, String selector, String target, List<ObjectValue> pods)
+      throws SpiException {
+    String metric =
+        """
+        type: %s
+        %s:
+          describedObject: {apiVersion: example.com/v1, kind: Queue, name: a}
+          metric: {name: length, selector: {%s}}
+          target: {%s}
+        """
+            .formatted(type, type.toLowerCase(Locale.ROOT), selector, target);
+    Duration period = Duration.ofMinutes(1);
+    return new MetricEvaluation(
+            new MetricsApis(api.client(), "ns"),
+            pods,
+            "app=a",
+            2,
+            new ReplicaCalculation(2, 0.1, 0.1),
+            List.of(),
+            new AutoscalerSettings(period, period, 0.1, period, period),
+            Instant.EPOCH)
+        .evaluate(TestCluster.parse(metric))
+        .replicas();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Object, Value, 4", "Object, AverageValue, 10", "External, Value, 10"})
+  void choosesBetweenTwoTargetValues(String type, String targetType, int expected)
+      throws SpiException {
+    String target = "type: %s, value: '50', averageValue: '10'".formatted(targetType);
+
+    assertThat(replicas(type, "", target, List.of(READY_POD, READY_POD))).isEqualTo(expected);
+  }
+
+  @Test
+  void needsPodsOnlyOutsideTheTolerance() throws SpiException {
+    assertThat(replicas("External", "", "type: Value, value: '95'", List.of())).isEqualTo(2);
+    assertThatThrownBy(() -> replicas("External", "", "type: Value, value: '50'", List.of()))
+        .hasMessageStartingWith("unable to calculate ready pods: no pods returned by selector");
+  }
+
+  @Test
+  void rejectsATargetWithoutAValue() {
+    String target = "type: Utilization, averageUtilization: 50";
+
+    assertThatThrownBy(() -> replicas("Object", "", target, List.of(READY_POD)))
+        .hasMessageStartingWith("invalid object metric source: neither a value target");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Pods", "Object", "External"})
+  void rejectsAnUnknownSelectorOperator(String type) {
+    String selector = "matchExpressions: [{key: queue, operator: in, values: [a]}]";
+
+    assertThatThrownBy(() -> replicas(type, selector, "averageValue: '10'", List.of(READY_POD)))
+        .hasMessage("\"in\" is not a valid label selector operator");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cpu: 500m, 510", "memory: 1Gi, 110"})
+  void countsTheWholePodIfItHasPodLevelRequests(String requests, long milliCpu)
+      throws SpiException {
+    String pod =
+        """
+        metadata: {name: a}
+        spec:
+          resources: {requests: {%s}}
+          overhead: {cpu: 10m}
+          containers: [{name: main, resources: {requests: {cpu: 100m}}}, {name: helper}]
+        """
+            .formatted(requests);
+
+    assertThat(PodRequests.of(List.of(TestCluster.parse(pod)), "cpu", Optional.empty()))
+        .containsEntry("a", milliCpu);
+  }
+}
