@@ -65,7 +65,11 @@ final class DisruptionController implements Controller {
     after.ifPresent(pod -> affected.addAll(StaleDisruption.keysOf(pod)));
     if (!before.map(PodState::of).equals(after.map(PodState::of))) {
       before.ifPresent(pod -> affected.addAll(budgetsOf(pod)));
-      after.ifPresent(pod -> affected.addAll(budgetsOf(pod)));
+      List<ObjectKey> selecting = after.map(this::budgetsOf).orElse(List.of());
+      affected.addAll(selecting);
+      if (selecting.size() > 1) {
+        after.map(StaleDisruption::keyOf).ifPresent(affected::add);
+      }
     }
     return affected;
   }
@@ -123,6 +127,7 @@ final class DisruptionController implements Controller {
     Optional<ObjectKey> podKey = StaleDisruption.podOf(key);
     if (podKey.isPresent()) {
       Optional<ObjectValue> pod = pods.get(podKey.get());
+      pod.ifPresent(found -> reportOverlap(found, client));
       return pod.isEmpty()
           ? new Result.Done()
           : StaleDisruption.reconcile(pod.get(), clock.instant(), client);
@@ -201,6 +206,20 @@ final class DisruptionController implements Controller {
               .formatted(selector(budget)));
     }
     return expected;
+  }
+
+  /// The API server rejects every eviction of a pod that has more than one budget.
+  private void reportOverlap(ObjectValue pod, ControllerClient client) {
+    List<ObjectKey> selecting = budgetsOf(pod);
+    if (selecting.size() > 1) {
+      client.recordEvent(
+          pod.with("apiVersion", Value.of("v1")).with("kind", Value.of("Pod")),
+          EventType.WARNING,
+          "MultiplePodDisruptionBudgets",
+          "Pod \"%s\"/\"%s\" matches multiple PodDisruptionBudgets.  Chose \"%s\" arbitrarily."
+              .formatted(
+                  ObjectMeta.namespace(pod), ObjectMeta.name(pod), selecting.getFirst().name()));
+    }
   }
 
   private static void reportNotDeleted(

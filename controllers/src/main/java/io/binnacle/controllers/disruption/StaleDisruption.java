@@ -31,9 +31,12 @@ final class StaleDisruption {
 
   /// Returns the queue key of a pod with the condition; none for other pods.
   static List<ObjectKey> keysOf(ObjectValue pod) {
-    return disruptedSince(pod).isPresent()
-        ? List.of(new ObjectKey(ObjectMeta.namespace(pod), KEY_PREFIX + ObjectMeta.name(pod)))
-        : List.of();
+    return disruptedSince(pod).isPresent() ? List.of(keyOf(pod)) : List.of();
+  }
+
+  /// Returns the queue key of a pod.
+  static ObjectKey keyOf(ObjectValue pod) {
+    return new ObjectKey(ObjectMeta.namespace(pod), KEY_PREFIX + ObjectMeta.name(pod));
   }
 
   /// Returns the key of the pod that a key of the queue stands for; empty for a budget.

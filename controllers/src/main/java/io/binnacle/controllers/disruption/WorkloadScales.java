@@ -1,7 +1,7 @@
 package io.binnacle.controllers.disruption;
 
+import io.binnacle.controllers.discovery.Discovery;
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.KindNames;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.ErrorKind;
@@ -96,8 +96,10 @@ final class WorkloadScales {
   /// Reads the scale of an object of another kind, such as a custom resource.
   private Optional<Scale> fetchScale(
       OwnerReference owner, String namespace, ControllerClient client) throws SpiException {
+    Discovery discovery = new Discovery(client);
     GroupVersionResource resource =
-        KindNames.resourceOf(owner.kind(), context.apiResources())
+        discovery
+            .resourceOf(owner.kind(), context.apiResources())
             .orElseThrow(
                 () ->
                     failure(
@@ -105,7 +107,7 @@ final class WorkloadScales {
                             .formatted(owner.kind().kind(), owner.kind().apiVersion())));
     ObjectKey key = new ObjectKey(namespace, owner.name());
     Optional<ObjectValue> scale = client.fetch(resource, key, "scale");
-    if (scale.isEmpty() && context.objects().get(resource, key).isPresent()) {
+    if (scale.isEmpty() && !discovery.hasSubresource(resource, "scale")) {
       throw failure(resource.qualifiedResource() + " does not implement the scale subresource");
     }
     return scale.filter(found -> ObjectMeta.uid(found).equals(owner.uid())).map(Scale::of);

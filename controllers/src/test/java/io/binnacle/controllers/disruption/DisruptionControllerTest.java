@@ -180,6 +180,35 @@ class DisruptionControllerTest {
   }
 
   @Test
+  void reportsAKindWithoutScaleEvenIfTheOwnerIsGone() {
+    ObjectValue owner = TestCluster.parse("metadata: {name: gone, uid: gone}");
+    createPod("stray", "stray", "apiVersion: batch/v1, kind: Job", owner);
+    createBudget("stray", "maxUnavailable: 1");
+
+    assertThat(
+            Conditions.find(cluster.get(BUDGETS, "stray"), "DisruptionAllowed")
+                .flatMap(condition -> condition.text("message")))
+        .contains("jobs.batch does not implement the scale subresource");
+  }
+
+  @Test
+  void warnsOfAPodWithSeveralBudgets() {
+    createBudget("shared", "minAvailable: 1");
+    var _ =
+        cluster.create(
+            BUDGETS, "{metadata: {name: twin}, spec: {selector: {matchLabels: {app: shared}}}}");
+    ObjectValue owner = TestCluster.parse("metadata: {name: gone, uid: gone}");
+    createPod("shared", "shared", "apiVersion: batch/v1, kind: Job", owner);
+
+    eventually(
+        "the pod has the Event",
+        () ->
+            cluster.list(GroupVersionResource.core("events")).stream()
+                .filter(event -> event.hasTextAt("shared", "involvedObject", "name"))
+                .anyMatch(event -> event.hasTextAt("MultiplePodDisruptionBudgets", "reason")));
+  }
+
+  @Test
   void takesBackDisruptionsThatNeverHappened() {
     var _ =
         cluster.create(
