@@ -21,7 +21,9 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,8 +41,18 @@ final class NodeIpamController implements Controller {
   private final Informer nodes;
   private final List<SubnetPool> pools;
 
+  /// The ranges that a node may have received despite a server error. Retries use the same ranges:
+  /// otherwise a failing webhook would exhaust the pools.
+  private final Map<ObjectKey, Reservation> reservations = new ConcurrentHashMap<>();
+
+  private record Reservation(String nodeUid, List<Subnet> ranges) {}
+
   NodeIpamController(NodeIpamSettings settings, PluginContext context) {
-    this.nodes = context.informer(Nodes.RESOURCE);
+    this(settings, context.informer(Nodes.RESOURCE));
+  }
+
+  NodeIpamController(NodeIpamSettings settings, Informer nodes) {
+    this.nodes = nodes;
     this.pools = settings.allocateNodeCidrs() ? settings.pools() : List.of();
   }
 
@@ -94,8 +106,13 @@ final class NodeIpamController implements Controller {
             .get(key)
             .filter(candidate -> ranges(candidate).isEmpty())
             .filter(candidate -> !ObjectMeta.isBeingDeleted(candidate));
+    Optional<Reservation> reservation = Optional.ofNullable(reservations.remove(key));
     if (node.isPresent()) {
-      assign(node.get(), take(node.get(), client), client);
+      String uid = ObjectMeta.uid(node.get());
+      Optional<List<Subnet>> reserved =
+          reservation.filter(found -> found.nodeUid().equals(uid)).map(Reservation::ranges);
+      List<Subnet> ranges = reserved.isPresent() ? reserved.get() : take(node.get(), client);
+      assign(node.get(), ranges, reserved.isPresent(), client);
     }
     return new Result.Done();
   }
@@ -121,7 +138,8 @@ final class NodeIpamController implements Controller {
     }
   }
 
-  private void assign(ObjectValue node, List<Subnet> ranges, ControllerClient client)
+  private void assign(
+      ObjectValue node, List<Subnet> ranges, boolean wasReserved, ControllerClient client)
       throws SpiException {
     List<Value> texts = FieldValues.listOf(ranges.stream().map(Subnet::toString).toList());
     ObjectValue spec =
@@ -134,9 +152,10 @@ final class NodeIpamController implements Controller {
           client.patch(
               Nodes.RESOURCE, ObjectMeta.key(node), "", Patch.merge(ObjectValue.of("spec", spec)));
     } catch (ApiFailure refusal) {
-      // After a server error the node may have been updated, so the ranges stay in use.
-      if (refusal.status().code() < SERVER_ERROR) {
+      if (!wasReserved && refusal.status().code() < SERVER_ERROR) {
         giveBack(ranges);
+      } else if (refusal.status().code() != NOT_FOUND) {
+        reservations.put(ObjectMeta.key(node), new Reservation(ObjectMeta.uid(node), ranges));
       }
       if (refusal.status().code() != NOT_FOUND) {
         record(node, "CIDRAssignmentFailed", client);

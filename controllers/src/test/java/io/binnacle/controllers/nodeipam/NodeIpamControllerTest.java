@@ -1,16 +1,29 @@
 package io.binnacle.controllers.nodeipam;
 
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +87,51 @@ class NodeIpamControllerTest {
     assertThatThrownBy(() -> settings(networks, "", size))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);
+  }
+
+  private record OneNode(ObjectValue node) implements Informer {
+    @Override
+    public boolean hasSynced() {
+      return true;
+    }
+
+    @Override
+    public Optional<ObjectValue> get(ObjectKey key) {
+      return Optional.of(node);
+    }
+
+    @Override
+    public List<ObjectValue> list(String namespace) {
+      return List.of(node);
+    }
+
+    @Override
+    public Index index(Function<ObjectValue, ? extends Collection<String>> values) {
+      return value -> values.apply(node).contains(value) ? List.of(node) : List.of();
+    }
+  }
+
+  @Test
+  void retriesWithTheSameRangeAfterAServerError() {
+    List<String> patches = new ArrayList<>();
+    LoopbackClient client =
+        new LoopbackClient(new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()));
+    client.setPipeline(
+        request -> {
+          patches.add(new String(request.body().read(), UTF_8));
+          return new Response.Content(500, "", "failed calling webhook".getBytes(UTF_8));
+        });
+    NodeIpamController controller =
+        new NodeIpamController(
+            settings("10.0.0.0/23", "", 24),
+            new OneNode(TestCluster.parse("metadata: {name: a, uid: a}")));
+
+    for (int attempt = 0; attempt < 3; attempt++) {
+      assertThatThrownBy(() -> controller.reconcile(Nodes.key("a"), client))
+          .isInstanceOf(ApiFailure.class);
+    }
+
+    assertThat(patches).hasSize(3).allMatch(patch -> patch.contains("10.0.0.0/24"));
   }
 
   private static List<String> ranges(TestCluster cluster, String node) {
