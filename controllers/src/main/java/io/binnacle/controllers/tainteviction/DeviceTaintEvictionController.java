@@ -14,6 +14,7 @@ import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,6 +68,13 @@ final class DeviceTaintEvictionController implements Controller {
         : after.or(() -> before).map(DeviceTaints::poolOf).map(claims::usersOf).orElse(List.of());
   }
 
+  /// The fields of a pod on which its eviction depends.
+  private record PodState(String node, List<Value> generatedClaims) {
+    static PodState of(ObjectValue pod) {
+      return new PodState(Pods.node(pod), pod.items("status", "resourceClaimStatuses"));
+    }
+  }
+
   private Collection<ObjectKey> podChanged(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
     if (after.isEmpty()) {
@@ -74,7 +82,7 @@ final class DeviceTaintEvictionController implements Controller {
     }
     return after
         .filter(pod -> !pod.items("spec", "resourceClaims").isEmpty())
-        .filter(pod -> !before.map(Pods::node).equals(Optional.of(Pods.node(pod))))
+        .filter(pod -> !before.map(PodState::of).equals(Optional.of(PodState.of(pod))))
         .map(ObjectMeta::key)
         .stream()
         .toList();

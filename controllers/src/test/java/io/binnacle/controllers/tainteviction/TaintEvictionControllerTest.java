@@ -260,6 +260,52 @@ class TaintEvictionControllerTest {
     release("train");
   }
 
+  @Test
+  void podsAreDeletedWhenTheirStatusNamesATaintedClaim() {
+    createNode();
+    createSlice("{key: broken, effect: NoExecute}");
+    ObjectValue pod =
+        cluster.create(
+            Pods.RESOURCE,
+            """
+            metadata: {name: late, finalizers: [example.com/kept]}
+            spec:
+              nodeName: node
+              resourceClaims: [{name: gpu, resourceClaimTemplateName: gpu}]
+              containers: [{name: main, image: none}]
+            """);
+    var _ =
+        cluster.create(
+            CLAIMS,
+            """
+            metadata:
+              name: late
+              ownerReferences: [{apiVersion: v1, kind: Pod, name: late, uid: %s, controller: true}]
+            spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
+            """
+                .formatted(ObjectMeta.uid(pod)));
+    var _ =
+        cluster.patch(
+            CLAIMS,
+            "late",
+            "status",
+            """
+            status:
+              allocation:
+                devices:
+                  results: [{request: gpu, driver: gpu.example.com, pool: node, device: gpu-0}]
+              reservedFor: [{resource: pods, name: late, uid: %s}]
+            """
+                .formatted(ObjectMeta.uid(pod)));
+    assertThat(isDeleted("late")).isFalse();
+
+    String status = "status: {resourceClaimStatuses: [{name: gpu, resourceClaimName: late}]}";
+    var _ = cluster.patch(Pods.RESOURCE, "late", "status", status);
+
+    eventually("the pod is deleted", () -> isDeleted("late"));
+    release("late");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
