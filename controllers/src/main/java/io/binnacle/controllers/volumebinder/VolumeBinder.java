@@ -132,11 +132,12 @@ final class VolumeBinder implements Controller {
       reports.forget(key);
       return new Result.Done();
     }
+    ObjectValue object = found.get();
     if (isClaim) {
-      binder.reconcile(found.get(), writes);
+      binder.reconcile(writes.saveClaim(object, CsiMigration.ofClaim(object)), writes);
       return new Result.Done();
     }
-    return reclaimer.reconcile(found.get(), writes);
+    return reclaimer.reconcile(writes.saveVolume(object, CsiMigration.ofVolume(object)), writes);
   }
 
   private Result retryUnboundClaims() {

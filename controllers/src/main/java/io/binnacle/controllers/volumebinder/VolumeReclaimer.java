@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.SimulatedVolumes;
 import io.binnacle.spi.SpiException;
@@ -116,8 +117,10 @@ final class VolumeReclaimer {
       case VolumeDeletion.Impossible(String reason) ->
           writes.fail(volume, "VolumeFailedDelete", reason);
       case VolumeDeletion.OfObject _ -> {
-        if (!ObjectMeta.isBeingDeleted(volume)) {
-          deleteObject(volume, writes);
+        ObjectValue unprotected =
+            writes.saveVolume(volume, Finalizers.without(volume, CsiMigration.IN_TREE_FINALIZER));
+        if (!ObjectMeta.isBeingDeleted(unprotected)) {
+          deleteObject(unprotected, writes);
         }
       }
     }

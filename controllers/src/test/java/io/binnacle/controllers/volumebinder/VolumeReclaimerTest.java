@@ -4,10 +4,14 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.meta.Finalizers;
+import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -99,5 +103,58 @@ class VolumeReclaimerTest {
     assertThat(storage.cluster().get(VOLUMES, "a").at("spec", "claimRef", "uid")).isEmpty();
     storage.awaitEvent("a", "VolumeRecycled", "Volume recycled");
     eventually("the pod is deleted", () -> storage.cluster().list(Pods.RESOURCE).isEmpty());
+  }
+
+  /// Creates a volume of an in-tree provisioner whose claim no longer exists.
+  private static void createOrphan(String provisioner, String source) {
+    var _ =
+        storage
+            .cluster()
+            .create(
+                VOLUMES,
+                """
+                metadata:
+                  name: old
+                  annotations: {pv.kubernetes.io/provisioned-by: %s}
+                  finalizers: [kubernetes.io/pv-controller]
+                spec:
+                  capacity: {storage: 1Gi}
+                  accessModes: [ReadWriteOnce]
+                  persistentVolumeReclaimPolicy: Delete
+                  claimRef: {namespace: default, name: gone, uid: x}
+                  %s
+                """
+                    .formatted(provisioner, source));
+  }
+
+  @Test
+  void leavesMigratedVolumesAndClaimsToTheirDriver() {
+    createOrphan("kubernetes.io/aws-ebs", "awsElasticBlockStore: {volumeID: vol-1}");
+    storage.awaitPhase(VOLUMES, "old", "Released");
+    ObjectValue volume = storage.cluster().get(VOLUMES, "old");
+    assertThat(ObjectMeta.annotation(volume, StorageFields.MIGRATED_TO)).contains("ebs.csi.aws.com");
+    assertThat(Finalizers.has(volume, CsiMigration.IN_TREE_FINALIZER)).isFalse();
+
+    var _ = storage.createClaim("data", "1Gi", "");
+    var _ =
+        storage
+            .cluster()
+            .patch(
+                CLAIMS,
+                "data",
+                "",
+                "metadata: {annotations: {%s: kubernetes.io/gce-pd}}"
+                    .formatted(StorageFields.BETA_STORAGE_PROVISIONER));
+    eventually(
+        "the claim names the driver",
+        () ->
+            ObjectMeta.annotation(storage.cluster().get(CLAIMS, "data"), StorageFields.MIGRATED_TO)
+                .equals(Optional.of("pd.csi.storage.gke.io")));
+  }
+
+  @Test
+  void deletesAVolumeWithTheFinalizerOfKubeControllerManager() {
+    createOrphan("kubernetes.io/host-path", "hostPath: {path: /tmp/old}");
+    storage.awaitPhase(VOLUMES, "old", "deleted");
   }
 }
