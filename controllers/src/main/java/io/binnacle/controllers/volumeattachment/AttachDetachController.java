@@ -170,7 +170,11 @@ final class AttachDetachController implements Controller {
     ObjectValue attachment = after.or(() -> before).orElseThrow();
     Set<String> names = new LinkedHashSet<>(nodeOfAttachment(attachment));
     if (after.isEmpty()) {
-      for (String volume : volumeOfAttachment(attachment)) {
+      Set<String> volumes = new LinkedHashSet<>(volumeOfAttachment(attachment));
+      knownVolumes.volumeOf(attachment).stream()
+          .flatMap(volume -> KnownVolumes.statusName(volume).stream())
+          .forEach(statusName -> volumes.addAll(namesOf(statusName)));
+      for (String volume : volumes) {
         names.addAll(wantedVolumes.nodesUsingVolume(volume));
         names.addAll(wantedVolumes.nodesUsingInlineVolume(volume));
       }
@@ -334,7 +338,10 @@ final class AttachDetachController implements Controller {
                 .flatMap(attachment -> attachment.text("status", "attachError", "message"))
                 .ifPresent(error -> events.failed(volume, error, client));
           } else if (!attached.contains(name) && isBlocked(volume)) {
-            events.blocked(volume, wantedVolumes.usersElsewhere(volume), client);
+            List<ObjectValue> aliases =
+                knownVolumes.withStatusName(volume.attachment().statusName());
+            events.blocked(
+                volume, wantedVolumes.usersElsewhere(volume.attachment(), aliases), client);
           } else if (volume.attachment() instanceof Attachment csi) {
             missing.add(csi.toValue(volume.volume()));
           }
@@ -350,15 +357,19 @@ final class AttachDetachController implements Controller {
       return false;
     }
     String statusName = wanted.attachment().statusName();
-    List<ObjectValue> holders =
-        switch (wanted.attachment()) {
-          case InTreeAttachment _ -> nodesByInTreeVolume.get(statusName);
-          case Attachment _ ->
-              attachmentsByVolume.get(
-                  InlineVolumes.isInline(wanted.volume())
-                      ? statusName
-                      : ObjectMeta.name(wanted.volume()));
-        };
-    return !holders.isEmpty();
+    return switch (wanted.attachment()) {
+      case InTreeAttachment _ -> !nodesByInTreeVolume.get(statusName).isEmpty();
+      case Attachment _ ->
+          namesOf(statusName).stream().anyMatch(name -> !attachmentsByVolume.get(name).isEmpty());
+    };
+  }
+
+  /// Returns every name that [#volumeOfAttachment] can have for a volume. Several PersistentVolumes
+  /// and inline volumes can refer to the same storage.
+  private List<String> namesOf(String statusName) {
+    return Stream.concat(
+            Stream.of(statusName),
+            knownVolumes.withStatusName(statusName).stream().map(ObjectMeta::name))
+        .toList();
   }
 }

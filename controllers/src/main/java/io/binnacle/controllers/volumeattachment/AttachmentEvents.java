@@ -6,11 +6,12 @@ import io.binnacle.controllers.volumeattachment.WantedVolumes.Wanted;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 
 /// Records Events for the pods that wait for a volume: each problem once, and when the volume is
 /// attached. Not thread-safe.
@@ -36,37 +37,59 @@ final class AttachmentEvents {
 
   void succeeded(Wanted wanted, ControllerClient client) {
     problemsOf(wanted).remove(wanted.attachment().name());
-    record(wanted, EventType.NORMAL, "AttachVolume.Attach succeeded", "", client);
+    record(wanted, EventType.NORMAL, "AttachVolume.Attach succeeded", _ -> "", client);
   }
 
   void failed(Wanted wanted, String why, ControllerClient client) {
-    reportProblem(wanted, "AttachVolume.Attach failed", ": " + why, client);
+    reportProblem(wanted, "AttachVolume.Attach failed", _ -> ": " + why, client);
   }
 
   /// Reports that a volume which can be attached to only one node is attached to another.
   ///
   /// @param users the pods that use the volume there
   void blocked(Wanted wanted, List<ObjectValue> users, ControllerClient client) {
-    String why =
-        users.isEmpty()
-            ? "Volume is already exclusively attached to one node and can't be attached to another"
-            : "Volume is already used by pod(s) "
-                + users.stream().map(ObjectMeta::name).collect(Collectors.joining(", "));
-    reportProblem(wanted, "Multi-Attach error", why, client);
+    reportProblem(wanted, "Multi-Attach error", namespace -> describe(users, namespace), client);
   }
 
-  private void reportProblem(Wanted wanted, String what, String why, ControllerClient client) {
-    if (!why.equals(problemsOf(wanted).put(wanted.attachment().name(), why))) {
+  /// Describes the users of a volume without revealing the pods of other namespaces.
+  static String describe(List<ObjectValue> users, String namespace) {
+    if (users.isEmpty()) {
+      return "Volume is already exclusively attached to one node and can't be attached to another";
+    }
+    List<String> names =
+        users.stream()
+            .filter(user -> ObjectMeta.namespace(user).equals(namespace))
+            .map(ObjectMeta::name)
+            .toList();
+    List<String> parts = new ArrayList<>();
+    if (!names.isEmpty()) {
+      parts.add("pod(s) " + String.join(", ", names));
+    }
+    if (names.size() < users.size()) {
+      parts.add((users.size() - names.size()) + " pod(s) in different namespaces");
+    }
+    return "Volume is already used by " + String.join(" and ", parts);
+  }
+
+  /// @param why returns the reason for the pods of a namespace
+  private void reportProblem(
+      Wanted wanted, String what, UnaryOperator<String> why, ControllerClient client) {
+    String problem = why.apply(ObjectMeta.namespace(wanted.pods().getFirst()));
+    if (!problem.equals(problemsOf(wanted).put(wanted.attachment().name(), problem))) {
       record(wanted, EventType.WARNING, what, why, client);
     }
   }
 
   private static void record(
-      Wanted wanted, EventType type, String what, String why, ControllerClient client) {
-    String message =
-        "%s for volume \"%s\" %s".formatted(what, ObjectMeta.name(wanted.volume()), why);
+      Wanted wanted,
+      EventType type,
+      String what,
+      UnaryOperator<String> why,
+      ControllerClient client) {
+    String prefix = "%s for volume \"%s\" ".formatted(what, ObjectMeta.name(wanted.volume()));
     String reason = type == EventType.NORMAL ? "SuccessfulAttachVolume" : "FailedAttachVolume";
     for (ObjectValue pod : wanted.pods()) {
+      String message = prefix + why.apply(ObjectMeta.namespace(pod));
       client.recordEvent(ObjectMeta.withType(pod, Pods.KIND), type, reason, message);
     }
   }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The volumes that must be attached to nodes, because pods there use them.
 final class WantedVolumes {
@@ -58,10 +59,21 @@ final class WantedVolumes {
   static List<String> nodeOfUser(ObjectValue pod) {
     String node = Pods.node(pod);
     return node.isEmpty()
-            || Pods.hasEnded(pod)
+            || isTerminated(pod)
             || (PodClaims.of(pod).isEmpty() && InlineVolumes.of(pod).isEmpty())
         ? List.of()
         : List.of(node);
+  }
+
+  /// Whether a pod has ended, or is being deleted and runs no container. A finalizer or a failed
+  /// node can keep such a pod for a long time.
+  private static boolean isTerminated(ObjectValue pod) {
+    return Pods.hasEnded(pod)
+        || (ObjectMeta.isBeingDeleted(pod)
+            && Stream.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
+                .flatMap(field -> pod.objects("status", field).stream())
+                .map(status -> status.object("state").orElse(ObjectValue.empty()))
+                .allMatch(state -> state.has("terminated") || state.has("waiting")));
   }
 
   /// Returns the volumes that must be attached to a node, by [VolumeOnNode#name].
@@ -175,11 +187,17 @@ final class WantedVolumes {
   }
 
   /// Returns the pods that use a volume on other nodes.
-  List<ObjectValue> usersElsewhere(Wanted wanted) {
-    return claimOf(wanted.volume()).stream()
-        .flatMap(claim -> podsByClaim.get(claim.toString()).stream())
+  ///
+  /// @param aliases all PersistentVolumes that refer to the same storage
+  List<ObjectValue> usersElsewhere(VolumeOnNode volume, List<ObjectValue> aliases) {
+    return Stream.concat(
+            aliases.stream()
+                .flatMap(alias -> claimOf(alias).stream())
+                .flatMap(claim -> podsByClaim.get(claim.toString()).stream()),
+            podsByInlineVolume.get(volume.statusName()).stream())
         .filter(pod -> !nodeOfUser(pod).isEmpty())
-        .filter(pod -> !Pods.node(pod).equals(wanted.attachment().node()))
+        .filter(pod -> !Pods.node(pod).equals(volume.node()))
+        .distinct()
         .toList();
   }
 }

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AttachDetachTest {
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
@@ -264,5 +266,45 @@ class AttachDetachTest {
     cluster.delete(WantedVolumes.DRIVERS, "late", "");
 
     assertThat(cluster.find(Attachment.RESOURCE, name)).isPresent();
+  }
+
+  @Test
+  void givesADiskToOneNodeAlsoThroughAnotherPersistentVolume() {
+    createStorage("twin", "ReadWriteOnce");
+    createStorage(
+        "alias", "ReadWriteOnce", "csi: {driver: csi.example.com, volumeHandle: disk-twin}");
+    createPod("twin-first", "twin", "one");
+    awaitAttachment("twin", "one");
+    createPod("twin-second", "alias", "two");
+    awaitEvent("error for volume \"alias\" Volume is already used by pod(s) twin-first");
+    assertThat(attachment("twin", "two")).isEmpty();
+    cluster.delete(Pods.RESOURCE, "twin-first", "gracePeriodSeconds: 0");
+    awaitAttachment("twin", "two");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"running, true", "waiting, false", "terminated, false"})
+  void needsTheVolumesOfADeletedPodOnlyWhileAContainerRuns(String state, boolean isNeeded) {
+    ObjectValue pod =
+        TestCluster.parse(
+            """
+            metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}
+            spec: {nodeName: one, volumes: [{persistentVolumeClaim: {claimName: a}}]}
+            status: {containerStatuses: [{state: {%s: {}}}]}
+            """
+                .formatted(state));
+    assertThat(WantedVolumes.nodeOfUser(pod)).hasSize(isNeeded ? 1 : 0);
+  }
+
+  @Test
+  void onlyCountsTheUsersInOtherNamespaces() {
+    List<ObjectValue> users =
+        List.of(
+            TestCluster.parse("metadata: {namespace: a, name: left}"),
+            TestCluster.parse("metadata: {namespace: b, name: right}"));
+    assertThat(AttachmentEvents.describe(users, "a"))
+        .isEqualTo("Volume is already used by pod(s) left and 1 pod(s) in different namespaces");
+    assertThat(AttachmentEvents.describe(users, "c"))
+        .isEqualTo("Volume is already used by 2 pod(s) in different namespaces");
   }
 }
