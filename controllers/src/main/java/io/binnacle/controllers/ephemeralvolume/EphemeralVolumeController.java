@@ -37,7 +37,8 @@ final class EphemeralVolumeController implements Controller {
     podsByClaim = PodClaims.index(pods);
   }
 
-  /// The volumes of a pod never change: only new pods and deleted claims matter.
+  /// The volumes of a pod never change: only new pods matter, and claims that are deleted or get
+  /// another owner.
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
@@ -47,12 +48,12 @@ final class EphemeralVolumeController implements Controller {
                 before.map(ObjectMeta::uid).equals(after.map(ObjectMeta::uid))
                     ? List.of()
                     : keysOf(after.stream())),
-        new ChangeTrigger(CLAIMS, this::podsOfDeleted));
+        new ChangeTrigger(CLAIMS, this::podsOfClaim));
   }
 
-  private Collection<ObjectKey> podsOfDeleted(
+  private Collection<ObjectKey> podsOfClaim(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    return after.isPresent()
+    return before.map(OwnerReference::controllerOf).equals(after.map(OwnerReference::controllerOf))
         ? List.of()
         : keysOf(
             before.stream()

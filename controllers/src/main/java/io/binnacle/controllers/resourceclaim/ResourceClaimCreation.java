@@ -48,9 +48,8 @@ final class ResourceClaimCreation {
       if (entry.template().isEmpty() || entry.isUnneeded() || hasClaim(pod, entry)) {
         continue;
       }
-      Optional<ObjectValue> template =
-          templates.get(new ObjectKey(ObjectMeta.namespace(pod), entry.template().get()));
-      if (template.isEmpty()) {
+      Optional<ObjectValue> claim = findOrCreate(pod, entry, client);
+      if (claim.isEmpty()) {
         String missing =
             "resource claim template \"%1$s\": resourceclaimtemplate.resource.k8s.io \"%1$s\" not found"
                 .formatted(entry.template().get());
@@ -60,9 +59,7 @@ final class ResourceClaimCreation {
       created.add(
           ObjectValue.builder()
               .put("name", entry.name())
-              .put(
-                  "resourceClaimName",
-                  ObjectMeta.name(claimFor(pod, entry, template.get(), client)))
+              .put("resourceClaimName", ObjectMeta.name(claim.get()))
               .build());
     }
     if (!created.isEmpty()) {
@@ -105,22 +102,26 @@ final class ResourceClaimCreation {
   }
 
   /// Returns the claim for an entry: one that exists but is missing in the pod's status, or a new
-  /// one.
-  private ObjectValue claimFor(
-      ObjectValue pod, PodResourceClaim entry, ObjectValue template, ControllerClient client)
-      throws SpiException {
+  /// one. The result is empty if a new claim is needed and its template does not exist.
+  private Optional<ObjectValue> findOrCreate(
+      ObjectValue pod, PodResourceClaim entry, ControllerClient client) throws SpiException {
     Optional<ObjectValue> existing =
         claimsByOwner.get(ObjectMeta.uid(pod)).stream()
+            .filter(claim -> ObjectMeta.namespace(claim).equals(ObjectMeta.namespace(pod)))
             .filter(claim -> GeneratedClaim.entryOf(claim).equals(Optional.of(entry.name())))
             .findFirst();
-    if (existing.isPresent()) {
-      return existing.get();
+    String namespace = ObjectMeta.namespace(pod);
+    Optional<ObjectValue> template =
+        entry.template().flatMap(name -> templates.get(new ObjectKey(namespace, name)));
+    if (existing.isPresent() || template.isEmpty()) {
+      return existing;
     }
     try {
-      return client.create(
-          ResourceClaimController.CLAIMS,
-          ObjectMeta.namespace(pod),
-          GeneratedClaim.of(pod, entry.name(), template));
+      return Optional.of(
+          client.create(
+              ResourceClaimController.CLAIMS,
+              namespace,
+              GeneratedClaim.of(pod, entry.name(), template.get())));
     } catch (SpiException e) {
       report(pod, entry, "create ResourceClaim : " + e.getMessage(), client);
       throw e;

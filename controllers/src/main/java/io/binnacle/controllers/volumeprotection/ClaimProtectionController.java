@@ -102,12 +102,19 @@ final class ClaimProtectionController implements Controller {
 
   /// Whether a pod uses a claim. A pod without a node does not, since no kubelet starts a pod with
   /// a claim that is being deleted.
-  private static boolean uses(ObjectValue pod, ObjectValue claim) {
-    if (Pods.node(pod).isEmpty() || !PodClaims.of(pod).contains(ObjectMeta.key(claim))) {
+  static boolean uses(ObjectValue pod, ObjectValue claim) {
+    if (Pods.node(pod).isEmpty()) {
       return false;
     }
-    // The claim of an ephemeral volume is deleted with its pod, which may itself wait for it.
-    return !PodClaims.wasCreatedFor(pod, claim) || !isShutDown(pod);
+    Optional<String> name = Optional.of(ObjectMeta.name(claim));
+    // The claim of an ephemeral volume is deleted with its pod, which may itself wait for it. And
+    // a pod never mounts a claim of that name which belongs to someone else.
+    return pod.objects("spec", "volumes").stream()
+        .filter(volume -> PodClaims.claimName(pod, volume).equals(name))
+        .anyMatch(
+            volume ->
+                !volume.has("ephemeral")
+                    || (PodClaims.wasCreatedFor(pod, claim) && !isShutDown(pod)));
   }
 
   /// Whether the kubelet has finished with a pod, or the pod was deleted by force.

@@ -100,4 +100,37 @@ class EphemeralVolumeTest {
                 .filter(claim -> PodClaims.wasCreatedFor(pod, claim))
                 .isPresent());
   }
+
+  @Test
+  void continuesWhenAConflictingClaimIsGivenToThePod() {
+    var _ = cluster.create(CLAIMS, "{metadata: {name: heir-a}, spec: %s}".formatted(SPEC));
+    ObjectValue pod =
+        cluster.create(
+            Pods.RESOURCE,
+            """
+            metadata: {name: heir}
+            spec:
+              containers: [{name: main, image: none}]
+              volumes:
+              - {name: a, ephemeral: {volumeClaimTemplate: {spec: %1$s}}}
+              - {name: b, ephemeral: {volumeClaimTemplate: {spec: %1$s}}}
+            """
+                .formatted(SPEC));
+    eventually(
+        "the conflict is reported",
+        () ->
+            cluster.list(GroupVersionResource.core("events")).stream()
+                .anyMatch(event -> event.hasTextAt("heir", "involvedObject", "name")));
+    var _ =
+        cluster.patch(
+            CLAIMS,
+            "heir-a",
+            "",
+            """
+            metadata:
+              ownerReferences: [{apiVersion: v1, kind: Pod, name: heir, uid: %s, controller: true}]
+            """
+                .formatted(ObjectMeta.uid(pod)));
+    eventually("the other claim exists", () -> cluster.find(CLAIMS, "heir-b").isPresent());
+  }
 }

@@ -170,4 +170,24 @@ class ResourceClaimControllerTest {
     assertThat(GeneratedClaim.namePrefix("p".repeat(90), "c".repeat(28)))
         .isEqualTo("p".repeat(42) + "-" + "c".repeat(13));
   }
+
+  @Test
+  void recordsAnExistingClaimWithoutItsTemplate() {
+    ObjectValue pod = createPod("resumed", "resourceClaimTemplateName: deleted", "");
+    var _ =
+        cluster.create(
+            CLAIMS,
+            """
+            metadata:
+              name: resumed-gpu
+              annotations: {resource.kubernetes.io/pod-claim-name: gpu}
+              ownerReferences: [{apiVersion: v1, kind: Pod, name: resumed, uid: %s, controller: true}]
+            spec: %s
+            """
+                .formatted(ObjectMeta.uid(pod), DEVICES));
+    var _ = cluster.patch(Pods.RESOURCE, "resumed", "", "metadata: {labels: {retry: now}}");
+    eventually(
+        "the status names the claim",
+        () -> claimNameInStatus("resumed").equals(Optional.of("resumed-gpu")));
+  }
 }
