@@ -45,8 +45,7 @@ final class DeviceInventory {
   List<ResourcePool> poolsOn(Node node) {
     return Stream.concat(poolIds(node.name()), sharedPools.stream())
         .distinct()
-        .map(id -> pool(id).on(node))
-        .filter(pool -> !pool.devices().isEmpty())
+        .flatMap(id -> pool(id).on(node).stream())
         .sorted(PREFERRED_FIRST)
         .toList();
   }

@@ -8,6 +8,7 @@ import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.PodClaims;
 import io.binnacle.controllers.pod.PodResourceClaim;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
+import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
@@ -106,6 +107,15 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     return shared.objects().classOf(resource).isPresent();
   }
 
+  /// Returns a counter of the current devices, including those that are being allocated.
+  public DeviceCounter deviceCounter() {
+    return new DeviceClassCounter(shared.objects(), inventory(), shared.selectors());
+  }
+
+  private DeviceInventory inventory() {
+    return new DeviceInventory(shared.objects(), shared.pending().values());
+  }
+
   @Override
   public boolean gates(PodInfo pod) {
     return PodDevices.of(pod, shared.objects()).isEmpty();
@@ -155,7 +165,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   private DeviceFilter filter(PodDevices needs) {
     return new DeviceFilter(
         needs,
-        new DeviceInventory(shared.objects(), shared.pending().values()),
+        inventory(),
         new DeviceMatcher(shared.objects(), shared.selectors()),
         binding,
         filterTimeout);

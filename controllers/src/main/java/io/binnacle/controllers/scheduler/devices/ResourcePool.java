@@ -7,12 +7,18 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The newest generation of the ResourceSlices of a pool.
 ///
 /// @param counterSets the counters that the devices share, by the names of their sets
+/// @param reaches the nodes of each slice
 record ResourcePool(
-    Id id, State state, List<Device> devices, Map<String, ResourceList> counterSets) {
+    Id id,
+    State state,
+    List<Device> devices,
+    Map<String, ResourceList> counterSets,
+    List<Device.Reach> reaches) {
 
   /// What identifies a pool in the cluster.
   record Id(String driver, String name) {
@@ -64,7 +70,11 @@ record ResourcePool(
             && devices.stream().allMatch(device -> hasCountersOf(device, counterSets));
     State ifComplete = isValid ? State.USABLE : State.INVALID;
     return new ResourcePool(
-        id, isComplete ? ifComplete : State.INCOMPLETE, devices, Map.copyOf(counterSets));
+        id,
+        isComplete ? ifComplete : State.INCOMPLETE,
+        devices,
+        Map.copyOf(counterSets),
+        specs.stream().map(Device.Reach::of).toList());
   }
 
   private static long generation(ObjectValue slice) {
@@ -91,11 +101,14 @@ record ResourcePool(
     return ResourceList.of(values);
   }
 
-  /// Returns the pool with only the devices that a node can use.
-  ResourcePool on(Node node) {
+  /// Returns the pool with only the devices that a node can use; empty if the pool is for other
+  /// nodes. A pool without devices matters too, since its other slices may not be written yet.
+  Optional<ResourcePool> on(Node node) {
     List<Device> reachable =
         devices.stream().filter(device -> device.reach().includes(node)).toList();
-    return new ResourcePool(id, state, reachable, counterSets);
+    return reachable.isEmpty() && reaches.stream().noneMatch(reach -> reach.includes(node))
+        ? Optional.empty()
+        : Optional.of(new ResourcePool(id, state, reachable, counterSets, reaches));
   }
 
   boolean hasBindingConditions() {

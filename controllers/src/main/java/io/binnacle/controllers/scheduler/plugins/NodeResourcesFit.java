@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
+import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Excludes nodes without enough free resources, and scores the others by how much is in use.
 ///
@@ -24,9 +26,19 @@ import java.util.function.Predicate;
 /// @param ignored extended resources, or their domains, that this plugin does not check
 /// @param hasDeviceClass whether a DeviceClass provides an extended resource. DynamicResources
 ///   checks such a resource on nodes that do not advertise it.
+/// @param devices counts the devices of such a resource for the score
 public record NodeResourcesFit(
-    ResourceScore score, Set<String> ignored, Predicate<String> hasDeviceClass)
+    ResourceScore score,
+    Set<String> ignored,
+    Predicate<String> hasDeviceClass,
+    Supplier<DeviceCounter> devices)
     implements SchedulingPlugin {
+
+  /// Creates the plugin with a score that ignores the devices of DeviceClasses.
+  public NodeResourcesFit(
+      ResourceScore score, Set<String> ignored, Predicate<String> hasDeviceClass) {
+    this(score, ignored, hasDeviceClass, () -> DeviceCounter.NONE);
+  }
 
   @Override
   public String name() {
@@ -45,10 +57,15 @@ public record NodeResourcesFit(
       return pod.requests();
     }
     Map<String, Long> others = new HashMap<>(pod.requests().others());
-    others
-        .keySet()
-        .removeIf(name -> ignored.contains(name) || ignored.contains(name.split("/", 2)[0]));
+    others.keySet().removeIf(this::isIgnored);
     return pod.requests().withOthers(others);
+  }
+
+  /// Only extended resources can be ignored, and not, for example, huge pages.
+  private boolean isIgnored(String name) {
+    return name.contains("/")
+        && !name.contains("kubernetes.io/")
+        && (ignored.contains(name) || ignored.contains(name.split("/", 2)[0]));
   }
 
   private Optional<Rejection> check(Resources requests, NodeInfo node) {
@@ -96,7 +113,8 @@ public record NodeResourcesFit(
 
   @Override
   public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
-    return Optional.of(node -> score.score(pod, node));
+    DeviceCounter counter = pod.requests().others().isEmpty() ? DeviceCounter.NONE : devices.get();
+    return Optional.of(node -> score.score(pod, node, counter));
   }
 
   @Override
@@ -104,7 +122,9 @@ public record NodeResourcesFit(
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
           after.filter(node -> fitsEmpty(pod, node)).isPresent()
-              && (before.isEmpty() || hasMore(pod.requests(), before.get(), after.get()));
+              && (before.isEmpty()
+                  || hasMore(pod.requests(), before.get(), after.get())
+                  || movesToDeviceClass(pod.requests(), before.get(), after.get()));
       case ClusterChange.OfPod changed ->
           changed.isRemoval()
               || changed.isOf(pod)
@@ -126,6 +146,13 @@ public record NodeResourcesFit(
   private static boolean hasMore(Resources requests, Node before, Node after) {
     return after.maxPods() > before.maxPods()
         || isAnyLess(requests, before.allocatable(), after.allocatable());
+  }
+
+  /// Whether a node stops advertising a requested resource, so that a DeviceClass now provides it.
+  private boolean movesToDeviceClass(Resources requests, Node before, Node after) {
+    return requests.others().keySet().stream()
+        .filter(name -> before.allocatable().get(name) > 0 && after.allocatable().get(name) == 0)
+        .anyMatch(hasDeviceClass);
   }
 
   /// Whether a pod requests less than before of a resource that is requested.

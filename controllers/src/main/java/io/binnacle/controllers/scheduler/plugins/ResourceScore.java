@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.pod.Resources;
+import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
@@ -26,9 +27,14 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
   /// @param usesNonZeroRequests whether containers without requests count with a default amount
   /// @param isScalar whether the resource is ignored for pods that do not request it
   record Weighted(
-      ToLongFunction<Resources> amount, boolean usesNonZeroRequests, boolean isScalar, int weight) {
+      String name,
+      ToLongFunction<Resources> amount,
+      boolean usesNonZeroRequests,
+      boolean isScalar,
+      int weight) {
     static Weighted of(String resource, int weight) {
       return new Weighted(
+          resource,
           Resources.reader(resource),
           resource.equals(Resources.CPU) || resource.equals(Resources.MEMORY),
           Resources.isScalar(resource),
@@ -78,7 +84,7 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
   }
 
   /// Returns the weighted mean of the scores of the resources, as if the pod was on the node.
-  long score(PodInfo pod, NodeInfo node) {
+  long score(PodInfo pod, NodeInfo node, DeviceCounter devices) {
     long sum = 0;
     long weights = 0;
     for (Weighted weighted : resources) {
@@ -87,11 +93,19 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
       long allocatable = amount.applyAsLong(node.node().allocatable());
       long requested =
           amount.applyAsLong(usesNonZeroRequests ? pod.nonZeroRequests() : pod.requests());
-      if (allocatable == 0 || (requested == 0 && weighted.isScalar())) {
+      if (requested == 0 && weighted.isScalar()) {
         continue;
       }
       long used =
           amount.applyAsLong(usesNonZeroRequests ? node.nonZeroRequested() : node.requested());
+      if (allocatable == 0 && weighted.isScalar()) {
+        DeviceCounter.Count count = devices.count(weighted.name(), node.node());
+        allocatable = count.total();
+        used = count.allocated();
+      }
+      if (allocatable == 0) {
+        continue;
+      }
       long score = score(used + requested, allocatable);
       if (score > 0 || !ignoresZero) {
         sum += score * weighted.weight();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.FakeInformer;
+import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -38,6 +39,9 @@ class DeviceAllocatorTest {
   private final List<ObjectValue> slices = new ArrayList<>();
   private final List<ObjectValue> claims = new ArrayList<>();
   private final List<ObjectValue> pending = new ArrayList<>();
+  private final DeviceSelectorEvaluator selectors =
+      new DeviceSelectorEvaluator(
+          prefix -> (_, device) -> device.text("name").orElseThrow().startsWith(prefix));
 
   /// Advances by a millisecond each time that it is read.
   private Instant now = Instant.EPOCH;
@@ -80,9 +84,6 @@ class DeviceAllocatorTest {
     DeviceInformers objects =
         DeviceInformers.of(
             new FakeInformer(claims), new FakeInformer(slices), new FakeInformer(List.of(gpu)));
-    DeviceSelectorEvaluator selectors =
-        new DeviceSelectorEvaluator(
-            prefix -> (_, device) -> device.text("name").orElseThrow().startsWith(prefix));
     return new DeviceFilter(
         new PodDevices(
             PodInfo.of(ObjectValue.empty()), List.of(wanted), Map.of(), Optional.empty()),
@@ -305,5 +306,37 @@ class DeviceAllocatorTest {
         .containsExactly("FromClass[r/z, s]", "FromClaim[r/z]", "FromClaim[r]", "FromClaim[]");
     assertThat(new FirstAvailableScorer(filter(claim)).score(NodeInfo.of(NODE, List.of())))
         .isEqualTo(7);
+  }
+
+  @Test
+  void waitsWithAllDevicesForAPoolThatHasOnlyItsCountersYet() {
+    addDevices(1);
+    addSlice("q", 1, 2, "nodeName: node, sharedCounters: [{name: s, counters: {c: {value: '1'}}}]");
+    assertThat(outcome("")).isEqualTo("r=a0");
+    assertThatThrownBy(() -> outcome("allocationMode: All"))
+        .hasMessageEndingWith("resource pool d/q is currently being updated");
+  }
+
+  @Test
+  void countsTheDevicesOfAnExtendedResource() {
+    addDevices(NUMA);
+    addSlice("q", 1, 1, "nodeName: other, devices: [{name: a9}]");
+    addAllocated("device: a0");
+    addAllocated("device: b0");
+    ObjectValue deviceClass =
+        TestCluster.parse(
+            """
+            metadata: {name: gpu}
+            spec: {extendedResourceName: example.com/gpu, selectors: [{cel: {expression: a}}]}
+            """);
+    DeviceInformers objects =
+        DeviceInformers.of(
+            new FakeInformer(claims),
+            new FakeInformer(slices),
+            new FakeInformer(List.of(deviceClass)));
+    DeviceCounter counter =
+        new DeviceClassCounter(objects, new DeviceInventory(objects, pending), selectors);
+    assertThat(counter.count("example.com/gpu", NODE)).isEqualTo(new DeviceCounter.Count(2, 1));
+    assertThat(counter.count("example.com/other", NODE)).isEqualTo(DeviceCounter.Count.ZERO);
   }
 }

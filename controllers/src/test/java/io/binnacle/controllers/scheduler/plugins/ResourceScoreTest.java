@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import java.util.List;
@@ -39,7 +40,7 @@ class ResourceScoreTest {
                     + " example.com/gpu: 2, pods: 10}}}"));
     assertThat(
             ResourceScore.of(TestCluster.parse(strategy))
-                .score(pod, NodeInfo.of(node, List.of(pod))))
+                .score(pod, NodeInfo.of(node, List.of(pod)), DeviceCounter.NONE))
         .isEqualTo(score);
   }
 }
