@@ -1,6 +1,8 @@
 package io.binnacle.controllers.scheduler.cluster;
 
 import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.PodClaims;
+import io.binnacle.spi.model.ObjectKey;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,6 +26,9 @@ public final class Cluster {
 
   /// The pods with affinity or anti-affinity to others, by their uids.
   private final Map<String, PodInfo> podsWithAffinity = new LinkedHashMap<>();
+
+  /// The number of pod volumes that use a PersistentVolumeClaim.
+  private final Map<ObjectKey, Integer> usesByClaim = new HashMap<>();
 
   private final PodCounts counts = new PodCounts();
   private final Nominations nominations = new Nominations();
@@ -81,6 +86,7 @@ public final class Cluster {
     removePod(pod.uid());
     podsByUid.put(pod.uid(), pod);
     counts.add(pod);
+    countClaims(pod, 1);
     if (!pod.affinity().isNone()) {
       podsWithAffinity.put(pod.uid(), pod);
     }
@@ -94,6 +100,7 @@ public final class Cluster {
     if (before != null) {
       podsWithAffinity.remove(uid);
       counts.remove(before);
+      countClaims(before, -1);
       podsByNode.computeIfPresent(
           before.node(),
           (_, pods) -> {
@@ -104,9 +111,16 @@ public final class Cluster {
     }
   }
 
-  /// Returns the pods that are assigned to nodes.
-  public Collection<PodInfo> pods() {
-    return podsByUid.values();
+  private void countClaims(PodInfo pod, int change) {
+    for (ObjectKey claim : PodClaims.of(pod.object())) {
+      usesByClaim.merge(
+          claim, change, (count, more) -> count + more == 0 ? null : Integer.valueOf(count + more));
+    }
+  }
+
+  /// Returns how many volumes of assigned pods use a PersistentVolumeClaim.
+  public int usesOfClaim(ObjectKey claim) {
+    return usesByClaim.getOrDefault(claim, 0);
   }
 
   /// Returns the pods with affinity or anti-affinity to others.

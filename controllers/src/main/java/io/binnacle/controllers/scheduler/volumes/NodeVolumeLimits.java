@@ -1,5 +1,8 @@
 package io.binnacle.controllers.scheduler.volumes;
 
+import io.binnacle.controllers.meta.CsiVolume;
+import io.binnacle.controllers.meta.MigratedPlugin;
+import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -11,6 +14,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,8 +24,8 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
   private static final Optional<Rejection> TOO_MANY =
       Optional.of(Rejection.resolvable("node(s) exceed max volume count"));
 
-  /// A volume of a CSI driver.
-  private record CsiVolume(String driver, String handle) {}
+  /// The migrated plugins whose volumes kube-scheduler counts only if they have `spec.csi`.
+  private static final Set<String> UNCOUNTED_SOURCES = Set.of("azureFile", "vsphereVolume");
 
   @Override
   public String name() {
@@ -41,30 +45,44 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
     for (ClaimReference reference : ClaimReference.of(pod)) {
       objects.claims().get(reference.key()).flatMap(this::volumeOf).ifPresent(volumes::add);
     }
+    volumes.addAll(inlineVolumes(pod));
     return volumes;
+  }
+
+  private static List<CsiVolume> inlineVolumes(PodInfo pod) {
+    return pod.object().objects("spec", "volumes").stream()
+        .filter(volume -> MigratedPlugin.ofSource(volume).isPresent())
+        .flatMap(volume -> csiVolume(ObjectValue.of("spec", volume)).stream())
+        .toList();
   }
 
   /// Returns the volume of a claim, also if it is not created yet.
   private Optional<CsiVolume> volumeOf(ObjectValue claim) {
-    Optional<ObjectValue> volume =
-        claim
-            .text("spec", "volumeName")
-            .flatMap(name -> objects.volumes().get(new ObjectKey("", name)));
+    Optional<ObjectValue> volume = objects.volumeOf(claim);
     return volume.isPresent()
         ? volume.flatMap(NodeVolumeLimits::csiVolume)
         : objects
             .classOf(claim)
             .flatMap(storageClass -> storageClass.text("provisioner"))
-            .map(driver -> new CsiVolume(driver, claim.text("metadata", "uid").orElse("")));
+            .map(NodeVolumeLimits::driverOf)
+            .map(driver -> new CsiVolume(driver, ObjectMeta.key(claim).toString()));
+  }
+
+  private static String driverOf(String provisioner) {
+    return MigratedPlugin.named(provisioner)
+        .filter(NodeVolumeLimits::isCounted)
+        .map(MigratedPlugin::driver)
+        .orElse(provisioner);
   }
 
   private static Optional<CsiVolume> csiVolume(ObjectValue volume) {
-    return volume
-        .object("spec", "csi")
-        .map(
-            source ->
-                new CsiVolume(
-                    source.text("driver").orElse(""), source.text("volumeHandle").orElse("")));
+    return MigratedPlugin.of(volume).map(NodeVolumeLimits::isCounted).orElse(true)
+        ? CsiVolume.of(volume)
+        : Optional.empty();
+  }
+
+  private static boolean isCounted(MigratedPlugin plugin) {
+    return !UNCOUNTED_SOURCES.contains(plugin.source());
   }
 
   private Optional<Rejection> check(Set<CsiVolume> needed, NodeInfo node) {
@@ -76,8 +94,10 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
     if (needed.stream().noneMatch(volume -> limits.containsKey(volume.driver()))) {
       return Optional.empty();
     }
+    Set<CsiVolume> used = new HashSet<>();
+    node.pods().forEach(pod -> used.addAll(volumes(pod)));
     Set<CsiVolume> attached = new HashSet<>(needed);
-    node.pods().forEach(pod -> attached.addAll(volumes(pod)));
+    attached.addAll(used);
     for (ObjectValue attachment : objects.attachments().get(node.name())) {
       attachment
           .text("spec", "source", "persistentVolumeName")
@@ -85,8 +105,10 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
           .flatMap(NodeVolumeLimits::csiVolume)
           .ifPresent(attached::add);
     }
+    // A pod that only shares volumes with other pods also fits on a node that exceeds its limit.
     boolean isTooMuch =
         needed.stream()
+            .filter(volume -> !used.contains(volume))
             .map(CsiVolume::driver)
             .filter(limits::containsKey)
             .anyMatch(
@@ -104,13 +126,17 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
     }
   }
 
+  private static boolean mayHaveVolumes(PodInfo pod) {
+    return !ClaimReference.of(pod).isEmpty() || !inlineVolumes(pod).isEmpty();
+  }
+
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) -> before.isEmpty() && after.isPresent();
       case ClusterChange.OfPod changed ->
           changed.isRemoval()
-              && changed.before().filter(old -> !ClaimReference.of(old).isEmpty()).isPresent();
+              && changed.before().filter(NodeVolumeLimits::mayHaveVolumes).isPresent();
       case ClusterChange.OfObject(var resource, var _, var after) ->
           resource.equals(VolumeObjects.CSI_NODES)
               || resource.equals(VolumeObjects.CLAIMS)

@@ -98,8 +98,7 @@ public final class VolumeBinding implements SchedulingPlugin {
     List<ObjectValue> unbound = new ArrayList<>();
     for (ObjectValue claim : claims) {
       if (isBound(claim)) {
-        String name = claim.text("spec", "volumeName").orElse("");
-        Optional<ObjectValue> volume = objects.volumes().get(new ObjectKey("", name));
+        Optional<ObjectValue> volume = objects.volumeOf(claim);
         volume.map(PersistentVolume::new).ifPresent(bound::add);
         boundToMissingVolume |= volume.isEmpty();
       } else {

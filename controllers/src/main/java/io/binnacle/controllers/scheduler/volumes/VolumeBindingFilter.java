@@ -46,13 +46,17 @@ record VolumeBindingFilter(
   }
 
   VolumePlan plan(Node node) {
+    VolumePlan plan = planUnbound(node);
     if (boundToMissingVolume) {
-      return VolumePlan.impossible(
+      return plan.rejectedFor(
           "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)");
     }
-    if (!bound.stream().allMatch(volume -> volume.isReachableFrom(node))) {
-      return VolumePlan.impossible("node(s) didn't match PersistentVolume's node affinity");
-    }
+    return bound.stream().allMatch(volume -> objects.isReachable(volume, node))
+        ? plan
+        : plan.rejectedFor("node(s) didn't match PersistentVolume's node affinity");
+  }
+
+  private VolumePlan planUnbound(Node node) {
     List<Binding> bindings = new ArrayList<>();
     List<ObjectValue> provisions = new ArrayList<>();
     Set<String> taken = new HashSet<>();
@@ -99,6 +103,7 @@ record VolumeBindingFilter(
     return topologies.isEmpty()
         || topologies.stream()
             .map(term -> term.objects("matchLabelExpressions"))
+            .filter(expressions -> !expressions.isEmpty())
             .anyMatch(
                 expressions ->
                     expressions.stream()

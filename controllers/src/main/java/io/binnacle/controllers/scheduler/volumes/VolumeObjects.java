@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.volumes;
 
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Node;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -64,6 +65,16 @@ public record VolumeObjects(
 
   Optional<ObjectValue> classOf(ObjectValue claim) {
     return classes.get(new ObjectKey("", className(claim)));
+  }
+
+  /// Returns the PersistentVolume that a claim names; empty if there is none.
+  Optional<ObjectValue> volumeOf(ObjectValue claim) {
+    return claim.text("spec", "volumeName").flatMap(name -> volumes.get(new ObjectKey("", name)));
+  }
+
+  /// Whether a node can use a volume that is bound to a claim.
+  boolean isReachable(PersistentVolume volume, Node node) {
+    return MigratedTopology.translate(volume, node, csiNodes).isReachableFrom(node);
   }
 
   /// Whether a claim gets its volume only when a pod needs it.

@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler.volumes;
 
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Which volumes the claims of a pod get on a node.
 ///
@@ -15,5 +16,11 @@ record VolumePlan(List<Binding> bindings, List<ObjectValue> provisions, List<Str
 
   static VolumePlan impossible(String reason) {
     return new VolumePlan(List.of(), List.of(), List.of(reason));
+  }
+
+  /// Returns an impossible plan with one more reason.
+  VolumePlan rejectedFor(String reason) {
+    return new VolumePlan(
+        List.of(), List.of(), Stream.concat(Stream.of(reason), reasons.stream()).toList());
   }
 }

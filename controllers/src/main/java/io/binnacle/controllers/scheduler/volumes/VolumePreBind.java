@@ -88,7 +88,15 @@ final class VolumePreBind implements PreBind {
               .equals(Optional.of(node.name()))) {
         return failed("provisioning failed for PVC \"" + key.name() + "\"");
       }
-      isComplete &= VolumeBinding.isBound(current.get());
+      // A provisioner may ignore the selected node, and a user may bind another volume.
+      Optional<PersistentVolume> volume =
+          objects.volumeOf(current.get()).map(PersistentVolume::new);
+      if (volume.isPresent() && !objects.isReachable(volume.get(), node)) {
+        return failed(
+            "pv \"%s\" node affinity doesn't match node \"%s\": no matching NodeSelectorTerms"
+                .formatted(volume.get().name(), node.name()));
+      }
+      isComplete &= volume.isPresent() && VolumeBinding.isBound(current.get());
     }
     return isComplete ? new Progress.Done() : new Progress.Waiting();
   }
@@ -96,7 +104,9 @@ final class VolumePreBind implements PreBind {
   private List<Optional<ObjectValue>> current() {
     return Stream.concat(
             volumes.stream().map(volume -> objects.volumes().get(ObjectMeta.key(volume))),
-            claims.stream().map(claim -> objects.claims().get(claim)))
+            claims.stream()
+                .map(claim -> objects.claims().get(claim))
+                .flatMap(claim -> Stream.of(claim, claim.flatMap(objects::volumeOf))))
         .toList();
   }
 

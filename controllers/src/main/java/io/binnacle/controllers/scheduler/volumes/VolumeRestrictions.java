@@ -49,13 +49,7 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
         exclusive.add(reference.key());
       }
     }
-    int users =
-        exclusive.isEmpty()
-            ? 0
-            : cluster.pods().stream()
-                .filter(other -> other.namespace().equals(pod.namespace()))
-                .mapToInt(other -> uses(other, exclusive))
-                .sum();
+    int users = exclusive.stream().mapToInt(cluster::usesOfClaim).sum();
     List<ObjectValue> disks = disks(pod);
     return users == 0 && disks.isEmpty()
         ? PreFilterResult.skip()

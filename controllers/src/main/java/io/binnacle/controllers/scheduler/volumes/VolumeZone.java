@@ -8,7 +8,6 @@ import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,12 +47,15 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<Zone> zones = new ArrayList<>();
     for (ClaimReference reference : ClaimReference.of(pod)) {
-      objects
-          .claims()
-          .get(reference.key())
-          .flatMap(claim -> claim.text("spec", "volumeName"))
-          .flatMap(name -> objects.volumes().get(new ObjectKey("", name)))
-          .ifPresent(volume -> addZones(ObjectMeta.labels(volume), zones));
+      Optional<ObjectValue> claim = objects.claims().get(reference.key());
+      Optional<String> name = claim.flatMap(found -> found.text("spec", "volumeName"));
+      Optional<ObjectValue> volume = claim.flatMap(objects::volumeOf);
+      if (volume.isPresent()) {
+        addZones(ObjectMeta.labels(volume.get()), zones);
+      } else if (name.isPresent() && !reference.isEphemeral()) {
+        return new PreFilterResult.Rejected(
+            Rejection.unresolvable("persistentvolume \"" + name.get() + "\" not found"));
+      }
     }
     return zones.isEmpty()
         ? PreFilterResult.skip()
@@ -65,7 +67,10 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
     for (String label : LABELS.keySet()) {
       labels
           .text(label)
-          .ifPresent(value -> zones.add(new Zone(label, Set.of(value.split("__", -1)))));
+          .map(value -> Set.copyOf(List.of(value.split("__", -1))))
+          // kube-scheduler ignores a label with an empty entry.
+          .filter(values -> !values.contains(""))
+          .ifPresent(values -> zones.add(new Zone(label, values)));
     }
   }
 
