@@ -7,11 +7,9 @@ import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -25,10 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 class ControlPlaneIT {
   private static final Duration ENDS_WITHIN = Duration.ofMinutes(20);
 
-  /// What a controller says that cannot watch what it needs, or not understand it.
-  private static final List<String> LOST =
-      List.of("reflector.go", "Failed to watch", "unable to decode", "is not synced", "panic");
-
   @TempDir Path folder;
 
   @ParameterizedTest
@@ -37,8 +31,8 @@ class ControlPlaneIT {
     Path program = GoProgram.WORKLOADS.path();
     Path home = Files.createDirectory(folder.resolve("server"));
     try (Served server = arrangement.start(home, "--enable-admission-plugins", "service-account");
-        Running manager = manager(server);
-        Running scheduler = scheduler(server)) {
+        UpstreamComponent manager = manager(server);
+        UpstreamComponent scheduler = scheduler(server)) {
       new Cases(16, ENDS_WITHIN)
           .pass(List.of(program.toString(), server.kubeconfig().toString()), folder, Map.of());
       assertThat(manager.complaints()).isEmpty();
@@ -46,10 +40,10 @@ class ControlPlaneIT {
     }
   }
 
-  private Running manager(Served server) throws Exception {
+  private UpstreamComponent manager(Served server) throws Exception {
     Path authority = server.authority();
     Path key = authority.resolveSibling("ca.key");
-    return Running.start(
+    return UpstreamComponent.start(
         GoProgram.CONTROLLER_MANAGER,
         server,
         folder.resolve("controllers.txt"),
@@ -62,43 +56,7 @@ class ControlPlaneIT {
         "--horizontal-pod-autoscaler-sync-period=5s");
   }
 
-  private Running scheduler(Served server) throws Exception {
-    return Running.start(GoProgram.SCHEDULER, server, folder.resolve("scheduler.txt"));
-  }
-
-  private record Running(Process process, Path log) implements AutoCloseable {
-    static Running start(GoProgram program, Served server, Path log, String... more)
-        throws Exception {
-      String kubeconfig = server.kubeconfig().toString();
-      List<String> command =
-          new ArrayList<>(
-              List.of(
-                  program.path().toString(),
-                  "--kubeconfig=" + kubeconfig,
-                  "--authentication-kubeconfig=" + kubeconfig,
-                  "--authorization-kubeconfig=" + kubeconfig,
-                  "--secure-port=0"));
-      command.addAll(List.of(more));
-      Process process =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(log.toFile())
-              .start();
-      return new Running(process, log);
-    }
-
-    /// Failures that no retry of the program's mends.
-    List<String> complaints() throws IOException {
-      return Files.readAllLines(log).stream()
-          .filter(line -> line.startsWith("E") || line.startsWith("W"))
-          .filter(line -> LOST.stream().anyMatch(line::contains))
-          .toList();
-    }
-
-    @Override
-    public void close() {
-      process.destroyForcibly();
-      process.onExit().join();
-    }
+  private UpstreamComponent scheduler(Served server) throws Exception {
+    return UpstreamComponent.start(GoProgram.SCHEDULER, server, folder.resolve("scheduler.txt"));
   }
 }

@@ -83,6 +83,10 @@ public final class GoProgram {
   static final GoProgram WORKLOADS =
       new GoProgram("workloads", "clientgo", "./workloads", "k8s.io/client-go");
 
+  /// Compares the controllers and schedulers of two clusters.
+  static final GoProgram DIFFERENTIAL =
+      new GoProgram("differential", "clientgo", "./differential", "k8s.io/client-go");
+
   /// End-to-end specs of the Kubernetes project.
   static final GoProgram SPECS = ofTests("e2e.test", "e2e", ".");
 

@@ -11,6 +11,7 @@ public final class Suite {
   public static final String CHARTS = "charts";
   public static final String CLIENTS = "clients";
   public static final String CONTROLLER_RUNTIME = "controller-runtime";
+  public static final String DIFFERENTIAL = "differential";
   public static final String DOCS = "docs";
   public static final String E2E = "e2e";
   public static final String E2E_HOLLOW_NODES = "e2e-hollow-nodes";

@@ -1,0 +1,84 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+)
+
+// deepestField bounds the time that shrinking takes. It reaches the fields of a pod template's spec.
+const deepestField = 4
+
+// shrink removes the steps, and then the fields, that a difference does not need.
+func (p *pair) shrink(s scenario, signature string) scenario {
+	var steps []string
+	for i := range s.Steps {
+		steps = append(steps, fmt.Sprint(i))
+	}
+	s = p.removeNeedless(s, steps, signature)
+	var fields []string
+	for i, raw := range s.Steps {
+		fields = appendFields(fields, fmt.Sprint(i)+".with", get[object](raw, "with"), deepestField)
+	}
+	return p.removeNeedless(s, fields, signature)
+}
+
+// removeNeedless tries each part alone, in parallel. It then removes as many of the needless parts together as it can,
+// because each of two parts may be needless only while the other one is there.
+func (p *pair) removeNeedless(s scenario, parts []string, signature string) scenario {
+	var trials []scenario
+	for _, part := range parts {
+		trials = append(trials, s.without([]string{part}))
+	}
+	var needless, removed []string
+	for i, shows := range p.runAll(trials, signature) {
+		if shows {
+			needless = append(needless, parts[i])
+		}
+	}
+	var try func([]string)
+	try = func(group []string) {
+		if all := slices.Concat(removed, group); p.run(s.without(all)).signature() == signature {
+			removed = all
+		} else if len(group) > 1 {
+			try(group[:len(group)/2])
+			try(group[len(group)/2:])
+		}
+	}
+	try(needless)
+	return s.without(removed)
+}
+
+func appendFields(paths []string, path string, o object, depth int) []string {
+	for _, name := range slices.Sorted(maps.Keys(o)) {
+		if inner, ok := o[name].(object); ok && len(inner) > 0 && depth > 1 {
+			paths = appendFields(paths, path+"."+name, inner, depth-1)
+		} else if name != "name" {
+			paths = append(paths, path+"."+name)
+		}
+	}
+	return paths
+}
+
+func (s scenario) without(paths []string) scenario {
+	smaller := scenario{Quiet: s.Quiet}
+	for i, raw := range s.Steps {
+		if !slices.Contains(paths, fmt.Sprint(i)) {
+			smaller.Steps = append(smaller.Steps, withoutFields(raw, fmt.Sprint(i), paths))
+		}
+	}
+	return smaller
+}
+
+func withoutFields(o object, path string, paths []string) object {
+	kept := object{}
+	for name, value := range o {
+		if inner, ok := value.(object); ok {
+			value = withoutFields(inner, path+"."+name, paths)
+		}
+		if !slices.Contains(paths, path+"."+name) {
+			kept[name] = value
+		}
+	}
+	return kept
+}

@@ -1,0 +1,96 @@
+package main
+
+import (
+	"net/http"
+	"slices"
+)
+
+// action is one request, or several that belong together. It returns the HTTP status.
+type action func() int
+
+// verbs turn a step into actions. The clusters settle after each action, so that no controller races with the next.
+var verbs = map[string]func(*sandbox, step) []action{
+	"create":    create,
+	"patch":     onTarget(patch),
+	"own":       onTarget(own),
+	"delete":    onTarget(remove),
+	"evict":     onTarget(evict),
+	"exit":      onRunningPod(exit),
+	"probe":     onRunningPod(probe),
+	"kubelet":   syncPods,
+	"provision": provision,
+}
+
+func (b *sandbox) send(method, path string, body object) int {
+	status, _ := b.cluster.request(method, path, body)
+	return status
+}
+
+// create confines pods to the nodes of their own run.
+func create(b *sandbox, s step) []action {
+	if s.With == nil {
+		return nil
+	}
+	switch {
+	case s.Kind == "Node":
+		child(s.With, "metadata", "labels")["run"] = b.namespace
+	case s.Kind == "Pod":
+		child(s.With, "spec", "nodeSelector")["run"] = b.namespace
+	case get[object](s.With, "spec", "template") != nil:
+		child(s.With, "spec", "template", "spec", "nodeSelector")["run"] = b.namespace
+	}
+	return []action{func() int { return b.send(http.MethodPost, kinds[s.Kind].path(b.namespace), s.With) }}
+}
+
+func onTarget(verb func(*sandbox, step, canonicalObject) int) func(*sandbox, step) []action {
+	return func(b *sandbox, s step) []action {
+		return onOneOf(b.snapshot().ofKind(s.Kind), s, func(o canonicalObject) int { return verb(b, s, o) })
+	}
+}
+
+// onOneOf does nothing if the step's object does not exist.
+func onOneOf(candidates []canonicalObject, s step, act func(canonicalObject) int) []action {
+	if s.Name != "" {
+		candidates = slices.DeleteFunc(candidates, func(o canonicalObject) bool { return o.name != s.Name })
+	}
+	if len(candidates) == 0 {
+		return nil
+	}
+	return []action{func() int { return act(candidates[s.Pick%len(candidates)]) }}
+}
+
+func patch(b *sandbox, s step, target canonicalObject) int {
+	path := b.path(target.reference)
+	if s.With["status"] != nil {
+		path += "/status"
+	}
+	return b.send(http.MethodPatch, path, s.With)
+}
+
+// own adds an owner reference. Its UID is that of the object `with.owner`, or a made-up one if that does not exist.
+// `with.reference` overrides fields of the reference.
+func own(b *sandbox, s step, target canonicalObject) int {
+	ownerKind, name := get[string](s.With, "owner", "kind"), get[string](s.With, "owner", "name")
+	owner := object{
+		"apiVersion": kinds[ownerKind].apiVersion, "kind": ownerKind, "name": name,
+		"uid": "00000000-0000-0000-0000-000000000000",
+	}
+	for _, o := range b.snapshot().ofKind(ownerKind) {
+		if o.name == name {
+			owner["uid"] = get[string](o.actual, "metadata", "uid")
+		}
+	}
+	for field, value := range get[object](s.With, "reference") {
+		owner[field] = value
+	}
+	return b.send(http.MethodPatch, b.path(target.reference), object{"metadata": object{"ownerReferences": []any{owner}}})
+}
+
+func remove(b *sandbox, s step, target canonicalObject) int {
+	return b.send(http.MethodDelete, b.path(target.reference), s.With)
+}
+
+func evict(b *sandbox, _ step, target canonicalObject) int {
+	eviction := object{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": object{"name": target.name}}
+	return b.send(http.MethodPost, b.path(target.reference)+"/eviction", eviction)
+}

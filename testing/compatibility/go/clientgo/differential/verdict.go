@@ -1,0 +1,57 @@
+package main
+
+import (
+	"slices"
+	"sync"
+)
+
+type verdict string
+
+const (
+	same verdict = "same"
+	// kubernetesVaries means that Kubernetes itself has more than one result: pods tie, or its controllers race.
+	kubernetesVaries verdict = "Kubernetes varies"
+	// once means that the difference did not recur: a rare race in either cluster, or in this program.
+	once      verdict = "seen once"
+	different verdict = "DIFFERENT"
+)
+
+const repeats = 4
+
+// judge runs a scenario, and repeats it up to its first difference to tell a fault from chance.
+func (p *pair) judge(s scenario) (verdict, outcome) {
+	first := p.run(s)
+	if len(first.differences) == 0 {
+		return same, first
+	}
+	last := len(first.references) - 1
+	result := once
+	for range repeats {
+		again := p.run(s.upTo(first.step))
+		reached := min(last, len(again.references)-1)
+		if len(compare(again.references[reached], first.references[reached])) > 0 {
+			return kubernetesVaries, first
+		}
+		if slices.Contains(again.differences, first.differences[0]) {
+			result = different
+		}
+	}
+	return result, first
+}
+
+// runAll runs a few scenarios at a time, and reports which of them show the difference.
+func (p *pair) runAll(scenarios []scenario, signature string) []bool {
+	const atOnce = 8
+	shows := make([]bool, len(scenarios))
+	slots := make(chan struct{}, atOnce)
+	var runs sync.WaitGroup
+	for i, s := range scenarios {
+		slots <- struct{}{}
+		runs.Go(func() {
+			shows[i] = p.run(s).signature() == signature
+			<-slots
+		})
+	}
+	runs.Wait()
+	return shows
+}
