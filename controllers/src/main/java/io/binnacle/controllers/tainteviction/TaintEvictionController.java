@@ -116,7 +116,8 @@ final class TaintEvictionController implements Controller {
       cancel(key, client);
       plan = Optional.empty();
     }
-    if (pod.isEmpty() || ObjectMeta.isBeingDeleted(pod.get())) {
+    // A terminating pod is evicted too: `DisruptionTarget` decides whether its Job counts it.
+    if (pod.isEmpty()) {
       planned.remove(key);
       return new Result.Done();
     }

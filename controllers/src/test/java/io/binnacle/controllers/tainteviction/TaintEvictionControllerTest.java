@@ -184,6 +184,18 @@ class TaintEvictionControllerTest {
   }
 
   @Test
+  void aTerminatingPodIsMarkedAsDisrupted() {
+    createNode();
+    createPod("leaving", "");
+    cluster.delete(Pods.RESOURCE, "leaving", "gracePeriodSeconds: 30");
+    taint("{key: maintenance, effect: NoExecute}");
+    eventually(
+        "it has the condition",
+        () -> Conditions.find(cluster.get(Pods.RESOURCE, "leaving"), "DisruptionTarget").isPresent());
+    release("leaving");
+  }
+
+  @Test
   void aPodStaysWhenTheTaintIsRemovedInTime() {
     createNode();
     createPod("web", "{key: gone, operator: Exists, effect: NoExecute, tolerationSeconds: 60}");
