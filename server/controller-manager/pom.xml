@@ -41,5 +41,10 @@
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>spi-tck</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -3,6 +3,7 @@ package io.binnacle.server;
 import static io.binnacle.server.SharedStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllermanager.fence.TermKey;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -10,6 +11,7 @@ import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.server.options.ControllerOptions;
+import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.value.ObjectValue;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -96,7 +98,7 @@ class ControllersTest {
   }
 
   @Test
-  void theServerThatLeadsTheStoreRunsThem() throws Exception {
+  void theServerThatLeadsTheStoreRunsThemAndFencesItsPredecessor() throws Exception {
     start("a", "b");
     create("first");
     eventually("a counts to three", () -> mark("first").equals("a3"));
@@ -119,11 +121,34 @@ class ControllersTest {
                 .text()
                 .contains("workqueue_depth{name=\"marking\"} 0.0"));
 
+    // The creation of an Event has no condition of its own that the takeover would break.
+    HeldCommit paused = nodes.getFirst().member.holdCommit("/registry/events/default/late");
+    create("late");
+    paused.awaitArrival();
+
     store.leader = Optional.of("b");
     eventually("b has taken over", () -> holder().startsWith("binnacle_b_"));
     create("second");
     eventually("b counts to three", () -> mark("second").equals("b3"));
     assertThat(mark("first")).isEqualTo("a3");
+    assertThat(paused.release()).isInstanceOf(CommitResult.Conflict.class);
+  }
+
+  @Test
+  void theServersOwnControllersCannotWriteAfterAnotherTermHasBegun() throws Exception {
+    start("a");
+    Node a = nodes.getFirst();
+    a.send("POST /api/v1/namespaces", "{\"metadata\":{\"name\":\"n\"}}");
+    a.send("POST /api/v1/namespaces/n/configmaps", "{\"metadata\":{\"name\":\"m\"}}");
+    HeldCommit paused = a.member.holdCommit("/registry/configmaps/n/m");
+    a.send("DELETE /api/v1/namespaces/n", "");
+    paused.awaitArrival();
+
+    TermKey key = TermKey.ofServerControllers(new TermKey.Candidate("b", store.state, () -> true));
+    assertThat(key.tryBegin(key.readIfLeader().orElseThrow())).isPresent();
+
+    assertThat(paused.release()).isInstanceOf(CommitResult.Conflict.class);
+    create("clients-still-write");
   }
 
   @Test

@@ -44,6 +44,8 @@ public final class StoreMember implements StorageBackend, Store, Membership {
   /// Commits of keys that contain this are applied, and nobody told.
   volatile Optional<String> answersLost = Optional.empty();
 
+  private volatile Optional<HeldCommit> held = Optional.empty();
+
   volatile Duration lag = Duration.ZERO;
 
   /// Whether it starts only until it is interrupted, and then fails.
@@ -69,6 +71,13 @@ public final class StoreMember implements StorageBackend, Store, Membership {
         throw SpiException.misconfigured("the start was cut short");
       }
     }
+  }
+
+  /// Holds the next commit that changes a key with this prefix.
+  HeldCommit holdCommit(String keyPrefix) {
+    HeldCommit next = new HeldCommit(keyPrefix);
+    held = Optional.of(next);
+    return next;
   }
 
   private void requireQuorum() throws StorageException {
@@ -104,7 +113,11 @@ public final class StoreMember implements StorageBackend, Store, Membership {
   @Override
   public CommitResult commit(Commit commit) throws StorageException {
     requireQuorum();
-    CommitResult result = shared.state.commit(commit);
+    Optional<HeldCommit> holding = held;
+    CommitResult result =
+        holding.isPresent()
+            ? holding.get().commit(shared.state, commit)
+            : shared.state.commit(commit);
     Optional<String> lost = answersLost;
     if (lost.isPresent()
         && commit.changes().stream().anyMatch(c -> c.key().utf8().contains(lost.get()))) {

@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.ObjectReader.Following;
@@ -12,22 +13,32 @@ import java.util.function.BiFunction;
 
 /// The parts of the server that controllers need.
 ///
-/// @param self the server's own client
-/// @param clients makes a client that acts as a user, with a field manager
+/// @param self the server's own client, which is not fenced
+/// @param clients creates the clients of controllers
 /// @param informerSource reports the objects of a resource and their changes; the resource need not
 ///   be served yet
 /// @param bootstrap creates the objects that a controller needs
 public record ControllerDependencies(
     ControllerClient self,
-    BiFunction<UserInfo, String, ControllerClient> clients,
+    Clients clients,
     BiFunction<GroupVersionResource, Observer, Following> informerSource,
     Bootstrap bootstrap,
     WorkQueueMetrics metrics,
     ServerTime time) {
 
+  /// Creates the clients of controllers.
+  public interface Clients {
+    /// Returns a client that acts as a user, and whose writes pass the fence.
+    ControllerClient asUser(UserInfo user, String fieldManager, WriteFence fence);
+
+    /// Returns a client that acts as the server, and whose writes pass the fence.
+    ControllerClient asServer(WriteFence fence);
+  }
+
   /// Creates objects that a controller needs, such as its roles.
   @FunctionalInterface
   public interface Bootstrap {
-    void create(BootstrapObjects objects) throws SpiException, InterruptedException;
+    void create(BootstrapObjects objects, WriteFence fence)
+        throws SpiException, InterruptedException;
   }
 }

@@ -100,6 +100,11 @@ final class ControllerLease {
             .findFirst());
   }
 
+  /// Waits until this server's cache has all writes that the store has acknowledged.
+  void catchUp() throws SpiException {
+    var _ = client.get(LEASES, new ObjectKey(NAMESPACE, name));
+  }
+
   boolean isOwn(State state) {
     return state.holder().equals(identity);
   }

@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.controllermanager.fence.TermKey;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
@@ -22,6 +23,7 @@ public final class ControllerManager {
 
   private final ControllerDependencies dependencies;
   private final StoreLeadership leadership;
+  private final TermKey.Candidate candidate;
   private final Map<String, List<EnabledController>> controllersByLease = new LinkedHashMap<>();
   private final Map<String, ControllerLease> leases = new LinkedHashMap<>();
   private final Map<String, ControllerRunner> runnersByName = new ConcurrentHashMap<>();
@@ -33,9 +35,11 @@ public final class ControllerManager {
       List<EnabledController> controllers,
       ControllerDependencies dependencies,
       StoreLeadership leadership,
+      TermKey.Candidate candidate,
       String identity) {
     this.dependencies = dependencies;
     this.leadership = leadership;
+    this.candidate = candidate;
     this.informers = new SharedInformerFactory(dependencies.informerSource());
     this.events = new EventRecorder(dependencies.time());
     for (EnabledController controller : controllers) {
@@ -117,12 +121,13 @@ public final class ControllerManager {
     List<Thread> running = new ArrayList<>();
     new LeaderElection(
             lease,
+            TermKey.ofLease(lease.name(), candidate),
             leadership,
-            () -> {
+            term -> {
               informers.retain();
               for (EnabledController controller : controllers) {
                 ControllerRunner instance =
-                    new ControllerRunner(controller, dependencies, informers, events);
+                    new ControllerRunner(controller, dependencies, informers, events, term);
                 runnersByName.put(controller.name(), instance);
                 running.add(startThread(controller.name(), instance::run));
               }

@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.controllermanager.fence.Term;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.ErrorKind;
@@ -22,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Runs one controller on this server: creates it, starts its workers, and closes it at the end.
 /// Confined to the thread that calls [#run], which owns the workers; any thread may call [#isIdle].
@@ -45,6 +47,7 @@ final class ControllerRunner {
   private final ControllerDependencies dependencies;
   private final SharedInformerFactory informers;
   private final EventRecorder events;
+  private final Term term;
 
   /// Null until the workers run.
   private volatile @Nullable Work work;
@@ -57,21 +60,24 @@ final class ControllerRunner {
       EnabledController enabled,
       ControllerDependencies dependencies,
       SharedInformerFactory informers,
-      EventRecorder events) {
+      EventRecorder events,
+      Term term) {
     this.enabled = enabled;
     this.dependencies = dependencies;
     this.informers = informers;
     this.events = events;
+    this.term = term;
   }
 
-  /// Runs the controller until interrupted. If it cannot start, tries again.
+  /// Runs the controller until interrupted, or until the term ends. If it cannot start, tries
+  /// again.
   void run() throws InterruptedException {
-    while (true) {
+    while (!term.hasEnded()) {
       try {
         runInstance();
       } catch (SpiException | RuntimeException | LinkageError e) {
         hasFailedToStart = true;
-        LOG.atLevel(ShutdownLogging.failureLevel())
+        LOG.atLevel(term.hasEnded() ? Level.DEBUG : ShutdownLogging.failureLevel())
             .addKeyValue("controller", enabled.name())
             .addKeyValue("cause", e.toString())
             .log("cannot start a controller; retrying");
@@ -96,7 +102,7 @@ final class ControllerRunner {
   private void runInstance() throws SpiException, InterruptedException {
     Set<SharedInformer> usedInformers = ConcurrentHashMap.newKeySet();
     Controller controller =
-        enabled.creator().create(resource -> useInformer(usedInformers, resource));
+        enabled.creator().create(resource -> useInformer(usedInformers, resource), term);
     WorkQueue queue =
         new WorkQueue(dependencies.metrics().recorder(enabled.name()), dependencies.time());
     List<Runnable> subscriptions = new ArrayList<>();
@@ -104,7 +110,7 @@ final class ControllerRunner {
     try {
       createServiceAccount();
       if (controller instanceof BootstrapObjects objects) {
-        dependencies.bootstrap().create(objects);
+        dependencies.bootstrap().create(objects, term);
       }
       controller.setQueue(queue);
       if (controller instanceof Lifecycle lifecycle) {
@@ -160,7 +166,8 @@ final class ControllerRunner {
     try {
       var _ =
           dependencies
-              .self()
+              .clients()
+              .asServer(term)
               .create(
                   SERVICE_ACCOUNTS,
                   key.namespace(),
@@ -194,7 +201,7 @@ final class ControllerRunner {
         new WriteExpectations(resource -> informers.find(resource).filter(usedInformers::contains));
     RecordingClient client =
         new RecordingClient(
-            dependencies.clients().apply(enabled.user(), enabled.fieldManager()),
+            dependencies.clients().asUser(enabled.user(), enabled.fieldManager(), term),
             expectations,
             informers,
             events,
@@ -261,9 +268,16 @@ final class ControllerRunner {
     try {
       while (true) {
         ObjectKey key = queue.take();
+        if (term.hasEnded()) {
+          return;
+        }
         try {
           reconcile(controller, key, queue, expectations, client);
         } catch (SpiException | RuntimeException | LinkageError | StackOverflowError e) {
+          if (term.hasEnded()) {
+            // The failure is expected, and the new leader does the work.
+            return;
+          }
           logFailure(enabled.name(), key, e, queue.retry(key));
         }
       }

@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.Informer;
@@ -27,6 +28,8 @@ public record EnabledController(
   @FunctionalInterface
   public interface Creator {
     /// @param informers returns the informer of a resource
-    Controller create(Function<GroupVersionResource, Informer> informers) throws SpiException;
+    /// @param fence what all writes of the instance must pass
+    Controller create(Function<GroupVersionResource, Informer> informers, WriteFence fence)
+        throws SpiException;
   }
 }

@@ -1,10 +1,16 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.controllermanager.ControllerLease.State;
+import io.binnacle.controllermanager.fence.Term;
+import io.binnacle.controllermanager.fence.TermKey;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,6 +20,9 @@ import org.slf4j.LoggerFactory;
 /// as soon as the store has a new leader. Other programs, such as kube-controller-manager, can run
 /// the controllers instead: the server releases the Lease to a program that asks for it, and takes
 /// it back when that program has stopped.
+///
+/// A server that is paused cannot notice that it has lost the Lease. Therefore each holder begins a
+/// [Term], after which the store rejects the writes of the previous holder's controllers.
 final class LeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -27,12 +36,18 @@ final class LeaderElection {
   private static final Duration HANDOVER = Duration.ofMillis(1500);
 
   private final ControllerLease lease;
+  private final TermKey termKey;
   private final StoreLeadership leadership;
-  private final Runnable start;
+  private final Consumer<Term> start;
   private final Runnable stop;
   private final WorkQueueMetrics metrics;
   private final ServerTime time;
-  private boolean isHeld;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition termEnded;
+
+  /// Present while the controllers run.
+  private Optional<Term> term = Optional.empty();
+
   private long renewedAt;
 
   /// When this server became the leader of the store.
@@ -49,17 +64,20 @@ final class LeaderElection {
   /// @param stop ends them, and returns when they have ended
   LeaderElection(
       ControllerLease lease,
+      TermKey termKey,
       StoreLeadership leadership,
-      Runnable start,
+      Consumer<Term> start,
       Runnable stop,
       WorkQueueMetrics metrics,
       ServerTime time) {
     this.lease = lease;
+    this.termKey = termKey;
     this.leadership = leadership;
     this.start = start;
     this.stop = stop;
     this.metrics = metrics;
     this.time = time;
+    this.termEnded = time.idleCondition(lock);
   }
 
   /// Runs until interrupted; then ends the controllers and releases the Lease.
@@ -76,10 +94,10 @@ final class LeaderElection {
               .log("cannot read or write a controller Lease; retrying");
           endIfExpiring();
         }
-        time.pause(POLL_INTERVAL);
+        awaitNextStep();
       }
     } finally {
-      if (isHeld) {
+      if (term.isPresent()) {
         // The interrupt that ends the server must not interrupt the release.
         boolean interrupted = Thread.interrupted();
         end("the server is stopping");
@@ -91,7 +109,38 @@ final class LeaderElection {
     }
   }
 
+  /// Waits for the poll interval, or until a rejected write ends the term.
+  @SuppressWarnings("WaitNotInLoop") // An early step does no harm.
+  private void awaitNextStep() throws InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      if (!isDeposed()) {
+        var _ = termEnded.awaitNanos(POLL_INTERVAL.toNanos());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void wake() {
+    lock.lock();
+    try {
+      termEnded.signal();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private boolean isDeposed() {
+    return term.filter(Term::hasEnded).isPresent();
+  }
+
   private void step() throws SpiException {
+    if (isDeposed()) {
+      end("this server is no longer the leader");
+      // This server may not know the new leader yet, and must not take the Lease back at once.
+      wasLeader = false;
+    }
     long now = time.nanoTime();
     boolean isLeader = leadership.isLeader();
     if (isLeader && !wasLeader) {
@@ -99,15 +148,32 @@ final class LeaderElection {
     }
     wasLeader = isLeader;
     State state = lease.read();
-    if (isHeld) {
+    if (term.isPresent()) {
       renewOrEnd(state, isLeader, now);
-    } else if (isLeader && mayTake(state, now) && lease.tryAcquire(state)) {
-      isHeld = true;
-      renewedAt = now;
-      metrics.setHeld(lease.name(), /* isHeld= */ true);
-      LOG.atInfo().addKeyValue("lease", lease.name()).log("running the controllers of a Lease");
-      start.run();
+    } else if (isLeader && mayTake(state, now)) {
+      tryAcquire(state).ifPresent(begun -> begin(begun, now));
     }
+  }
+
+  /// Takes the Lease and begins a term; empty if another server was faster.
+  private Optional<Term> tryAcquire(State state) throws SpiException {
+    Optional<TermKey.Reading> reading = termKey.readIfLeader();
+    if (reading.isEmpty() || !lease.tryAcquire(state)) {
+      return Optional.empty();
+    }
+    Optional<Term> begun = termKey.tryBegin(reading.get());
+    // The controllers must see the last writes of the previous term, or they would repeat them.
+    lease.catchUp();
+    return begun;
+  }
+
+  private void begin(Term begun, long now) {
+    term = Optional.of(begun);
+    begun.onEnd(this::wake);
+    renewedAt = now;
+    metrics.setHeld(lease.name(), /* isHeld= */ true);
+    LOG.atInfo().addKeyValue("lease", lease.name()).log("running the controllers of a Lease");
+    start.accept(begun);
   }
 
   private void renewOrEnd(State state, boolean isLeader, long now) throws SpiException {
@@ -126,14 +192,17 @@ final class LeaderElection {
   }
 
   private void endIfExpiring() {
-    if (isHeld && time.nanoTime() - renewedAt > RENEWAL_DEADLINE.toNanos()) {
+    if (term.isPresent() && time.nanoTime() - renewedAt > RENEWAL_DEADLINE.toNanos()) {
       end("the Lease could not be renewed");
     }
   }
 
   private void end(String reason) {
-    isHeld = false;
+    Term ending = term.orElseThrow();
+    term = Optional.empty();
+    // In this order, so that reconciliations in progress can finish if the term still holds.
     stop.run();
+    ending.end();
     metrics.setHeld(lease.name(), /* isHeld= */ false);
     LOG.atInfo()
         .addKeyValue("lease", lease.name())

@@ -15,26 +15,30 @@ public record ServerControllerRunner(WorkQueueMetrics metrics, ServerTime time) 
   ///
   /// @param name the name of the controller in logs and in the `workqueue_*` metrics
   public void run(String name, ServerController controller) throws InterruptedException {
-    new VirtualThreadScope(time)
-        .run(
-            threads -> {
-              WorkQueue queue = new WorkQueue(metrics.recorder(name), time);
-              metrics.register(name, queue::state);
-              try {
-                controller.subscribe(queue);
-                threads.start(() -> dispatch(name, controller, queue, threads));
-                while (true) {
-                  // Not a delayed key: advancing a test's clock by a day would stop at every
-                  // resync.
-                  time.pause(controller.resync(queue));
-                }
-              } catch (SpiException e) {
-                throw new IllegalStateException("cannot start the controller " + name, e);
-              } finally {
-                queue.close();
-                metrics.unregister(name);
-              }
-            });
+    run(name, controller, new VirtualThreadScope(time));
+  }
+
+  /// Does the same with the threads of a given scope.
+  public void run(String name, ServerController controller, TaskScope scope)
+      throws InterruptedException {
+    scope.run(
+        threads -> {
+          WorkQueue queue = new WorkQueue(metrics.recorder(name), time);
+          metrics.register(name, queue::state);
+          try {
+            controller.subscribe(queue);
+            threads.start(() -> dispatch(name, controller, queue, threads));
+            while (true) {
+              // Not a delayed key: advancing a test's clock by a day would stop at every resync.
+              time.pause(controller.resync(queue));
+            }
+          } catch (SpiException e) {
+            throw new IllegalStateException("cannot start the controller " + name, e);
+          } finally {
+            queue.close();
+            metrics.unregister(name);
+          }
+        });
   }
 
   /// Gives each key a thread, so that a server or webhook that hangs delays no other key.

@@ -2,8 +2,11 @@ package io.binnacle.controllermanager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllermanager.fence.Term;
+import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
@@ -12,11 +15,14 @@ import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.storage.Condition;
+import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +33,8 @@ class ControllerRunnerTest {
   private final WorkQueueMetrics queueMetrics = new WorkQueueMetrics(metrics.registry());
   private final WrittenObjects client = new WrittenObjects();
 
+  private final Term term = new Term(Condition.absent(Bytes.utf8("/term")), () -> true);
+
   @AfterEach
   void close() {
     metrics.close();
@@ -35,20 +43,33 @@ class ControllerRunnerTest {
   private ControllerRunner runnerOf(Controller controller) {
     EnabledController enabled =
         new EnabledController(
-            "test", "lease", UserInfo.of("test"), "test", "test", informers -> controller);
+            "test", "lease", UserInfo.of("test"), "test", "test", (_, _) -> controller);
     ControllerDependencies dependencies =
         new ControllerDependencies(
             client,
-            (user, fieldManager) -> client,
+            new SameClient(client),
             client::follow,
-            objects -> {},
+            (_, _) -> {},
             queueMetrics,
             ServerTime.system());
     return new ControllerRunner(
         enabled,
         dependencies,
         new SharedInformerFactory(dependencies.informerSource()),
-        new EventRecorder(dependencies.time()));
+        new EventRecorder(dependencies.time()),
+        term);
+  }
+
+  private record SameClient(ControllerClient client) implements ControllerDependencies.Clients {
+    @Override
+    public ControllerClient asUser(UserInfo user, String fieldManager, WriteFence fence) {
+      return client;
+    }
+
+    @Override
+    public ControllerClient asServer(WriteFence fence) {
+      return client;
+    }
   }
 
   private static Thread run(ControllerRunner running) {
@@ -105,6 +126,43 @@ class ControllerRunnerTest {
     controller.released.countDown();
     awaitIdle(runner);
     assertThat(controller.failure).isCompletedWithValue("none");
+    thread.interrupt();
+  }
+
+  @Test
+  void aKeyThatFailsAfterTheTermIsNotRetried() throws Exception {
+    AtomicInteger attempts = new AtomicInteger();
+    CountDownLatch closed = new CountDownLatch(1);
+    class Deposed implements Controller, Lifecycle {
+      @Override
+      public void setQueue(ReconcileQueue queue) {
+        queue.add(new ObjectKey("default", "a"));
+      }
+
+      @Override
+      public int workers() {
+        return 1;
+      }
+
+      @Override
+      public Result reconcile(ObjectKey key, ControllerClient client) {
+        attempts.incrementAndGet();
+        term.end();
+        throw new IllegalStateException("the write was rejected");
+      }
+
+      @Override
+      public void start() {}
+
+      @Override
+      public void close() {
+        closed.countDown();
+      }
+    }
+    Thread thread = run(runnerOf(new Deposed()));
+
+    closed.await();
+    assertThat(attempts).hasValue(1);
     thread.interrupt();
   }
 

@@ -66,7 +66,11 @@ final class ControllerManagerFactory {
         ? Optional.empty()
         : Optional.of(
             new ControllerManager(
-                enabledControllers(choices), dependencies, leadership(storage), identity));
+                enabledControllers(choices, dependencies.clients()),
+                dependencies,
+                leadership(storage),
+                storage.candidate(),
+                identity));
   }
 
   private static StoreLeadership leadership(ServerStorage storage) {
@@ -83,8 +87,8 @@ final class ControllerManagerFactory {
     };
   }
 
-  private List<EnabledController> enabledControllers(List<ExtensionChoice> choices)
-      throws SpiException {
+  private List<EnabledController> enabledControllers(
+      List<ExtensionChoice> choices, ControllerDependencies.Clients clients) throws SpiException {
     List<EnabledController> controllers = new ArrayList<>();
     for (ExtensionChoice choice : choices) {
       if (plugins.factory(ExtensionPoint.CONTROLLERS, choice)
@@ -96,8 +100,11 @@ final class ControllerManagerFactory {
                 factory.user(),
                 factory.fieldManager(),
                 factory.eventComponent(),
-                informers ->
-                    createController(choice, new ControllerServices(informers, this::resources))));
+                (informers, fence) ->
+                    createController(
+                        choice,
+                        new ControllerServices(
+                            informers, this::resources, Optional.of(clients.asServer(fence))))));
       }
     }
     return controllers;

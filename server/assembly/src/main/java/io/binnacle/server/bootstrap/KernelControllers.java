@@ -17,7 +17,7 @@ import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.time.VirtualThreadScope;
+import io.binnacle.server.lifecycle.LeaderTasks;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.lifecycle.PostStartTasks;
 import io.binnacle.server.storage.ServerStorage;
@@ -31,16 +31,21 @@ final class KernelControllers {
   private final CachedObjectReader objects;
   private final ServerStorage storage;
   private final ObjectReconciler reconciler;
+  private final ObjectReconciler leaderReconciler;
+  private final LeaderTasks leader;
   private final PostStartTasks tasks;
   private final ServerTime time;
   private final RandomGenerator random;
 
+  /// @param reconciler for the objects that each server writes
+  /// @param leaderReconciler for the objects that only the leader writes
   KernelControllers(
       LiveCatalog catalog,
       CachedObjectReader objects,
       ServerStorage storage,
       ObjectReconciler reconciler,
-      PostStartTasks tasks,
+      ObjectReconciler leaderReconciler,
+      LeaderTasks leader,
       ServerTime time,
       RandomGenerator random) {
     this.catalog = catalog;
@@ -48,7 +53,9 @@ final class KernelControllers {
     this.objects = objects;
     this.storage = storage;
     this.reconciler = reconciler;
-    this.tasks = tasks;
+    this.leaderReconciler = leaderReconciler;
+    this.leader = leader;
+    this.tasks = leader.tasks();
     this.time = time;
     this.random = random;
   }
@@ -67,28 +74,28 @@ final class KernelControllers {
         "custom-resources",
         storage.servedDefinitions()::run,
         PostStartHook.CUSTOM_RESOURCE_INFORMERS);
-    tasks.startController(
+    leader.startController(
         "definition-status",
         new DefinitionStatusController(
             catalog,
             storage.objects(),
             storage::dispatch,
             storage.servedDefinitions(),
-            storage::isLeader,
+            leader.isLeader(),
             time),
         PostStartHook.CUSTOM_RESOURCE_CONTROLLERS);
-    tasks.startController(
+    leader.startController(
         "definition-deletion",
         new InstanceDeletionController(
             storage.servedDefinitions(),
             catalog,
             storage.objects(),
             storage::dispatch,
-            storage::isLeader,
-            new VirtualThreadScope(time),
+            leader.isLeader(),
+            leader.scope(),
             time));
     if (runsNamespaceController) {
-      tasks.startController(
+      leader.startController(
           "namespace-controller",
           new NamespaceController(
               catalog,
@@ -96,17 +103,17 @@ final class KernelControllers {
               objects,
               storage::dispatch,
               aggregation.remoteObjectDeleter(),
-              storage::isLeader,
-              new VirtualThreadScope(time),
+              leader.isLeader(),
+              leader.scope(),
               time));
     }
-    tasks.start(
+    leader.start(
         "service-allocation-repair",
         new ServiceAllocationRepair(
-                builtIn, storage.objects(), storage::isLeader, time.clock(), random)
+                builtIn, storage.objects(), leader.isLeader(), time.clock(), random)
             ::run,
         PostStartHook.SERVICE_REPAIR);
-    tasks.startController(
+    leader.startController(
         "service-cidrs",
         new ServiceCidrController(
             builtIn,
@@ -114,30 +121,37 @@ final class KernelControllers {
             objects,
             storage::dispatch,
             addresses,
-            reconciler,
-            storage::isLeader,
+            leaderReconciler,
+            leader.isLeader(),
             time.clock()),
         PostStartHook.SERVICE_CIDR);
-    tasks.startController(
+    leader.startController(
         "policy-status",
         new PolicyStatusController(
             catalog,
             storage.objects(),
             objects,
             storage::dispatch,
-            storage::isLeader,
+            leader.isLeader(),
             hasControllers));
     tasks.start(
         "kubernetes-endpoints",
         new LeaseEndpointReconciler(storage.masterLeases(self), reconciler, objects, time)::run,
         PostStartHook.KUBERNETES_SERVICE);
-    tasks.start(
+    leader.start(
         "join-token-cleaner",
-        new JoinTokenCleaner(reconciler, objects, storage::isLeader, time.clock(), time)::run);
+        new JoinTokenCleaner(leaderReconciler, objects, leader.isLeader(), time.clock(), time)
+            ::run);
     tasks.start(
         "identity-leases",
         new IdentityLeaseController(
-                storage.identity().node(), reconciler, objects, storage::isLeader, time, random)
+                storage.identity().node(),
+                reconciler,
+                leaderReconciler,
+                objects,
+                leader.isLeader(),
+                time,
+                random)
             ::run,
         PostStartHook.IDENTITY_LEASE,
         PostStartHook.IDENTITY_LEASE_COLLECTION);
@@ -148,14 +162,13 @@ final class KernelControllers {
     tasks.start(
         "apiservice-availability",
         () ->
-            new VirtualThreadScope(time)
+            leader
+                .scope()
                 .run(
                     probes ->
-                        tasks
-                            .controllers()
-                            .run(
-                                "apiservice-availability",
-                                aggregation.availabilityController(storage::isLeader, probes))),
+                        leader.runController(
+                            "apiservice-availability",
+                            aggregation.availabilityController(leader.isLeader(), probes))),
         PostStartHook.LOCAL_AVAILABILITY,
         PostStartHook.REMOTE_AVAILABILITY);
     tasks.startController(
@@ -166,9 +179,9 @@ final class KernelControllers {
         PostStartHook.AGGREGATED_DISCOVERY,
         PostStartHook.AGGREGATED_OPENAPI_V2,
         PostStartHook.AGGREGATED_OPENAPI_V3);
-    tasks.startController(
+    leader.startController(
         "local-apiservices",
-        aggregation.localApiController(storage::isLeader),
+        aggregation.localApiController(leader.isLeader()),
         PostStartHook.LOCAL_REGISTRATION);
   }
 }

@@ -10,9 +10,11 @@ import io.binnacle.cluster.presence.MasterLeases.Server;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.ControllerManager;
 import io.binnacle.controllermanager.ServerControllerRunner;
-import io.binnacle.controllermanager.client.LoopbackClient;
-import io.binnacle.kernel.request.RequestPipeline;
+import io.binnacle.controllermanager.fence.WriteFence;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
 import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.lifecycle.LeaderTasks;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.lifecycle.PostStartHooks;
 import io.binnacle.server.lifecycle.PostStartTasks;
@@ -22,6 +24,7 @@ import io.binnacle.server.storage.ServerStorage;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.SpiException;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// The steps of a start that follow the opening of the store: creates the system objects, and
 /// starts the controllers. Confined to the thread that starts the server.
@@ -45,7 +48,7 @@ public final class ServerBootstrap {
     this.port = port;
     this.addresses = new DefaultServiceCidr(components.ranges());
     this.systemObjects = new SystemObjects(components.ranges().getFirst().firstAddress(), port);
-    this.reconciler = newReconciler(server, components);
+    this.reconciler = newReconciler(components::handleAsServer);
     this.authorities =
         new ClientAuthorityPublisher(
             components.keys().certificates().clientAuthorities(),
@@ -53,10 +56,12 @@ public final class ServerBootstrap {
             reconciler);
   }
 
-  private static ObjectReconciler newReconciler(
-      ServerContext server, RequestComponents components) {
-    return new ObjectReconciler(
-        server.builtIn(), components::handleAsServer, new ConcurrentSteps());
+  private ObjectReconciler newReconciler(Function<RawRequest, Response> pipeline) {
+    return new ObjectReconciler(server.builtIn(), pipeline, new ConcurrentSteps());
+  }
+
+  private ObjectReconciler fencedReconciler(WriteFence fence) {
+    return newReconciler(fence.guard(components::handleAsServer));
   }
 
   /// Publishes the authorities of client certificates.
@@ -112,12 +117,18 @@ public final class ServerBootstrap {
             server.lifecycle()::isStopRequested,
             new ServerControllerRunner(server.featureMetrics().workQueues(), server.time()),
             server.time());
+    LeaderTasks leader =
+        storage.choosesLeader()
+            ? LeaderTasks.fenced(tasks, storage.candidate())
+            : LeaderTasks.unfenced(tasks);
+    ObjectReconciler leaderReconciler = fencedReconciler(leader.fence());
     new KernelControllers(
             server.catalog(),
             server.objects(),
             storage,
             reconciler,
-            tasks,
+            leaderReconciler,
+            leader,
             server.time(),
             server.random())
         .start(
@@ -126,35 +137,25 @@ public final class ServerBootstrap {
             components.aggregation(),
             server.environment().runsNamespaceController(),
             !server.options().controllers().isEmpty());
-    tasks.start(
+    leader.start(
         "system-objects",
         new SystemObjectUpkeep(
-                systemObjects, reconciler, server.objects(), storage::isLeader, server.time())
+                systemObjects, leaderReconciler, server.objects(), leader.isLeader(), server.time())
             ::run);
     components
         .limits()
         .start(
-            tasks,
-            server.objects(),
-            components::handleAsServer,
-            reconciler,
-            storage::isLeader,
-            server.time());
+            leader, server.objects(), components::handleAsServer, leaderReconciler, server.time());
   }
 
   /// Returns the manager of the plugins' controllers, not started yet; empty if none runs.
   public Optional<ControllerManager> createControllerManager() throws SpiException {
-    RequestPipeline pipeline = components.pipeline();
     ControllerDependencies dependencies =
         new ControllerDependencies(
             server.client(),
-            (user, fieldManager) -> {
-              LoopbackClient own = new LoopbackClient(server.objects(), fieldManager);
-              own.setPipeline(request -> pipeline.handleForController(user, request));
-              return own;
-            },
+            new FencedClients(server.objects(), components),
             server.objects()::followWhenServed,
-            wanted -> newReconciler(server, components).reconcile(wanted),
+            (wanted, fence) -> fencedReconciler(fence).reconcile(wanted),
             server.featureMetrics().workQueues(),
             server.time());
     return new ControllerManagerFactory(server.plugins(), server.extensions(), server.catalog())

@@ -60,7 +60,8 @@ public record ControllerChecks(ControllerOptions options, PluginRegistry plugins
       try {
         var _ =
             extensions.createController(
-                choice, new ControllerServices(_ -> new EmptyInformer(), List::of));
+                choice,
+                new ControllerServices(_ -> new EmptyInformer(), List::of, Optional.empty()));
       } catch (SpiException e) {
         // Controllers default to the server's own keys, which the first startup creates.
         if (!String.valueOf(e.getMessage()).contains(serverKeys.toString())) {

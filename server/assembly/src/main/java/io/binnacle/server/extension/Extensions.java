@@ -282,7 +282,7 @@ public final class Extensions implements AutoCloseable {
         metrics.meters(point.key() + "_" + choice.name()),
         metrics.kubernetesMeters(),
         serverId,
-        client,
+        controllers.flatMap(ControllerServices::client).orElse(client),
         point.equals(ExtensionPoint.ADMISSION)
             ? authorizer.map(this::admissionServices)
             : Optional.empty(),

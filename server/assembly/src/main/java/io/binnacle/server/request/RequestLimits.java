@@ -14,12 +14,11 @@ import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.request.MaxInFlightLimits;
 import io.binnacle.kernel.request.RequestLimiter;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.server.lifecycle.LeaderTasks;
 import io.binnacle.server.lifecycle.PostStartHook;
-import io.binnacle.server.lifecycle.PostStartTasks;
 import io.binnacle.server.options.FlowControlOptions;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// The limits on requests that are handled at the same time, and the tasks that keep them up to
@@ -62,24 +61,22 @@ public final class RequestLimits {
   /// servers may use them.
   ///
   /// @param requests handles requests as a user who may write the objects
-  /// @param isLeader whether this server is the leader, which writes the objects
   public void start(
-      PostStartTasks tasks,
+      LeaderTasks tasks,
       CachedObjectReader objects,
       Function<RawRequest, Response> requests,
       ObjectReconciler reconciler,
-      BooleanSupplier isLeader,
       ServerTime time) {
     tasks.start(
         "flow-control-objects",
-        new FlowControlUpkeep(reconciler, objects, isLeader, time)::run,
+        new FlowControlUpkeep(reconciler, objects, tasks.isLeader(), time)::run,
         PostStartHook.FLOW_CONTROL);
     if (flowControl.isPresent()) {
       LoopbackClient client = new LoopbackClient(objects, FlowControlController.FIELD_MANAGER);
       client.setPipeline(requests);
       tasks.startController(
           "flow-control",
-          new FlowControlController(flowControl.get(), client, isLeader, time),
+          new FlowControlController(flowControl.get(), client, tasks.isLeader(), time),
           PostStartHook.FLOW_CONTROL_CONSUMER,
           PostStartHook.FLOW_CONTROL_FILTER);
     }

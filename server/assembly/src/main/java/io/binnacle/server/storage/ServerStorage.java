@@ -17,6 +17,7 @@ import io.binnacle.cluster.presence.MasterLeases;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.cluster.release.ThisRelease;
+import io.binnacle.controllermanager.fence.TermKey;
 import io.binnacle.customresources.ServedDefinitions;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.encryption.Encryption;
@@ -368,10 +369,14 @@ public final class ServerStorage implements AutoCloseable {
   }
 
   /// Whether this server is the leader, which runs the controllers. For a moment two servers may
-  /// both consider themselves the leader. That is harmless: their writes are conditional, and only
-  /// one of them has a quorum.
+  /// both consider themselves the leader. Therefore the writes of controllers are fenced.
   public boolean isLeader() {
     return storage.leadership().map(Leadership::isLeader).orElse(true);
+  }
+
+  /// This server as a candidate for leadership terms.
+  public TermKey.Candidate candidate() {
+    return new TermKey.Candidate(identity().node(), storage.store(), this::isLeader);
   }
 
   /// Whether the store chooses a leader among its servers.

@@ -15,6 +15,7 @@ import io.binnacle.cluster.maintenance.StorageQuota;
 import io.binnacle.cluster.maintenance.StoreBackup;
 import io.binnacle.cluster.maintenance.StoreMaintenanceHandler;
 import io.binnacle.cluster.maintenance.StoreMetrics;
+import io.binnacle.controllermanager.fence.FencedStore;
 import io.binnacle.encryption.EncryptedStore;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.Reencryption;
@@ -86,12 +87,13 @@ public final class StoreMaintenance {
         () -> leaderChanges.map(LeaderChangeCounter::count).orElse(0L));
   }
 
-  /// Returns the store for API objects, which encrypts them and refuses writes beyond the storage
-  /// quota.
+  /// Returns the store for API objects, which encrypts them, and rejects writes beyond the storage
+  /// quota and those of a deposed leader's controllers.
   StorageBackend storageForObjects() {
     StorageBackend encrypted =
         new WrappedBackend(storage, new EncryptedStore(storage.store(), encryption));
-    return new WrappedBackend(encrypted, new QuotaStore(encrypted, quota, System::nanoTime));
+    return new WrappedBackend(
+        encrypted, new FencedStore(new QuotaStore(encrypted, quota, System::nanoTime)));
   }
 
   /// Returns the handler of the paths for operators, such as backups.

@@ -31,6 +31,7 @@ public final class IdentityLeaseController {
   private final String node;
   private final String holder;
   private final ObjectReconciler reconciler;
+  private final ObjectReconciler leaderReconciler;
   private final ObjectReader objects;
   private final BooleanSupplier isLeader;
   private final ServerTime time;
@@ -40,10 +41,12 @@ public final class IdentityLeaseController {
   private Optional<String> lastRefusal = Optional.empty();
 
   /// @param node the server's name, unique in its cluster
+  /// @param leaderReconciler deletes the expired Leases of other servers
   /// @param isLeader whether this server is the leader, which deletes expired Leases
   public IdentityLeaseController(
       String node,
       ObjectReconciler reconciler,
+      ObjectReconciler leaderReconciler,
       ObjectReader objects,
       BooleanSupplier isLeader,
       ServerTime time,
@@ -51,6 +54,7 @@ public final class IdentityLeaseController {
     this.node = node;
     this.holder = IdentityLease.nameOf(node) + "_" + new UUID(random.nextLong(), random.nextLong());
     this.reconciler = reconciler;
+    this.leaderReconciler = leaderReconciler;
     this.objects = objects;
     this.isLeader = isLeader;
     this.time = time;
@@ -86,7 +90,7 @@ public final class IdentityLeaseController {
       if (IdentityLease.isIdentity(lease)
           && !lease.text("metadata", "name").equals(own)
           && IdentityLease.hasExpired(lease, time.clock().instant())) {
-        reconciler.deleteIfUnchanged(LEASE, lease);
+        leaderReconciler.deleteIfUnchanged(LEASE, lease);
       }
     }
   }

@@ -132,9 +132,16 @@ final class NodeClient {
 
   /// Every change of a ConfigMap after a revision, a line each.
   HttpResponse<InputStream> watch(long after) throws IOException, InterruptedException {
+    return watch(MAPS, after);
+  }
+
+  /// Every change in a collection after a revision, a line each.
+  HttpResponse<InputStream> watch(String collection, long after)
+      throws IOException, InterruptedException {
     String query = "?watch=true&allowWatchBookmarks=true&resourceVersion=" + after;
     return http.send(
-        request(MAPS + query).timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofInputStream());
+        request(collection + query).timeout(PATIENCE).build(),
+        HttpResponse.BodyHandlers.ofInputStream());
   }
 
   /// Ends everything under way.
