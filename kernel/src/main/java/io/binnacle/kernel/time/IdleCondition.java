@@ -62,7 +62,8 @@ final class IdleCondition implements Condition {
 
   @Override
   public void await() throws InterruptedException {
-    Waiter self = enter();
+    Waiter self = new Waiter();
+    enter(self);
     try {
       while (!self.signalled) {
         self.woken.await();
@@ -77,7 +78,8 @@ final class IdleCondition implements Condition {
 
   @Override
   public void awaitUninterruptibly() {
-    Waiter self = enter();
+    Waiter self = new Waiter();
+    enter(self);
     while (!self.signalled) {
       self.woken.awaitUninterruptibly();
     }
@@ -86,10 +88,12 @@ final class IdleCondition implements Condition {
 
   @Override
   public long awaitNanos(long nanos) throws InterruptedException {
-    Waiter self = enter();
+    Waiter self = new Waiter();
+    // Before the thread counts as idle: a caller that then expires all polls must find this one.
     if (nanos <= Polls.MAX_TIMEOUT_NANOS) {
       polls.waiting.add(self);
     }
+    enter(self);
     long remaining = nanos;
     try {
       while (!self.signalled && !self.expired && remaining > 0) {
@@ -117,11 +121,9 @@ final class IdleCondition implements Condition {
     throw new UnsupportedOperationException("wait for a duration");
   }
 
-  private Waiter enter() {
-    Waiter self = new Waiter();
+  private void enter(Waiter self) {
     waiters.add(self);
     work.setIdle(self.thread);
-    return self;
   }
 
   /// Signals another thread if the interrupted one was signalled: it may end without doing the work
