@@ -3,6 +3,7 @@ package io.binnacle.controllers.autoscaler;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.pod.Pods;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Custom resources stand for the APIs of metrics.
+@ResyncMayWrite("the controller polls, and reports a rescale's result in the next period")
 class AutoscalerControllerTest {
   private static final GroupVersionResource AUTOSCALERS =
       new GroupVersionResource("autoscaling", "v2", "horizontalpodautoscalers");

@@ -30,6 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.FUZZ)
 class RandomWorkloadsTest {
   private static final int OPERATIONS = TestRun.current().count(600, 20_000);
+
+  /// Each round ends at a quiet point, where a missed trigger shows.
+  private static final int ROUNDS = TestRun.current().count(2, 20);
+
   private static final int NODES = 3;
   private static final int MAX_WORKLOADS = 20;
   private static final GroupVersionResource DEPLOYMENTS = apps("deployments");
@@ -92,29 +96,37 @@ class RandomWorkloadsTest {
     }
     controllers.put("hollow-nodes", TestCluster.parse("count: " + NODES));
     try (TestCluster cluster = TestCluster.start(directory, controllers)) {
-      cluster.withoutWaiting(
-          () -> {
-            for (int i = 0; i < OPERATIONS; i++) {
-              operate(cluster);
-            }
-          });
-      for (Workload workload : workloads.values()) {
-        eventually(workload + " has its pods; seed " + seed, () -> isComplete(cluster, workload));
+      for (int round = 0; round < ROUNDS; round++) {
+        cluster.withoutWaiting(
+            () -> {
+              for (int i = 0; i < OPERATIONS / ROUNDS; i++) {
+                operate(cluster);
+              }
+            });
+        awaitSpecs(cluster);
+        assertQuiet(cluster);
+        cluster.assertResyncWritesNothing();
       }
-      int expected = workloads.values().stream().mapToInt(Workload::pods).sum();
-      eventually(
-          "there are no other pods; seed " + seed,
-          () -> cluster.list(Pods.RESOURCE).size() == expected);
-      eventually(
-          "no ReplicaSet has lost its Deployment; seed " + seed,
-          () ->
-              cluster.list(REPLICA_SETS).stream()
-                  .allMatch(
-                      set ->
-                          workloads.containsKey(
-                              OwnerReference.controllerOf(set).orElseThrow().name())));
-      assertQuiet(cluster);
+      assertThat(workloads).as("workloads that were left").isNotEmpty();
     }
+  }
+
+  private void awaitSpecs(TestCluster cluster) {
+    for (Workload workload : workloads.values()) {
+      eventually(workload + " has its pods; seed " + seed, () -> isComplete(cluster, workload));
+    }
+    int expected = workloads.values().stream().mapToInt(Workload::pods).sum();
+    eventually(
+        "there are no other pods; seed " + seed,
+        () -> cluster.list(Pods.RESOURCE).size() == expected);
+    eventually(
+        "no ReplicaSet has lost its Deployment; seed " + seed,
+        () ->
+            cluster.list(REPLICA_SETS).stream()
+                .allMatch(
+                    set ->
+                        workloads.containsKey(
+                            OwnerReference.controllerOf(set).orElseThrow().name())));
   }
 
   private void operate(TestCluster cluster) {
@@ -203,6 +215,5 @@ class RandomWorkloadsTest {
           resources.forEach(resource -> after.addAll(cluster.list(resource)));
           return before.equals(after);
         });
-    assertThat(workloads).as("workloads that were left").isNotEmpty();
   }
 }

@@ -51,6 +51,8 @@ import java.util.stream.Stream;
 /// Each request of a test waits until the controllers are idle. So the informers have everything
 /// that the test wrote before, and the test sees no half of a reconciliation, nor does one outlast
 /// its clean-up. What a controller has postponed is not awaited: see [#advance] and [#eventually].
+///
+/// At the end of each test, [MissedTriggerExtension] calls [#assertResyncWritesNothing].
 public final class TestCluster implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final List<String> ADMISSION =
@@ -60,6 +62,7 @@ public final class TestCluster implements AutoCloseable {
   private final BinnacleServer server;
   private final LoopbackClient client = new LoopbackClient(new NoCache());
   private final ControlledTime time = new ControlledTime(Duration.ZERO);
+  private final WriteRecorder writes = new WriteRecorder();
   private volatile boolean waitsForControllers = true;
 
   private TestCluster(Path directory, List<ExtensionChoice> controllers) throws Exception {
@@ -92,10 +95,11 @@ public final class TestCluster implements AutoCloseable {
                 time,
                 RequestInterceptor.NONE,
                 UnaryOperator.identity(),
-                UnaryOperator.identity(),
+                writes::observe,
                 /* listensAtStart= */ true,
                 /* runsNamespaceController= */ true));
     client.setPipeline(this::handle);
+    MissedTriggerExtension.started(this);
   }
 
   private static ExtensionChoice choice(ExtensionPoint<?> point, String name) {
@@ -152,6 +156,12 @@ public final class TestCluster implements AutoCloseable {
     } finally {
       waitsForControllers = true;
     }
+  }
+
+  /// Fails if the controllers, once idle, change an object when they reconcile everything again.
+  /// Then they have missed a trigger. Restarts the controllers, which lose their state in memory.
+  public void assertResyncWritesNothing() {
+    new ForcedResync(client, time, writes).assertWritesNothing();
   }
 
   /// Returns the time of the server, which is ahead of the system's after [#advance].
@@ -324,8 +334,10 @@ public final class TestCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    server.close();
-    plugins.close();
+    try (plugins;
+        server) {
+      MissedTriggerExtension.closing(this);
+    }
   }
 
   /// The client has no cache to read from.

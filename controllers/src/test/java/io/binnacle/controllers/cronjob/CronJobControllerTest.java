@@ -5,6 +5,7 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
@@ -138,6 +139,7 @@ class CronJobControllerTest {
   }
 
   @Test
+  @ResyncMayWrite("with a schedule of one second, the controller is never idle")
   void startsJobsByTheSchedule() {
     create("@every 1s", "");
     eventually("a Job exists", () -> !jobs().isEmpty());
@@ -186,6 +188,7 @@ class CronJobControllerTest {
   }
 
   @Test
+  @ResyncMayWrite("as upstream, the next reconciliation makes up for the time in the past")
   void newSchedulesAreNotValidForThePast() {
     create(yearly(0, 0), "timeZone: Asia/Tokyo\nsuspend: true");
     missMidnight();

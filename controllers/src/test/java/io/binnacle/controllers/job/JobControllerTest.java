@@ -4,6 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
@@ -178,6 +179,7 @@ class JobControllerTest {
   }
 
   @Test
+  @ResyncMayWrite("as upstream, the backoff is kept only in memory")
   void waitsBeforeItReplacesAFailedPod() {
     var _ = create("completions: 1");
     eventually("a pod runs", () -> status("active") == 1);

@@ -4,6 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
@@ -206,6 +207,7 @@ class SchedulerControllerTest {
   }
 
   @Test
+  @ResyncMayWrite("a retry during the preemption reports the terminating victim")
   void sparesPodsThatABudgetProtects() {
     for (String name : new String[] {"a", "b"}) {
       scheduling.createNode(name, "", "");

@@ -358,7 +358,8 @@ public final class ControlledTime implements ServerTime {
     advancedNanos = now + Math.max(0, moment - nanoTime());
   }
 
-  private Optional<Long> nextDue() {
+  /// Returns when postponed work is due next, as a value of [#nanoTime]; empty if there is none.
+  public Optional<Long> nextDue() {
     return timed.stream()
         .map(TimedWork::nextDue)
         .filter(OptionalLong::isPresent)
