@@ -37,7 +37,7 @@ public final class ControllerManager {
     this.dependencies = dependencies;
     this.leadership = leadership;
     this.informers = new SharedInformerFactory(dependencies.informerSource());
-    this.events = new EventRecorder(dependencies.time());
+    this.events = new EventRecorder(dependencies.time(), identity);
     for (EnabledController controller : controllers) {
       controllersByLease
           .computeIfAbsent(controller.leaseName(), _ -> new ArrayList<>())

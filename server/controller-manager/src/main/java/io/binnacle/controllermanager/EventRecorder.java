@@ -1,6 +1,7 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.controller.ActionEvent;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
@@ -17,17 +18,27 @@ final class EventRecorder {
   /// Something that happened to an object.
   record Occurrence(ObjectValue regarding, EventType type, String reason, String message) {}
 
-  EventRecorder(ServerTime time) {
-    this.writers = Stream.generate(() -> new EventWriter(time)).limit(WRITERS).toList();
+  /// @param server identifies this server in Events
+  EventRecorder(ServerTime time, String server) {
+    this.writers = Stream.generate(() -> new EventWriter(time, server)).limit(WRITERS).toList();
   }
 
   /// Queues an Event; drops it if the queue is full.
   ///
   /// @param component the name of the controller
   void record(ControllerClient client, String component, Occurrence occurrence) {
-    // All Events of an object have one writer, which counts repetitions.
-    int object = occurrence.regarding().text("metadata", "uid").orElse("").hashCode();
-    writers.get(Math.floorMod(object, WRITERS)).add(client, component, occurrence);
+    writerOf(occurrence.regarding()).add(client, component, occurrence);
+  }
+
+  /// Queues an Event of the `events.k8s.io` API; drops it if the queue is full.
+  void record(ControllerClient client, ActionEvent event) {
+    writerOf(event.regarding()).add(client, event);
+  }
+
+  /// All Events of an object have one writer, which counts repetitions.
+  private EventWriter writerOf(ObjectValue regarding) {
+    int hash = regarding.text("metadata", "uid").orElse("").hashCode();
+    return writers.get(Math.floorMod(hash, WRITERS));
   }
 
   /// Returns the writers, each of which needs a thread of its own.

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.controllermanager.EventRecorder.Occurrence;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ActionEvent;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Patch;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /// Writes queued Events one after the other, with the rules of client-go's `EventCorrelator`: a
 /// repetition raises the count of the first Event, and an object with too many Events gets no more
-/// for a while.
+/// for a while. [EventSeriesWriter] has the rules for the `events.k8s.io` API.
 final class EventWriter {
   private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
   private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
@@ -56,11 +57,20 @@ final class EventWriter {
   private final Condition added;
 
   /// The Events that wait to be written. Guarded by the lock.
-  private final Queue<PendingEvent> pending = new ArrayDeque<>();
+  private final Queue<QueuedWrite> pending = new ArrayDeque<>();
 
   private final Map<Repetition, WrittenEvent> written = new LruMap<>(MAX_REMEMBERED);
   private final Map<SimilarEvents, SimilarCount> similar = new LruMap<>(MAX_REMEMBERED);
   private final Map<EventSubject, Budget> budgets = new LruMap<>(MAX_REMEMBERED);
+
+  private final EventSeriesWriter series;
+
+  private record QueuedWrite(String component, String reason, Write write) {}
+
+  @FunctionalInterface
+  private interface Write {
+    void run() throws SpiException;
+  }
 
   private record PendingEvent(
       ControllerClient client, String component, Occurrence occurrence, Instant time) {}
@@ -82,7 +92,9 @@ final class EventWriter {
   /// How many more Events a controller can record about an object.
   private record Budget(double remaining, Instant last) {}
 
-  EventWriter(ServerTime time) {
+  /// @param server identifies this server in Events
+  EventWriter(ServerTime time, String server) {
+    this.series = new EventSeriesWriter(server);
     this.clock = time.clock();
     this.added = time.idleCondition(lock);
   }
@@ -91,15 +103,28 @@ final class EventWriter {
   ///
   /// @param component the name of the component that the Event shows
   void add(ControllerClient client, String component, Occurrence occurrence) {
+    PendingEvent event = new PendingEvent(client, component, occurrence, clock.instant());
+    enqueue(new QueuedWrite(component, occurrence.reason(), () -> write(event)));
+  }
+
+  /// Queues an Event of the `events.k8s.io` API; drops it if the queue is full.
+  void add(ControllerClient client, ActionEvent event) {
+    Instant time = clock.instant();
+    enqueue(
+        new QueuedWrite(
+            event.reportingController(), event.reason(), () -> series.write(client, event, time)));
+  }
+
+  private void enqueue(QueuedWrite write) {
     lock.lock();
     try {
       if (pending.size() == MAX_PENDING) {
         LOG.atDebug()
-            .addKeyValue("component", component)
+            .addKeyValue("component", write.component())
             .log("too many Events are queued; dropped one");
         return;
       }
-      pending.add(new PendingEvent(client, component, occurrence, clock.instant()));
+      pending.add(write);
       added.signal();
     } finally {
       lock.unlock();
@@ -109,24 +134,24 @@ final class EventWriter {
   /// Writes Events until interrupted.
   void run() throws InterruptedException {
     while (true) {
-      PendingEvent next = take();
+      QueuedWrite next = take();
       try {
-        write(next);
+        next.write().run();
       } catch (SpiException | RuntimeException e) {
         LOG.atDebug()
             .addKeyValue("component", next.component())
-            .addKeyValue("reason", next.occurrence().reason())
+            .addKeyValue("reason", next.reason())
             .addKeyValue("cause", e.toString())
             .log("cannot write an Event");
       }
     }
   }
 
-  private PendingEvent take() throws InterruptedException {
+  private QueuedWrite take() throws InterruptedException {
     lock.lockInterruptibly();
     try {
       while (true) {
-        PendingEvent next = pending.poll();
+        QueuedWrite next = pending.poll();
         if (next != null) {
           return next;
         }
@@ -233,7 +258,7 @@ final class EventWriter {
 
   /// Returns a unique name. It begins with the object's name unless that makes it invalid, for
   /// example too long.
-  private static String nameOf(String regarding, long nanos) {
+  static String nameOf(String regarding, long nanos) {
     String name = regarding + "." + Long.toHexString(nanos);
     return NameRules.dnsSubdomain(name).isEmpty() ? name : UUID.randomUUID().toString();
   }

@@ -2,6 +2,7 @@ package io.binnacle.controllermanager;
 
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ActionEvent;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
@@ -153,6 +154,11 @@ final class RecordingClient implements ControllerClient {
   public void recordEvent(ObjectValue regarding, EventType type, String reason, String message) {
     events.record(
         requests, component, new EventRecorder.Occurrence(regarding, type, reason, message));
+  }
+
+  @Override
+  public void recordEvent(ActionEvent event) {
+    events.record(requests, event);
   }
 
   @Override

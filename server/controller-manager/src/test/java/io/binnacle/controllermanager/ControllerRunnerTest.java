@@ -48,7 +48,7 @@ class ControllerRunnerTest {
         enabled,
         dependencies,
         new SharedInformerFactory(dependencies.informerSource()),
-        new EventRecorder(dependencies.time()));
+        new EventRecorder(dependencies.time(), "here"));
   }
 
   private static Thread run(ControllerRunner running) {

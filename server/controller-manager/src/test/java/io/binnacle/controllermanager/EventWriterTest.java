@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class EventWriterTest {
   private final WrittenObjects client = new WrittenObjects();
-  private final EventWriter writer = new EventWriter(ServerTime.system());
+  private final EventWriter writer = new EventWriter(ServerTime.system(), "here");
   private Thread thread;
 
   @BeforeEach

@@ -115,6 +115,15 @@ public interface ControllerClient extends ObjectReader {
   /// @since 1.2
   default void recordEvent(ObjectValue regarding, EventType type, String reason, String message) {}
 
+  /// Records an Event through the `events.k8s.io` API, for which the controller needs permission.
+  /// Returns at once; an Event that cannot be written is lost. Repetitions within six minutes of
+  /// each other form a `series`.
+  ///
+  /// @since 1.3
+  default void recordEvent(ActionEvent event) {
+    recordEvent(event.regarding(), event.type(), event.reason(), event.note());
+  }
+
   /// A request that the API server refused.
   final class ApiFailure extends SpiException {
     private final Status status;
