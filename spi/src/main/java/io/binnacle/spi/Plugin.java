@@ -6,6 +6,7 @@ import io.binnacle.spi.authentication.AuthenticatorFactory;
 import io.binnacle.spi.authorization.AuthorizerFactory;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.encryption.KeyManagementFactory;
+import io.binnacle.spi.scheduler.SchedulerPluginFactory;
 import io.binnacle.spi.storage.StorageFactory;
 import java.util.List;
 
@@ -55,6 +56,13 @@ public interface Plugin {
   }
 
   default List<ControllerFactory<?>> controllers() {
+    return List.of();
+  }
+
+  /// Returns the filter and score plugins for the scheduler.
+  ///
+  /// @since 1.3
+  default List<SchedulerPluginFactory<?>> schedulerPlugins() {
     return List.of();
   }
 }

@@ -11,7 +11,10 @@ import io.binnacle.spi.expression.DeviceSelector;
 import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.webhook.ClientTlsSettings;
+import io.binnacle.spi.webhook.JsonClient;
 import io.binnacle.spi.webhook.ReviewClient;
 import io.binnacle.spi.webhook.WebhookClient;
 import java.nio.file.Path;
@@ -147,6 +150,15 @@ public interface PluginContext {
     return reviewClient(kubeconfig);
   }
 
+  /// Returns a client that posts JSON to any URL. Opens no connection.
+  ///
+  /// @throws SpiException when a certificate or the key cannot be used
+  /// @throws UnsupportedOperationException when no API server runs
+  /// @since 1.3
+  default JsonClient jsonClient(ClientTlsSettings tls) throws SpiException {
+    throw new UnsupportedOperationException("no API server is available in this context");
+  }
+
   /// Compiles the `matchConditions` of a webhook, for admission plugins. A condition that does not
   /// compile fails when it is evaluated.
   ///
@@ -176,8 +188,16 @@ public interface PluginContext {
     throw new UnsupportedOperationException("no API server is available in this context");
   }
 
-  /// Returns the informer of a resource, for controllers. While the resource is not served, it has
-  /// no objects.
+  /// Returns the installed filter and score plugins, for a controller that schedules pods.
+  ///
+  /// @throws UnsupportedOperationException for extensions that are not controllers
+  /// @since 1.3
+  default SchedulerPluginRegistry schedulerPlugins() {
+    throw new UnsupportedOperationException("only controllers can create scheduler plugins");
+  }
+
+  /// Returns the informer of a resource, for controllers and scheduler plugins. While the resource
+  /// is not served, it has no objects.
   ///
   /// @throws UnsupportedOperationException for other extensions
   /// @since 1.2

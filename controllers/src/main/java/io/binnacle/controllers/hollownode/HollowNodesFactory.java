@@ -44,7 +44,7 @@ final class HollowNodesFactory implements ControllerFactory<HollowNodesSettings>
 
   /// Reports mistakes only, since the rest of the server works without hollow nodes.
   @Override
-  public ConfigurationReport check(HollowNodesSettings settings) {
+  public ConfigurationReport check(HollowNodesSettings settings, PluginContext context) {
     return new ConfigurationReport(
         Stream.concat(errors(settings).stream(), nodeErrors(settings).stream())
             .map(error -> "controllers." + NAME + "." + error)

@@ -7,12 +7,14 @@ import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
+import io.binnacle.controllers.scheduler.framework.Extenders;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
@@ -28,29 +30,30 @@ import java.util.stream.Collectors;
 /// Applies changes of objects to the [Cluster] and the [SchedulingQueue], and retries the pods that
 /// may be schedulable after them. Not thread-safe.
 ///
+/// @param readsWholePods whether [Profile#readsWholePods] is true for any profile
 /// @param binding the pods whose binding to a node is being written, by their uids
 /// @param wakeUps receives the keys of pods, each of which wakes a worker
 record ClusterUpdates(
     Map<String, Profile> profiles,
+    boolean readsWholePods,
     Cluster cluster,
     SchedulingQueue queue,
     Map<String, QueuedPod> binding,
     ReconcileQueue wakeUps,
     Clock clock) {
-  private static final String PODS = "pods";
-  private static final String NODES = "nodes";
+  static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
 
   static boolean isPodOrNode(ObjectChange change) {
-    String resource = change.resource().resource();
-    return resource.equals(PODS) || resource.equals(NODES);
+    return change.resource().equals(Pods.RESOURCE) || change.resource().equals(NODES);
   }
 
   void apply(ObjectChange change) {
-    switch (change.resource().resource()) {
-      case PODS -> applyPod(change);
-      case NODES -> applyNode(change);
-      default ->
-          retry(new ClusterChange.OfObject(change.resource(), change.before(), change.after()));
+    if (change.resource().equals(Pods.RESOURCE)) {
+      applyPod(change);
+    } else if (change.resource().equals(NODES)) {
+      applyNode(change);
+    } else {
+      retry(new ClusterChange.OfObject(change.resource(), change.before(), change.after()));
     }
   }
 
@@ -119,6 +122,9 @@ record ClusterUpdates(
     cluster.put(pod);
     if (before.isEmpty() || affectsOthers(before.get(), pod)) {
       retry(new ClusterChange.OfPod(before, Optional.of(pod)));
+    } else if (readsWholePods) {
+      ClusterChange change = new ClusterChange.OfPod(before, Optional.of(pod));
+      retryIf(queued -> isHelpedBy(change, queued, SchedulingPlugin::readsWholePods));
     }
   }
 
@@ -139,10 +145,12 @@ record ClusterUpdates(
       return;
     }
     Optional<PodInfo> before = queue.find(pod.uid()).map(QueuedPod::pod);
+    String nominatedBefore = before.map(PodInfo::nominatedNode).orElse("");
+    if (!nominatedBefore.isEmpty() && !nominatedBefore.equals(pod.nominatedNode())) {
+      endNomination(pod.uid());
+    }
     if (!pod.nominatedNode().isEmpty()) {
       cluster.nominations().put(pod, pod.nominatedNode());
-    } else if (before.filter(old -> !old.nominatedNode().isEmpty()).isPresent()) {
-      endNomination(pod.uid());
     }
     if (before.isEmpty()) {
       boolean isGated = !pod.object().objects("spec", "schedulingGates").isEmpty();
@@ -151,8 +159,14 @@ record ClusterUpdates(
       }
     } else {
       queue.update(pod);
+      ClusterChange change = new ClusterChange.OfPod(before, Optional.of(pod));
       if (mayBeSchedulable(before.get(), pod)) {
-        retry(new ClusterChange.OfPod(before, Optional.of(pod)));
+        retry(change);
+      } else if (readsWholePods && isEdited(before.get(), pod)) {
+        retryIf(
+            queued ->
+                queued.pod().isSame(pod)
+                    && isHelpedBy(change, queued, SchedulingPlugin::readsWholePods));
       }
     }
   }
@@ -162,6 +176,15 @@ record ClusterUpdates(
     return affectsOthers(before, after)
         || !before.tolerations().equals(after.tolerations())
         || !createdClaims(before).equals(createdClaims(after));
+  }
+
+  /// The status does not count: the scheduler's own report of a failure must not cause a retry.
+  private static boolean isEdited(PodInfo before, PodInfo after) {
+    return !before.object().at("spec").equals(after.object().at("spec"))
+        || !before
+            .object()
+            .at("metadata", "annotations")
+            .equals(after.object().at("metadata", "annotations"));
   }
 
   /// Returns the ResourceClaims that were created for a pod from templates.
@@ -179,7 +202,7 @@ record ClusterUpdates(
 
   /// Retries the pods that may be schedulable after a change.
   private void retry(ClusterChange change) {
-    retryIf(queued -> mayBeSchedulableAfter(change, queued));
+    retryIf(queued -> queued.rejectedBy().isEmpty() || isHelpedBy(change, queued, _ -> true));
   }
 
   private void retryIf(Predicate<QueuedPod> condition) {
@@ -188,14 +211,20 @@ record ClusterUpdates(
     }
   }
 
-  private boolean mayBeSchedulableAfter(ClusterChange change, QueuedPod queued) {
+  /// Whether an extender or plugin that has rejected a pod may accept it after a change.
+  ///
+  /// @param isConcerned selects the plugins for which the change matters
+  private boolean isHelpedBy(
+      ClusterChange change, QueuedPod queued, Predicate<SchedulingPlugin> isConcerned) {
     Set<String> rejectedBy = queued.rejectedBy();
-    if (rejectedBy.isEmpty()) {
+    // An extender cannot tell the scheduler which changes matter to it.
+    if (rejectedBy.contains(Extenders.NAME) && !change.isHeartbeat()) {
       return true;
     }
     Profile profile = Objects.requireNonNull(profiles.get(queued.pod().schedulerName()));
     for (SchedulingPlugin plugin : profile.filters()) {
       if (rejectedBy.contains(plugin.name())
+          && isConcerned.test(plugin)
           && plugin.mayBeSchedulableAfter(queued.pod(), change)) {
         return true;
       }

@@ -6,7 +6,6 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -43,10 +42,6 @@ record Evictions(PodStatusWriter statuses, ControllerClient client) {
       }
       throw e;
     }
-    client.recordEvent(
-        victim.objectWithType(),
-        EventType.NORMAL,
-        "Preempted",
-        "Preempted by pod " + preemptor.uid() + " on node " + step.node());
+    client.recordEvent(SchedulerEvents.preempted(victim, preemptor, step.node()));
   }
 }

@@ -12,6 +12,7 @@ import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.framework.Victims;
+import io.binnacle.controllers.scheduler.queue.Backoff;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
@@ -32,7 +33,8 @@ import java.util.random.RandomGenerator;
 /// Decides in memory which pod gets which node. Thread-safe: it schedules one pod at a time.
 ///
 /// Changes of objects are only queued when they happen, and applied before the next pod is
-/// scheduled.
+/// scheduled. As in kube-scheduler, no other pod is scheduled while an extender is called for one;
+/// only bindings run in parallel.
 final class Scheduler {
   /// The key that wakes a worker when a retry or a timeout is due. The key of a pod would not do:
   /// any change of the pod, such as the report of its failure, cancels the delay of that key.
@@ -49,7 +51,7 @@ final class Scheduler {
   private final ReentrantLock lock = new ReentrantLock();
 
   private final Cluster cluster = new Cluster();
-  private final SchedulingQueue queue = new SchedulingQueue();
+  private final SchedulingQueue queue;
   private final NodeSearch search;
 
   /// The pods whose binding is being written, by their uids. The cluster contains them already.
@@ -61,12 +63,19 @@ final class Scheduler {
   /// @param profiles by their `schedulerName`
   /// @param wakeUps receives the keys of pods, each of which wakes a worker
   Scheduler(
-      Map<String, Profile> profiles, Clock clock, RandomGenerator random, ReconcileQueue wakeUps) {
+      Map<String, Profile> profiles,
+      Backoff backoff,
+      Clock clock,
+      RandomGenerator random,
+      ReconcileQueue wakeUps) {
     this.profiles = Map.copyOf(profiles);
     this.clock = clock;
     this.wakeUps = wakeUps;
+    this.queue = new SchedulingQueue(backoff);
     this.search = new NodeSearch(cluster, random);
-    this.updates = new ClusterUpdates(this.profiles, cluster, queue, binding, wakeUps, clock);
+    boolean readsWholePods = profiles.values().stream().anyMatch(Profile::readsWholePods);
+    this.updates =
+        new ClusterUpdates(this.profiles, readsWholePods, cluster, queue, binding, wakeUps, clock);
   }
 
   /// Queues a change. Never blocks.
@@ -107,7 +116,7 @@ final class Scheduler {
   private boolean keepIfGated(QueuedPod queued) {
     for (SchedulingPlugin plugin : profileOf(queued).filters()) {
       if (plugin.gates(queued.pod())) {
-        queue.addUnschedulable(queued, Set.of(plugin.name()));
+        queue.addUnschedulable(queued, Set.of(plugin.name()), clock.instant());
         updateWaitsForChanges();
         return true;
       }
@@ -115,7 +124,7 @@ final class Scheduler {
     return false;
   }
 
-  private Profile profileOf(QueuedPod queued) {
+  Profile profileOf(QueuedPod queued) {
     return Objects.requireNonNull(profiles.get(queued.pod().schedulerName()));
   }
 
@@ -135,10 +144,11 @@ final class Scheduler {
       isDecided = true;
       return step;
     } catch (SchedulingException e) {
+      updates.endNomination(queued.pod().uid());
       return new Step.ReportError(queued, String.valueOf(e.getMessage()));
     } finally {
       if (!isDecided) {
-        retryLater(queued);
+        retryLater(queued.with(queued.pod().withNominatedNode("")));
       }
     }
   }
@@ -169,12 +179,15 @@ final class Scheduler {
     String message = failure.diagnosis().message();
     List<String> reasons = new ArrayList<>();
     List<ApiWrite> writes = new ArrayList<>();
-    boolean endsNomination = cluster.size() == 0;
+    boolean endsNomination = cluster.size() == 0 || profile.postFilters().isEmpty();
     if (cluster.size() > 0) {
       for (PostFilter plugin : profile.postFilters()) {
         switch (plugin.postFilter(queued.pod(), failure, cluster)) {
-          case PostFilter.Result.Preempts(Victims victims) -> {
-            return preempt(queued, failure, victims);
+          case PostFilter.Result.Preempts(List<Victims> candidates) -> {
+            Optional<Victims> victims = selectVictims(queued.pod(), candidates, profile, reasons);
+            if (victims.isPresent()) {
+              return preempt(queued, failure, victims.get());
+            }
           }
           case PostFilter.Result.Frees(String reason, ApiWrite write) -> {
             reasons.add(reason);
@@ -193,12 +206,31 @@ final class Scheduler {
     }
     queue.addUnschedulable(
         endsNomination ? queued.with(pod.withNominatedNode("")) : queued,
-        failure.diagnosis().plugins());
+        failure.diagnosis().plugins(),
+        clock.instant());
     return new Step.ReportUnschedulable(
         queued,
         reasons.isEmpty() ? message : message + " " + String.join(", ", reasons),
         endsNomination,
         List.copyOf(writes));
+  }
+
+  /// Returns the victims that matter least among those that the extenders accept.
+  ///
+  /// @param reasons the reasons for the pod's message, which are updated if there are no victims
+  private Optional<Victims> selectVictims(
+      PodInfo pod, List<Victims> candidates, Profile profile, List<String> reasons) {
+    try {
+      List<Victims> accepted = profile.extenders().preempt(pod, candidates, cluster);
+      if (accepted.isEmpty()) {
+        reasons.add("preemption: no candidate node for preemption");
+      }
+      return accepted.stream().min(Victims.LEAST_IMPORTANT_FIRST);
+    } catch (SchedulingException e) {
+      reasons.clear(); // kube-scheduler reports only the error.
+      reasons.add("preemption: " + e.getMessage());
+      return Optional.empty();
+    }
   }
 
   private Step preempt(QueuedPod queued, Decision.Unschedulable failure, Victims victims) {
@@ -208,8 +240,11 @@ final class Scheduler {
             cluster.nominations().on(victims.node()).stream()
                 .filter(nominated -> nominated.priority() < pod.priority())
                 .toList());
+    if (!queued.pod().nominatedNode().equals(victims.node())) {
+      updates.endNomination(pod.uid());
+    }
     cluster.nominations().put(pod, victims.node());
-    queue.addUnschedulable(queued.with(pod), failure.diagnosis().plugins());
+    queue.addUnschedulable(queued.with(pod), failure.diagnosis().plugins(), clock.instant());
     // If the pod was tried before all victims are being deleted, it would preempt more pods.
     queue.hold(pod.uid());
     List<PodInfo> evicted = new ArrayList<>();
@@ -227,7 +262,7 @@ final class Scheduler {
   }
 
   private void retryLater(QueuedPod queued) {
-    wakeAt(queue.addFailed(queued));
+    wakeAt(queue.addFailed(queued, clock.instant()));
   }
 
   private void setTimer() {

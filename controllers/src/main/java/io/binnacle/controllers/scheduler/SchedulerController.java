@@ -4,8 +4,11 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.devices.DynamicResources;
 import io.binnacle.controllers.scheduler.framework.Profile;
+import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.plugins.InterPodAffinity;
+import io.binnacle.controllers.scheduler.queue.Backoff;
 import io.binnacle.controllers.scheduler.volumes.VolumeObjects;
+import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -18,33 +21,40 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Assigns pods to nodes.
 ///
 /// A key only wakes a worker, which then schedules the waiting pod with the highest priority. The
 /// workers choose nodes one after the other, and write the bindings in parallel.
-final class SchedulerController implements Controller {
+final class SchedulerController implements Controller, Lifecycle {
   private static final int WORKERS = 32;
 
   /// The key for changes after which waiting pods may be schedulable.
   private static final ObjectKey CHANGES = new ObjectKey("", "changes");
 
-  private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
-
   private final Map<String, Profile> profiles;
+  private final List<SchedulingPlugin> plugins;
+  private final Backoff backoff;
   private final Clock clock;
   private final RandomGenerator random;
   private final StepExecution execution;
+  private final Deque<Lifecycle> started = new ArrayDeque<>();
   private Optional<Scheduler> scheduler = Optional.empty();
 
   /// @param profiles by their `schedulerName`
-  SchedulerController(Map<String, Profile> profiles, PluginContext context) {
+  SchedulerController(Map<String, Profile> profiles, Backoff backoff, PluginContext context) {
     this.profiles = Map.copyOf(profiles);
+    this.plugins = profiles.values().stream().flatMap(Profile::plugins).distinct().toList();
+    this.backoff = backoff;
     this.clock = context.clock();
     this.random = context.random();
     this.execution = new StepExecution(new PodStatusWriter(clock));
@@ -57,7 +67,24 @@ final class SchedulerController implements Controller {
 
   @Override
   public void setQueue(ReconcileQueue queue) {
-    scheduler = Optional.of(new Scheduler(profiles, clock, random, queue));
+    scheduler = Optional.of(new Scheduler(profiles, backoff, clock, random, queue));
+  }
+
+  @Override
+  public void start() throws SpiException {
+    for (SchedulingPlugin plugin : plugins) {
+      if (plugin instanceof Lifecycle lifecycle) {
+        started.push(lifecycle);
+        lifecycle.start();
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    while (!started.isEmpty()) {
+      started.pop().close();
+    }
   }
 
   private Scheduler scheduler() {
@@ -68,10 +95,12 @@ final class SchedulerController implements Controller {
   public List<ChangeTrigger> changeTriggers() {
     List<ChangeTrigger> triggers = new ArrayList<>();
     triggers.add(new ChangeTrigger(Pods.RESOURCE, this::podChanged));
-    List<GroupVersionResource> others = new ArrayList<>(VolumeObjects.RESOURCES);
+    Set<GroupVersionResource> others = new LinkedHashSet<>(VolumeObjects.RESOURCES);
     others.addAll(DynamicResources.RESOURCES);
-    others.add(NODES);
+    others.add(ClusterUpdates.NODES);
     others.add(InterPodAffinity.NAMESPACES);
+    plugins.forEach(plugin -> others.addAll(plugin.watchedResources()));
+    others.remove(Pods.RESOURCE);
     for (GroupVersionResource resource : others) {
       triggers.add(
           new ChangeTrigger(resource, (before, after) -> changed(resource, before, after)));

@@ -1,7 +1,9 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.controllers.scheduler.configuration.ExtensionServices;
 import io.binnacle.controllers.scheduler.configuration.Profiles;
 import io.binnacle.controllers.scheduler.configuration.SchedulerConfigurationFile;
+import io.binnacle.controllers.scheduler.queue.Backoff;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
@@ -36,25 +38,31 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
   }
 
   @Override
-  public ConfigurationReport check(Settings settings) throws SpiException {
+  public ConfigurationReport check(Settings settings, PluginContext context) throws SpiException {
     if (settings.config().isEmpty()) {
       return ConfigurationReport.EMPTY;
     }
-    SchedulerConfigurationFile file = SchedulerConfigurationFile.read(settings.config().get());
+    SchedulerConfigurationFile file =
+        SchedulerConfigurationFile.read(settings.config().get(), ExtensionServices.of(context));
     checkedFiles.put(settings.config().get(), file.content());
     return file.report();
   }
 
-  private ObjectValue contentOf(Path file) throws SpiException {
+  private ObjectValue contentOf(Path file, PluginContext context) throws SpiException {
     ObjectValue checked = checkedFiles.get(file);
-    return checked == null ? SchedulerConfigurationFile.read(file).content() : checked;
+    return checked == null
+        ? SchedulerConfigurationFile.read(file, ExtensionServices.of(context)).content()
+        : checked;
   }
 
   @Override
   public Controller create(Settings settings, PluginContext context) throws SpiException {
     ObjectValue configuration =
-        settings.config().isPresent() ? contentOf(settings.config().get()) : ObjectValue.empty();
-    return new SchedulerController(Profiles.of(configuration, context), context);
+        settings.config().isPresent()
+            ? contentOf(settings.config().get(), context)
+            : ObjectValue.empty();
+    return new SchedulerController(
+        Profiles.of(configuration, context), Backoff.of(configuration), context);
   }
 
   @Override

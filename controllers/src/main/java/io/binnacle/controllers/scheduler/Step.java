@@ -30,7 +30,7 @@ sealed interface Step {
       QueuedPod queued, String message, boolean endsNomination, List<ApiWrite> writes)
       implements Step {}
 
-  /// Report that a plugin could not judge the pod.
+  /// Report that a plugin or extender could not judge the pod, and clear its nominated node.
   record ReportError(QueuedPod queued, String message) implements Step {}
 
   /// Evict other pods, so that the pod gets their node.

@@ -3,19 +3,21 @@ package io.binnacle.controllers.scheduler;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ApiWrite;
+import io.binnacle.controllers.scheduler.framework.Extenders;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.PreBind.Progress;
+import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Carries out the steps that the [Scheduler] returns: writes bindings, statuses and Events.
 record StepExecution(PodStatusWriter statuses) {
-  /// The longest message that an Event may have.
-  private static final int MAX_NOTE_LENGTH = 1024;
+  private static final Logger LOG = LoggerFactory.getLogger(StepExecution.class);
 
   void run(Step step, Scheduler scheduler, ControllerClient client)
       throws SpiException, InterruptedException {
@@ -23,8 +25,7 @@ record StepExecution(PodStatusWriter statuses) {
       case Step.Bind bind -> bind(bind, scheduler, client);
       case Step.ReportUnschedulable report -> reportUnschedulable(report, client);
       case Step.ReportError(QueuedPod queued, String message) ->
-          reportFailure(
-              queued.pod(), "SchedulerError", message, queued.pod().nominatedNode(), client);
+          reportFailure(queued.pod(), "SchedulerError", message, "", client);
       case Step.Preempt preempt -> preempt(preempt, scheduler, client);
     }
   }
@@ -53,7 +54,7 @@ record StepExecution(PodStatusWriter statuses) {
         progress = new Progress.Failed("binding volumes: context deadline exceeded");
       }
       if (progress instanceof Progress.Done) {
-        progress = assign(pod, step.node(), client);
+        progress = assign(pod, step.node(), scheduler.profileOf(step.queued()).extenders(), client);
       }
       if (progress instanceof Progress.Failed) {
         for (PreBind work : step.work()) {
@@ -62,6 +63,7 @@ record StepExecution(PodStatusWriter statuses) {
       }
     } finally {
       if (progress instanceof Progress.Done) {
+        client.recordEvent(SchedulerEvents.scheduled(pod, step.node()));
         scheduler.finishBinding(step);
       } else if (progress instanceof Progress.Failed(String message)
           && scheduler.requeueAfterFailedBinding(step)) {
@@ -70,19 +72,12 @@ record StepExecution(PodStatusWriter statuses) {
         reportFailure(nominated, "SchedulerError", message, "", client);
       }
     }
-    if (progress instanceof Progress.Done) {
-      client.recordEvent(
-          pod.objectWithType(),
-          EventType.NORMAL,
-          "Scheduled",
-          "Successfully assigned " + pod.key() + " to " + step.node());
-    }
   }
 
   /// Does the work of `PreBind` plugins.
   private Progress runPreBind(Step.Bind step, ControllerClient client) throws SpiException {
     if (!step.work().isEmpty() && !step.isResumed()) {
-      statuses.nominate(step.queued().pod(), step.node(), client);
+      announceNode(step, client);
     }
     for (PreBind work : step.work()) {
       String prefix = "running PreBind plugin \"" + work.plugin() + "\": ";
@@ -101,10 +96,27 @@ record StepExecution(PodStatusWriter statuses) {
     return new Progress.Done();
   }
 
-  private static Progress assign(PodInfo pod, String node, ControllerClient client) {
+  /// Writes `nominatedNodeName`. It only informs other components, so binding continues without it.
+  private void announceNode(Step.Bind step, ControllerClient client) {
     try {
-      var _ = client.create(Pods.RESOURCE, pod.key(), "binding", binding(pod, node));
+      statuses.nominate(step.queued().pod(), step.node(), client);
+    } catch (ApiFailure e) {
+      LOG.atWarn()
+          .addKeyValue("pod", step.queued().pod().key())
+          .addKeyValue("cause", e.getMessage())
+          .log("cannot set the nominated node of a pod; binding the pod anyway");
+    }
+  }
+
+  private static Progress assign(
+      PodInfo pod, String node, Extenders extenders, ControllerClient client) {
+    try {
+      if (!extenders.bind(pod, node)) {
+        var _ = client.create(Pods.RESOURCE, pod.key(), "binding", binding(pod, node));
+      }
       return new Progress.Done();
+    } catch (SchedulingException e) {
+      return new Progress.Failed(String.valueOf(e.getMessage()));
     } catch (ApiFailure e) {
       return new Progress.Failed("running Bind plugin \"DefaultBinder\": " + e.getMessage());
     }
@@ -129,15 +141,8 @@ record StepExecution(PodStatusWriter statuses) {
   private void reportFailure(
       PodInfo pod, String reason, String message, String nominatedNode, ControllerClient client)
       throws SpiException {
-    client.recordEvent(
-        pod.objectWithType(), EventType.WARNING, "FailedScheduling", truncated(message));
+    client.recordEvent(SchedulerEvents.failedScheduling(pod, message));
     statuses.markUnscheduled(pod, reason, message, nominatedNode, client);
-  }
-
-  private static String truncated(String message) {
-    return message.length() <= MAX_NOTE_LENGTH
-        ? message
-        : message.substring(0, MAX_NOTE_LENGTH - 4) + " ...";
   }
 
   private void preempt(Step.Preempt step, Scheduler scheduler, ControllerClient client)

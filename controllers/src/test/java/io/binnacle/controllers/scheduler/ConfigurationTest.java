@@ -46,6 +46,8 @@ class ConfigurationTest {
       scheduling.awaitNode("spread", "b");
       scheduling.createPod("packed", "500m", "schedulerName: packing");
       scheduling.awaitNode("packed", "a");
+      assertThat(scheduling.event("packed", "Scheduled").text("reportingComponent"))
+          .contains("packing");
 
       scheduling.createNode("tainted", "", "taints: [{key: own, effect: NoSchedule}]");
       String ofTainted = "nodeSelector: {kubernetes.io/hostname: tainted}";
@@ -69,10 +71,10 @@ class ConfigurationTest {
             """
             apiVersion: kubescheduler.config.k8s.io/v1
             kind: KubeSchedulerConfiguration
-            extenders: [{filterVerb: filter}]
+            extenders: [{prioritizeVerb: prioritize}]
             """);
     ObjectValue settings = ObjectValue.of("config", Value.of(file.toString()));
     assertThatThrownBy(() -> TestCluster.start(directory, Map.of("scheduler", settings)).close())
-        .hasMessageContaining(file + ":3: extenders: scheduler extenders are not supported");
+        .hasMessageContaining(file + ":3: extenders[0].weight: Invalid value: 0");
   }
 }

@@ -56,11 +56,17 @@ class SchedulerControllerTest {
     scheduling.createPod("first", "1500m", "");
     scheduling.awaitNode("first", "a");
     scheduling.awaitEvent("first", "Scheduled", "Successfully assigned default/first to a");
+    ObjectValue scheduled = scheduling.event("first", "Scheduled");
+    assertThat(scheduled.text("action")).contains("Binding");
+    assertThat(scheduled.text("eventTime")).isPresent();
+    assertThat(scheduled.text("source", "component")).isEmpty();
     assertThat(Conditions.isTrue(scheduling.pod("first"), "PodScheduled")).isTrue();
 
     scheduling.createPod("second", "1", "");
     scheduling.awaitMessage("second", NO_CPU);
     scheduling.awaitEvent("second", "FailedScheduling", NO_CPU);
+    assertThat(scheduling.event("second", "FailedScheduling").text("action"))
+        .contains("Scheduling");
     String version = version("second");
     cluster.runPod("first");
     remains("nothing is written", () -> version("second").equals(version));
@@ -169,6 +175,9 @@ class SchedulerControllerTest {
     assertThat(high.text("status", "nominatedNodeName")).contains("a");
     scheduling.awaitEvent(
         "low", "Preempted", "Preempted by pod " + ObjectMeta.uid(high) + " on node a");
+    ObjectValue preempted = scheduling.event("low", "Preempted");
+    assertThat(preempted.text("action")).contains("Preempting");
+    assertThat(preempted.text("related", "uid")).contains(ObjectMeta.uid(high));
     scheduling.createPod("late", "1500m", "");
     scheduling.awaitMessage("late", NO_CPU);
 
@@ -189,6 +198,17 @@ class SchedulerControllerTest {
     scheduling.createPod("small", "400m", "");
     scheduling.awaitMessage("small", NO_CPU);
     cluster.delete(Pods.RESOURCE, "high", "gracePeriodSeconds: 0");
+    scheduling.awaitNode("small", "a");
+  }
+
+  @Test
+  void givesTheRoomOfANominatedPodToOthersWhenItsNominationMoves() {
+    scheduling.createNode("a", "", "");
+    scheduling.createPod("high", "1500m", "priorityClassName: polite\n  nodeSelector: {disk: ssd}");
+    var _ = cluster.patch(Pods.RESOURCE, "high", "status", "status: {nominatedNodeName: a}");
+    scheduling.createPod("small", "1", "");
+    scheduling.awaitMessage("small", NO_CPU);
+    var _ = cluster.patch(Pods.RESOURCE, "high", "status", "status: {nominatedNodeName: b}");
     scheduling.awaitNode("small", "a");
   }
 

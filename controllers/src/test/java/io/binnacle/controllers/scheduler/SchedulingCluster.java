@@ -90,6 +90,19 @@ record SchedulingCluster(TestCluster cluster) {
         .flatMap(condition -> condition.text("message"));
   }
 
+  /// Waits for an Event of a pod, and returns it in the core API's form.
+  ObjectValue event(String pod, String reason) {
+    eventually(pod + " has the Event " + reason, () -> findEvent(pod, reason).isPresent());
+    return findEvent(pod, reason).orElseThrow();
+  }
+
+  private Optional<ObjectValue> findEvent(String pod, String reason) {
+    return cluster.list(EVENTS).stream()
+        .filter(event -> event.hasTextAt(pod, "involvedObject", "name"))
+        .filter(event -> event.hasTextAt(reason, "reason"))
+        .findFirst();
+  }
+
   void awaitEvent(String pod, String reason, String message) {
     eventually(
         "an Event of " + pod + " says: " + message,
@@ -97,9 +110,7 @@ record SchedulingCluster(TestCluster cluster) {
             cluster.list(EVENTS).stream()
                 .filter(event -> event.text("involvedObject", "name").equals(Optional.of(pod)))
                 .filter(event -> event.text("reason").equals(Optional.of(reason)))
-                .filter(
-                    event ->
-                        event.text("source", "component").equals(Optional.of("default-scheduler")))
+                .filter(event -> event.hasTextAt("default-scheduler", "reportingComponent"))
                 .anyMatch(event -> event.text("message").equals(Optional.of(message))));
   }
 }

@@ -125,7 +125,7 @@ class PublishedNamesTest {
   private void pluginKeys() throws Exception {
     try (PluginRegistry plugins =
         PluginRegistry.load(PublishedNamesTest.class.getClassLoader(), Optional.empty())) {
-      for (ExtensionPoint<?> point : ExtensionPoint.ALL) {
+      for (ExtensionPoint<?> point : ExtensionPoint.WITH_SECTION) {
         for (String name : plugins.names(point)) {
           String section = point.key() + "." + name;
           names.add("plugin " + section);

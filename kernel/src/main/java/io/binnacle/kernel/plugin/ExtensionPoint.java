@@ -8,9 +8,11 @@ import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.encryption.KeyManagement;
+import io.binnacle.spi.scheduler.SchedulerPlugin;
 import io.binnacle.spi.storage.StorageBackend;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// A kind of extension that plugins can provide, such as stores or authorizers.
 ///
@@ -43,9 +45,17 @@ public record ExtensionPoint<T>(
   public static final ExtensionPoint<Controller> CONTROLLERS =
       new ExtensionPoint<>("controllers", "controller", Controller.class, Plugin::controllers);
 
+  public static final ExtensionPoint<SchedulerPlugin> SCHEDULING =
+      new ExtensionPoint<>(
+          "scheduling", "scheduler plugin", SchedulerPlugin.class, Plugin::schedulerPlugins);
+
+  /// The extension points that have a section in the configuration file.
+  public static final List<ExtensionPoint<?>> WITH_SECTION =
+      List.of(ENCRYPTION, STORAGE, AUDIT, AUTHORIZATION, AUTHENTICATION, ADMISSION, CONTROLLERS);
+
   /// Every extension point, in the order in which a server creates the extensions.
   public static final List<ExtensionPoint<?>> ALL =
-      List.of(ENCRYPTION, STORAGE, AUDIT, AUTHORIZATION, AUTHENTICATION, ADMISSION, CONTROLLERS);
+      Stream.concat(WITH_SECTION.stream(), Stream.of(SCHEDULING)).toList();
 
   @Override
   public String toString() {

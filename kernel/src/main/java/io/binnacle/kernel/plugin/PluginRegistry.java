@@ -143,21 +143,28 @@ public final class PluginRegistry implements AutoCloseable {
   /// Lets the factory of a controller check its configuration.
   ///
   /// @throws SpiException when the server must not start with it
-  public ConfigurationReport checkController(ExtensionChoice choice) throws SpiException {
+  public ConfigurationReport checkController(ExtensionChoice choice, PluginContext context)
+      throws SpiException {
     Extension<?> extension = find(ExtensionPoint.CONTROLLERS, choice);
     return extension.factory() instanceof ControllerFactory<?> factory
-        ? checkController(extension, factory, choice)
+        ? checkController(extension, factory, choice, context)
         : ConfigurationReport.EMPTY;
   }
 
   private static <C extends Record> ConfigurationReport checkController(
-      Extension<?> extension, ControllerFactory<C> factory, ExtensionChoice choice)
+      Extension<?> extension,
+      ControllerFactory<C> factory,
+      ExtensionChoice choice,
+      PluginContext context)
       throws SpiException {
     C configuration = bind(extension, factory, choice);
     return extension.boundary().isEmpty()
-        ? factory.check(configuration)
+        ? factory.check(configuration, context)
         : callPlugin(
-            extension, choice, () -> factory.check(configuration), extension.boundary().get());
+            extension,
+            choice,
+            () -> factory.check(configuration, context),
+            extension.boundary().get());
   }
 
   private static <T> void checkConfiguration(Extension<T> extension, ExtensionChoice choice)

@@ -49,7 +49,7 @@ final class ServerAssembly {
 
   Result run() throws SpiException {
     List<ServiceIpRange> ranges = options.serviceRanges();
-    new ControllerChecks(options.controllers(), server.plugins()).atStartup();
+    new ControllerChecks(options.controllers(), server.extensions()).atStartup();
     ServerKeys keys = origin.openKeys(server, ranges.getFirst());
     server.extensions().setTokenTrust(() -> tokenTrust(keys));
     Optional<PeerTls> peers = server.extensions().openPeers();

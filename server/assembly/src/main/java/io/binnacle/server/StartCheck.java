@@ -110,8 +110,8 @@ public final class StartCheck {
               Clock.systemUTC(),
               System.out)
           .check(options.audit());
-      return new ControllerChecks(options.controllers(), plugins)
-          .strictly(extensions, options.dataDirectory().resolve("pki"));
+      return new ControllerChecks(options.controllers(), extensions)
+          .strictly(options.dataDirectory().resolve("pki"));
     }
   }
 

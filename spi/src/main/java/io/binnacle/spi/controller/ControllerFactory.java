@@ -1,6 +1,7 @@
 package io.binnacle.spi.controller;
 
 import io.binnacle.spi.ExtensionFactory;
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
@@ -12,9 +13,10 @@ public interface ControllerFactory<C extends Record> extends ExtensionFactory<C,
   /// creates controllers, after startup; every server calls this method before it starts, and so
   /// does `config check`. It is not called for a controller without any configured keys.
   ///
+  /// @param context its informers are empty, and the API may not be available yet
   /// @throws SpiException if the server must not start with this configuration
   /// @since 1.3
-  default ConfigurationReport check(C config) throws SpiException {
+  default ConfigurationReport check(C config, PluginContext context) throws SpiException {
     return ConfigurationReport.EMPTY;
   }
 

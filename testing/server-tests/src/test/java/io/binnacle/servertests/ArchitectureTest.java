@@ -104,7 +104,7 @@ class ArchitectureTest {
   static final ArchRule extensionPointsDoNotKnowEachOther =
       slices()
           .matching(
-              "io.binnacle.spi.(storage|authentication|authorization|admission|encryption|audit|controller)..")
+              "io.binnacle.spi.(storage|authentication|authorization|admission|encryption|audit|controller|scheduler)..")
           .should()
           .notDependOnEachOther()
           .because("a plugin of one kind must not have to learn another kind");

@@ -43,6 +43,8 @@ class FieldPathsTest {
           "io.binnacle.controllers.autoscaler.MetricsApis",
           // KubeSchedulerConfiguration and the arguments of its plugins.
           "io.binnacle.controllers.scheduler.configuration.",
+          "io.binnacle.controllers.scheduler.extender.",
+          "io.binnacle.controllers.scheduler.queue.Backoff",
           "io.binnacle.controllers.scheduler.plugins.ResourceScore");
 
   /// The key of a label, an annotation or a Secret's data, such as `tls.crt`, or a patch directive.

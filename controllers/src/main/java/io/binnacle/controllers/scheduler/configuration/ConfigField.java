@@ -27,6 +27,11 @@ record ConfigField(String path, Value value) {
             : NullValue.NULL);
   }
 
+  /// Returns the map; empty if the field is not set.
+  ObjectValue object() {
+    return value instanceof ObjectValue object ? object : ObjectValue.empty();
+  }
+
   List<String> names() {
     return value instanceof ObjectValue object ? object.names() : List.of();
   }

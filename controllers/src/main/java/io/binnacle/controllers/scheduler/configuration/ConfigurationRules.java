@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Validates a well-typed `KubeSchedulerConfiguration` as kube-scheduler does, and notes the fields
 /// that have no effect here.
-record ConfigurationRules(ValidationResults findings) {
+record ConfigurationRules(ExtensionServices services, ValidationResults findings) {
   private static final String PERCENTAGE = "percentageOfNodesToScore";
 
   /// The settings of kube-scheduler's process.
@@ -29,12 +29,7 @@ record ConfigurationRules(ValidationResults findings) {
     checkLeaderElection(file.child("leaderElection"));
     checkBackoff(file.child("podInitialBackoffSeconds"), file.child("podMaxBackoffSeconds"));
     checkProfiles(file.child("profiles").items());
-    if (!file.child("extenders").items().isEmpty()) {
-      findings.error(
-          file.child("extenders"),
-          "scheduler extenders are not supported; remove them, or run kube-scheduler and start"
-              + " Binnacle with --scheduler=false");
-    }
+    new ExtenderRules(services.clients(), findings).check(file.child("extenders"));
   }
 
   private void checkLeaderElection(ConfigField election) {
@@ -67,8 +62,6 @@ record ConfigurationRules(ValidationResults findings) {
           max.isSet() ? max : initial,
           "podMaxBackoffSeconds must be greater than or equal to podInitialBackoffSeconds");
     }
-    findings.ignored(initial, "the backoff is not configurable");
-    findings.ignored(max, "the backoff is not configurable");
   }
 
   private void checkProfiles(List<ConfigField> profiles) {
@@ -80,7 +73,9 @@ record ConfigurationRules(ValidationResults findings) {
       }
       findings.requireRange(profile.child(PERCENTAGE), 0, 100);
       ConfigField plugins = profile.child("plugins");
-      PluginRules rules = new PluginRules(plugins, findings);
+      PluginRules rules =
+          new PluginRules(
+              plugins, new OutOfTreePluginRules(services.plugins(), profile, findings), findings);
       rules.check();
       if (!queueSort(profile).equals(queueSort(profiles.getFirst()))) {
         findings.error(plugins.child("queueSort"), "must be the same for all profiles");

@@ -47,6 +47,20 @@ final class ConfigurationSchema {
               "plugins")
           .and(new ListOf(Struct.of(STRING, "name").and(ANY, "args")), "pluginConfig");
 
+  private static final Struct EXTENDER =
+      Struct.of(STRING, "urlPrefix", "filterVerb", "preemptVerb", "prioritizeVerb", "bindVerb")
+          .and(INT64, "weight")
+          .and(BOOLEAN, "enableHTTPS", "nodeCacheCapable", "ignorable")
+          .and(DURATION, "httpTimeout")
+          .and(
+              Struct.of(STRING, "serverName", "certFile", "keyFile", "caFile")
+                  .and(STRING, "certData", "keyData", "caData")
+                  .and(BOOLEAN, "insecure"),
+              "tlsConfig")
+          .and(
+              new ListOf(Struct.of(STRING, "name").and(BOOLEAN, "ignoredByScheduler")),
+              "managedResources");
+
   private static final Struct CONFIGURATION =
       TYPED
           .and(INT32, "parallelism", "percentageOfNodesToScore")
@@ -63,7 +77,7 @@ final class ConfigurationSchema {
                   .and(INT32, "burst"),
               "clientConnection")
           .and(new ListOf(PROFILE), "profiles")
-          .and(new ListOf(ANY), "extenders");
+          .and(new ListOf(EXTENDER), "extenders");
 
   private static final FieldType RESOURCES =
       new ListOf(Struct.of(STRING, "name").and(INT64, "weight"));

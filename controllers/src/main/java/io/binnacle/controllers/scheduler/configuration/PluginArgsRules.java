@@ -18,10 +18,7 @@ record PluginArgsRules(ValidationResults findings) {
         checkTimeout(args.child("filterTimeout"), Duration.ZERO);
         checkTimeout(args.child("bindingTimeout"), Duration.ofSeconds(1));
       }
-      case "InterPodAffinity" -> {
-        findings.requireRange(args.child("hardPodAffinityWeight"), 0, 100);
-        findings.ignored(args.child("ignorePreferredTermsOfExistingPods"), FIXED);
-      }
+      case "InterPodAffinity" -> findings.requireRange(args.child("hardPodAffinityWeight"), 0, 100);
       case "NodeAffinity" -> new NodeAffinityRules(findings).check(args.child("addedAffinity"));
       case "NodeResourcesBalancedAllocation" -> checkBalance(args.child("resources"));
       case "NodeResourcesFit" -> checkFit(args);
@@ -59,7 +56,6 @@ record PluginArgsRules(ValidationResults findings) {
     findings.requireUnique(resources.items(), resource -> resource.child("name").text());
     // A weight of 0 defaults to 1.
     resources.items().forEach(resource -> findings.requireRange(resource.child("weight"), 0, 1));
-    findings.ignored(resources, "the plugin always balances cpu and memory");
   }
 
   private void checkFit(ConfigField args) {

@@ -122,8 +122,10 @@ final class PluginCatalog {
           case "PodTopologySpread" -> topologySpread(arguments);
           case "InterPodAffinity" ->
               new InterPodAffinity(
-                  namespaces, arguments.integer("hardPodAffinityWeight").orElse(1L).intValue());
-          case "NodeResourcesBalancedAllocation" -> new NodeResourcesBalancedAllocation();
+                  namespaces,
+                  arguments.integer("hardPodAffinityWeight").orElse(1L).intValue(),
+                  arguments.flag("ignorePreferredTermsOfExistingPods"));
+          case "NodeResourcesBalancedAllocation" -> NodeResourcesBalancedAllocation.of(arguments);
           case "ImageLocality" -> new ImageLocality();
           case "DynamicResources" -> devices.withArguments(arguments);
           default ->

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.scheduler.configuration;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,7 +8,8 @@ import java.util.Set;
 /// Validates which plugins a profile enables, as kube-scheduler does when it builds the profile.
 ///
 /// @param plugins the field `plugins` of the profile
-record PluginRules(ConfigField plugins, ValidationResults findings) {
+record PluginRules(
+    ConfigField plugins, OutOfTreePluginRules outOfTree, ValidationResults findings) {
   /// The extension points whose plugins can be chosen. A plugin's other steps run with these.
   static final Set<String> CONFIGURABLE_POINTS =
       Set.of(UpstreamPlugins.MULTI_POINT, "filter", "postFilter", "score");
@@ -18,8 +18,7 @@ record PluginRules(ConfigField plugins, ValidationResults findings) {
       Set.of("AzureDiskLimits", "CinderLimits", "EBSLimits", "GCEPDLimits");
 
   static PluginSet setOf(ConfigField plugins, String point) {
-    return PluginSet.of(
-        plugins.value() instanceof ObjectValue object ? object : ObjectValue.empty(), point);
+    return PluginSet.of(plugins.object(), point);
   }
 
   void check() {
@@ -40,7 +39,9 @@ record PluginRules(ConfigField plugins, ValidationResults findings) {
 
   private void checkEnabled(ConfigField plugin, String point) {
     String name = plugin.child("name").text();
-    if (!UpstreamPlugins.exists(name)) {
+    if (outOfTree.isInstalled(name)) {
+      outOfTree.checkEnabled(plugin, point);
+    } else if (!UpstreamPlugins.exists(name)) {
       findings.error(plugin, "plugin " + FieldError.quote(name) + " does not exist");
     } else if (!UpstreamPlugins.implementsPoint(name, point)) {
       findings.error(plugin, "plugin " + FieldError.quote(name) + " does not extend " + point);
@@ -55,7 +56,9 @@ record PluginRules(ConfigField plugins, ValidationResults findings) {
     String name = plugin.child("name").text();
     if (PluginCatalog.ALWAYS_ENABLED.contains(name)) {
       findings.ignored(plugin, "the plugin " + name + " cannot be disabled");
-    } else if (!name.equals(PluginSet.ALL) && !UpstreamPlugins.exists(name)) {
+    } else if (!name.equals(PluginSet.ALL)
+        && !UpstreamPlugins.exists(name)
+        && !outOfTree.isInstalled(name)) {
       findings.ignored(plugin, "plugin " + FieldError.quote(name) + " does not exist");
     }
   }
@@ -75,6 +78,10 @@ record PluginRules(ConfigField plugins, ValidationResults findings) {
     String name = config.child("name").text();
     if (REMOVED.contains(name)) {
       findings.error(config, "plugin " + FieldError.quote(name) + " was removed from Kubernetes");
+    } else if (outOfTree.isInstalled(name)) {
+      if (!isEnabled(name)) {
+        findings.ignored(config, "the profile does not enable the plugin " + name);
+      }
     } else if (!UpstreamPlugins.exists(name)) {
       findings.ignored(config, "plugin " + FieldError.quote(name) + " does not exist");
     } else if (!name.equals("NodeResourcesFit") || isEnabled(name)) {

@@ -53,17 +53,20 @@ record PluginSet(Map<String, Integer> enabled, Set<String> disabled) {
     return result;
   }
 
-  /// Returns the plugins of the extension point of this set: first those that the set enables.
+  /// Returns the plugins of the extension point of this set in kube-scheduler's order: those that
+  /// both this set and `multiPoint` enable, the others of `multiPoint`, the others of this set.
   ///
   /// @param multiPoint the plugins that are enabled for all extension points
   Map<String, Integer> combinedWith(Map<String, Integer> multiPoint) {
     Map<String, Integer> result = new LinkedHashMap<>(enabled);
+    result.keySet().removeIf(name -> !multiPoint.containsKey(name) || disables(name));
     multiPoint.forEach(
         (name, weight) -> {
           if (!disables(name)) {
             result.putIfAbsent(name, weight);
           }
         });
+    enabled.forEach(result::putIfAbsent);
     return result;
   }
 }

@@ -1,13 +1,20 @@
 package io.binnacle.controllers.scheduler.configuration;
 
 import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.scheduler.extender.HttpExtender;
+import io.binnacle.controllers.scheduler.framework.Extender;
+import io.binnacle.controllers.scheduler.framework.Extenders;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.Profile.WeightedPlugin;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.controllers.scheduler.outoftree.OutOfTreePlugin;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,24 +28,38 @@ public final class Profiles {
   private static final String DEFAULT_NAME = "default-scheduler";
 
   private final PluginCatalog catalog;
+  private final SchedulerPluginRegistry installed;
+  private final Extenders extenders;
   private final int percentageOfNodesToScore;
 
-  private Profiles(PluginCatalog catalog, int percentageOfNodesToScore) {
-    this.catalog = catalog;
-    this.percentageOfNodesToScore = percentageOfNodesToScore;
+  /// The extended resources that extenders check instead of `NodeResourcesFit`.
+  private final List<Value> ignoredResources;
+
+  private Profiles(ObjectValue configuration, PluginContext context) throws SpiException {
+    this.catalog = new PluginCatalog(context);
+    this.installed = context.schedulerPlugins();
+    this.percentageOfNodesToScore = FieldValues.number(configuration, "percentageOfNodesToScore");
+    List<Extender> created = new ArrayList<>();
+    for (ObjectValue extender : configuration.objects("extenders")) {
+      created.add(new HttpExtender(extender, context::jsonClient));
+    }
+    this.extenders = new Extenders(created);
+    this.ignoredResources =
+        configuration.objects("extenders").stream()
+            .flatMap(extender -> extender.objects("managedResources").stream())
+            .filter(resource -> resource.flag("ignoredByScheduler"))
+            .flatMap(resource -> resource.get("name").stream())
+            .toList();
   }
 
   /// Returns the profiles by their `schedulerName`.
   ///
   /// @param configuration the content of a [SchedulerConfigurationFile]; if it is empty, only the
   ///   default profile exists
-  /// @throws SpiException when a plugin cannot be created
+  /// @throws SpiException when a plugin or extender cannot be created
   public static Map<String, Profile> of(ObjectValue configuration, PluginContext context)
       throws SpiException {
-    Profiles profiles =
-        new Profiles(
-            new PluginCatalog(context),
-            FieldValues.number(configuration, "percentageOfNodesToScore"));
+    Profiles profiles = new Profiles(configuration, context);
     List<ObjectValue> configured = configuration.objects("profiles");
     Map<String, Profile> byName = new LinkedHashMap<>();
     for (ObjectValue value : configured.isEmpty() ? List.of(ObjectValue.empty()) : configured) {
@@ -66,10 +87,8 @@ public final class Profiles {
     Map<String, SchedulingPlugin> created = new HashMap<>();
     for (Map<String, Integer> names : List.of(filters, scores)) {
       for (String name : names.keySet()) {
-        // A valid file can name plugins of kube-scheduler that are not implemented here.
-        if (!created.containsKey(name) && PluginCatalog.defaults().containsKey(name)) {
-          catalog
-              .plugin(name, arguments.getOrDefault(name, ObjectValue.empty()))
+        if (!created.containsKey(name)) {
+          plugin(name, arguments.getOrDefault(name, ObjectValue.empty()))
               .ifPresent(plugin -> created.put(name, plugin));
         }
       }
@@ -79,10 +98,25 @@ public final class Profiles {
         filters.keySet().stream().flatMap(name -> stream(created, name)).toList(),
         weighted(scores, created),
         postFilters(PluginSet.of(plugins, "postFilter").combinedWith(multiPoint)),
+        extenders,
         profile
             .integer("percentageOfNodesToScore")
             .map(Long::intValue)
             .orElse(percentageOfNodesToScore));
+  }
+
+  private Optional<SchedulingPlugin> plugin(String name, ObjectValue args) throws SpiException {
+    if (name.equals("NodeResourcesFit") && !ignoredResources.isEmpty()) {
+      // As in kube-scheduler, the extenders' resources replace those of the profile.
+      return catalog.plugin(name, args.with("ignoredResources", new ListValue(ignoredResources)));
+    }
+    if (PluginCatalog.defaults().containsKey(name)) {
+      return catalog.plugin(name, args);
+    }
+    // A valid file can name plugins of kube-scheduler that are not implemented here.
+    return UpstreamPlugins.exists(name)
+        ? Optional.empty()
+        : Optional.of(OutOfTreePlugin.create(installed, name, args));
   }
 
   private static Stream<SchedulingPlugin> stream(

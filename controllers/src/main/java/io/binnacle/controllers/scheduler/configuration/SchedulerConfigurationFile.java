@@ -21,21 +21,24 @@ import java.util.List;
 public record SchedulerConfigurationFile(ObjectValue content, ConfigurationReport report) {
 
   /// @throws SpiException with the file and line, if the scheduler cannot run with the file
-  public static SchedulerConfigurationFile read(Path file) throws SpiException {
-    return parse(file.toString(), TextFile.read(file));
+  public static SchedulerConfigurationFile read(Path file, ExtensionServices services)
+      throws SpiException {
+    return parse(file.toString(), TextFile.read(file), services);
   }
 
-  static SchedulerConfigurationFile parse(String name, String text) throws SpiException {
+  static SchedulerConfigurationFile parse(String name, String text, ExtensionServices services)
+      throws SpiException {
     byte[] yaml = text.getBytes(StandardCharsets.UTF_8);
     try {
-      return validate(name, YamlReader.parseFile(yaml), YamlLines.of(yaml));
+      return validate(name, YamlReader.parseFile(yaml), YamlLines.of(yaml), services);
     } catch (MalformedException e) {
       throw SpiException.misconfigured(name + ": " + e.getMessage());
     }
   }
 
   private static SchedulerConfigurationFile validate(
-      String name, ParsedDocument parsed, YamlLines lines) throws SpiException {
+      String name, ParsedDocument parsed, YamlLines lines, ExtensionServices services)
+      throws SpiException {
     if (!(NumberNormalizer.normalize(parsed.value()) instanceof ObjectValue content)) {
       throw SpiException.misconfigured(
           name + ":" + lines.lineOf("") + ": must contain a " + ConfigurationSchema.KIND);
@@ -47,7 +50,7 @@ public record SchedulerConfigurationFile(ObjectValue content, ConfigurationRepor
     ConfigField root = new ConfigField("", content);
     ConfigurationSchema.check(root, findings);
     if (findings.errors().isEmpty()) {
-      new ConfigurationRules(findings).check(root);
+      new ConfigurationRules(services, findings).check(root);
     }
     List<String> errors = describe(findings.errors(), name, lines);
     if (!errors.isEmpty()

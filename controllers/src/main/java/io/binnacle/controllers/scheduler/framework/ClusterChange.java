@@ -4,10 +4,32 @@ import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// A change of an object that may make a waiting pod schedulable.
 public sealed interface ClusterChange {
+
+  /// Whether this is a change of a node in nothing that kube-scheduler reacts to.
+  default boolean isHeartbeat() {
+    return this instanceof OfNode(var before, var after)
+        && before.map(ClusterChange::properties).equals(after.map(ClusterChange::properties));
+  }
+
+  private static List<Object> properties(Node node) {
+    ObjectValue object = node.object();
+    return List.of(
+        node.labels(),
+        node.isUnschedulable(),
+        object.items("spec", "taints"),
+        object.at("metadata", "annotations"),
+        object.at("status", "allocatable"),
+        object.items("status", "declaredFeatures"),
+        object.objects("status", "conditions").stream()
+            .map(condition -> List.of(condition.text("type"), condition.text("status")))
+            .collect(Collectors.toSet()));
+  }
 
   /// A node was added, changed or removed.
   record OfNode(Optional<Node> before, Optional<Node> after) implements ClusterChange {}

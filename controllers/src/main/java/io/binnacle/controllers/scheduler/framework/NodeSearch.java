@@ -41,10 +41,19 @@ public final class NodeSearch {
     Optional<NodeInfo> nominated =
         cluster
             .node(pod.nominatedNode())
-            .filter(node -> new Trial(pod, node, filters).check(cluster).isEmpty());
+            .filter(node -> new Trial(pod, node, filters).check(cluster).isEmpty())
+            .filter(node -> passesExtenders(pod, node, profile));
     return nominated.isPresent()
         ? new Decision.Fits(nominated.get().name())
         : searchAll(pod, profile, filters);
+  }
+
+  private static boolean passesExtenders(PodInfo pod, NodeInfo nominated, Profile profile) {
+    try {
+      return !profile.extenders().filter(pod, List.of(nominated), new HashMap<>()).isEmpty();
+    } catch (SchedulingException _) {
+      return false; // The search of all nodes calls the extender again and reports its failure.
+    }
   }
 
   private Decision searchAll(PodInfo pod, Profile profile, Filters filters) {
@@ -67,7 +76,11 @@ public final class NodeSearch {
       }
     }
     start = (start + checked) % cluster.size();
-    if (feasible.isEmpty()) {
+    List<NodeInfo> accepted = profile.extenders().filter(pod, feasible, rejections);
+    if (accepted.isEmpty()) {
+      if (!feasible.isEmpty()) {
+        rejectingPlugins.add(Extenders.NAME);
+      }
       Diagnosis diagnosis =
           new Diagnosis(
               cluster.size(),
@@ -77,7 +90,7 @@ public final class NodeSearch {
               rejectingPlugins);
       return new Decision.Unschedulable(diagnosis, filters);
     }
-    return new Decision.Fits(best(pod, feasible, profile).name());
+    return new Decision.Fits(best(pod, accepted, profile).name());
   }
 
   /// Returns one of the nodes with the highest score.
@@ -117,6 +130,7 @@ public final class NodeSearch {
         }
       }
     }
+    profile.extenders().addScores(pod, nodes, totals);
     return totals;
   }
 }

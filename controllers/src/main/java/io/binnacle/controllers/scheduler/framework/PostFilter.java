@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler.framework;
 
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import java.util.List;
 
 /// A plugin that tries to make a pod schedulable which fits on no node. Called by one thread at a
 /// time; must not block.
@@ -10,7 +11,9 @@ public interface PostFilter {
   /// What the plugin has found.
   sealed interface Result {
     /// The pod gets a node when the victims have been evicted from it.
-    record Preempts(Victims victims) implements Result {}
+    ///
+    /// @param candidates the victims on each possible node, of which the scheduler chooses one
+    record Preempts(List<Victims> candidates) implements Result {}
 
     /// The plugin frees something that keeps the pod from being scheduled. The resulting change
     /// retries the pod.

@@ -1,12 +1,14 @@
 package io.binnacle.controllers.scheduler.framework;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The plugins for the pods with a certain `schedulerName`.
 ///
 /// @param filters the plugins that exclude nodes, in the order in which they are called
 /// @param scores the plugins that score nodes
 /// @param postFilters the plugins that are called for pods which fit on no node
+/// @param extenders the extenders, which all profiles share
 /// @param percentageOfNodesToScore after how many feasible nodes the search ends, in percent of all
 ///   nodes; 0 to choose it by the size of the cluster
 public record Profile(
@@ -14,6 +16,7 @@ public record Profile(
     List<SchedulingPlugin> filters,
     List<WeightedPlugin> scores,
     List<PostFilter> postFilters,
+    Extenders extenders,
     int percentageOfNodesToScore) {
   private static final int MIN_NODES = 100;
   private static final int MIN_PERCENTAGE = 5;
@@ -25,6 +28,16 @@ public record Profile(
     filters = List.copyOf(filters);
     scores = List.copyOf(scores);
     postFilters = List.copyOf(postFilters);
+  }
+
+  /// Whether a plugin or extender may reject nodes because of any field of a pod.
+  public boolean readsWholePods() {
+    return !extenders.isEmpty() || filters.stream().anyMatch(SchedulingPlugin::readsWholePods);
+  }
+
+  /// Returns the plugins that filter or score nodes, some of them twice.
+  public Stream<SchedulingPlugin> plugins() {
+    return Stream.concat(filters.stream(), scores.stream().map(WeightedPlugin::plugin));
   }
 
   /// Returns the number of feasible nodes after which the search ends.

@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.framework;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.spi.model.GroupVersionResource;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,5 +43,16 @@ public interface SchedulingPlugin {
   /// Upstream calls this a queueing hint.
   default boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return true;
+  }
+
+  /// Whether [#mayBeSchedulableAfter] must also get the changes of pods that leave their labels and
+  /// requests as they are.
+  default boolean readsWholePods() {
+    return false;
+  }
+
+  /// Returns the resources that the scheduler must watch only because of this plugin.
+  default List<GroupVersionResource> watchedResources() {
+    return List.of();
   }
 }

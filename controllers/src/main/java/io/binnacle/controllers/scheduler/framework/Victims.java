@@ -7,7 +7,7 @@ import java.util.List;
 
 /// The pods to evict from a node for one with a higher priority.
 ///
-/// @param pods those with the highest priority first; never empty
+/// @param pods those with the highest priority first; empty only in the response of an extender
 /// @param violations for how many of them a PodDisruptionBudget is violated
 public record Victims(String node, List<PodInfo> pods, int violations) {
   /// Added to priorities so that a sum of them grows with each pod, even if they are negative.

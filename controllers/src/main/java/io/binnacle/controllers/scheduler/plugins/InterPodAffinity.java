@@ -26,7 +26,10 @@ import java.util.Optional;
 /// @param namespaces the informer of the namespaces
 /// @param requirementWeight the weight of another pod's required affinity to the waiting pod
 ///   (`hardPodAffinityWeight`)
-public record InterPodAffinity(Informer namespaces, int requirementWeight)
+/// @param ignoresExistingPods whether a pod without preferred terms of its own is scored without
+///   the terms of other pods (`ignorePreferredTermsOfExistingPods`)
+public record InterPodAffinity(
+    Informer namespaces, int requirementWeight, boolean ignoresExistingPods)
     implements SchedulingPlugin {
   /// The resource whose labels `namespaceSelector` selects.
   public static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
@@ -103,7 +106,8 @@ public record InterPodAffinity(Informer namespaces, int requirementWeight)
 
   @Override
   public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
-    if (!pod.affinity().hasPreferences() && cluster.podsWithAffinity().isEmpty()) {
+    if (!pod.affinity().hasPreferences()
+        && (ignoresExistingPods || cluster.podsWithAffinity().isEmpty())) {
       return Optional.empty();
     }
     AffinityScores scores = new AffinityScores(cluster);

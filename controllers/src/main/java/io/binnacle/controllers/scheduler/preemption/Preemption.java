@@ -20,8 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Finds a node on which a pod can run after the eviction of pods with a lower priority. If there
-/// are several, it chooses the one whose victims matter least.
+/// Finds the nodes on which a pod can run after the eviction of pods with a lower priority.
 ///
 /// @param budgets the informer of the PodDisruptionBudgets
 public record Preemption(Informer budgets, RandomGenerator random) implements PostFilter {
@@ -64,13 +63,9 @@ public record Preemption(Informer budgets, RandomGenerator random) implements Po
         case Selection.Impossible(Rejection rejection) -> rejections.put(node.name(), rejection);
       }
     }
-    return candidates.stream()
-        .min(Victims.LEAST_IMPORTANT_FIRST)
-        .<Result>map(Result.Preempts::new)
-        .orElseGet(
-            () ->
-                new Result.Fails(
-                    PREFIX + message(rejections, cluster), /* endsNomination= */ true));
+    return candidates.isEmpty()
+        ? new Result.Fails(PREFIX + message(rejections, cluster), /* endsNomination= */ true)
+        : new Result.Preempts(candidates);
   }
 
   /// Whether there are enough candidates, and at least one violates no PodDisruptionBudget.

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.scheduler.queue;
 
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Set;
@@ -9,14 +8,20 @@ import java.util.Set;
 /// A pod that waits for a node.
 ///
 /// @param position increases with each pod that is added, so that older pods come first
-/// @param attempts how often the scheduler looked for a node
-/// @param lastAttempt when it last did; [Instant#EPOCH] if never
+/// @param rejections how many attempts found no node
+/// @param errors how many attempts in a row failed with an error
+/// @param lastAttempt when the last attempt started; [Instant#EPOCH] if there was none
+/// @param backoffEnd when the pod should be tried again at the earliest
 /// @param rejectedBy the plugins that have rejected nodes in the last attempt; empty if it failed
 ///   otherwise
 public record QueuedPod(
-    PodInfo pod, long position, int attempts, Instant lastAttempt, Set<String> rejectedBy) {
-  private static final int MAX_BACKOFF_SECONDS = 10;
-
+    PodInfo pod,
+    long position,
+    int rejections,
+    int errors,
+    Instant lastAttempt,
+    Instant backoffEnd,
+    Set<String> rejectedBy) {
   /// The pod with the highest priority first, then the oldest.
   static final Comparator<QueuedPod> BY_PRIORITY =
       Comparator.comparingInt((QueuedPod queued) -> queued.pod().priority())
@@ -31,24 +36,27 @@ public record QueuedPod(
     rejectedBy = Set.copyOf(rejectedBy);
   }
 
+  static QueuedPod untried(PodInfo pod, long position) {
+    return new QueuedPod(pod, position, 0, 0, Instant.EPOCH, Instant.EPOCH, Set.of());
+  }
+
   /// Returns the entry with a newer version of its pod.
   public QueuedPod with(PodInfo updated) {
-    return new QueuedPod(updated, position, attempts, lastAttempt, rejectedBy);
+    return new QueuedPod(
+        updated, position, rejections, errors, lastAttempt, backoffEnd, rejectedBy);
   }
 
   QueuedPod tried(Instant now) {
-    return new QueuedPod(pod, position, attempts + 1, now, Set.of());
+    return new QueuedPod(pod, position, rejections, errors, now, backoffEnd, Set.of());
   }
 
-  QueuedPod rejected(Set<String> plugins, long newPosition) {
-    return new QueuedPod(pod, newPosition, attempts, lastAttempt, plugins);
+  QueuedPod rejected(Set<String> plugins, long newPosition, Instant now, Backoff backoff) {
+    Instant end = now.plus(backoff.after(rejections + 1));
+    return new QueuedPod(pod, newPosition, rejections + 1, 0, lastAttempt, end, plugins);
   }
 
-  /// When the pod should be tried again at the earliest: after 1, 2, 4, 8 seconds, then always 10.
-  Instant backoffEnd() {
-    return attempts == 0
-        ? lastAttempt
-        : lastAttempt.plus(
-            Duration.ofSeconds(Math.min(1L << Math.min(attempts - 1, 10), MAX_BACKOFF_SECONDS)));
+  QueuedPod failed(long newPosition, Instant now, Backoff backoff) {
+    Instant end = now.plus(backoff.after(errors + 1));
+    return new QueuedPod(pod, newPosition, rejections, errors + 1, lastAttempt, end, Set.of());
   }
 }

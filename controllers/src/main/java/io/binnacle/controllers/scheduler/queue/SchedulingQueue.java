@@ -44,11 +44,16 @@ public final class SchedulingQueue {
   private final Map<String, QueuedPod> byUid = new HashMap<>();
   private long nextPosition;
   private long turns;
+  private final Backoff delays;
+
+  public SchedulingQueue(Backoff delays) {
+    this.delays = delays;
+  }
 
   /// Adds a pod that has not been tried yet.
   public void add(PodInfo pod) {
     if (!byUid.containsKey(pod.uid())) {
-      QueuedPod queued = new QueuedPod(pod, nextPosition++, 0, Instant.EPOCH, Set.of());
+      QueuedPod queued = QueuedPod.untried(pod, nextPosition++);
       byUid.put(pod.uid(), queued);
       active.add(queued);
     }
@@ -150,8 +155,8 @@ public final class SchedulingQueue {
   /// Adds a pod again for which no node was found.
   ///
   /// @param plugins the plugins that have rejected nodes
-  public void addUnschedulable(QueuedPod pod, Set<String> plugins) {
-    QueuedPod queued = pod.rejected(plugins, nextPosition++);
+  public void addUnschedulable(QueuedPod pod, Set<String> plugins, Instant now) {
+    QueuedPod queued = pod.rejected(plugins, nextPosition++, now, delays);
     byUid.put(pod.pod().uid(), queued);
     unschedulable.put(pod.pod().uid(), queued);
   }
@@ -182,8 +187,8 @@ public final class SchedulingQueue {
   /// Adds a pod again after an error, to try it after a backoff.
   ///
   /// @return the end of the backoff
-  public Instant addFailed(QueuedPod pod) {
-    QueuedPod queued = pod.rejected(Set.of(), nextPosition++);
+  public Instant addFailed(QueuedPod pod, Instant now) {
+    QueuedPod queued = pod.failed(nextPosition++, now, delays);
     byUid.put(pod.pod().uid(), queued);
     failed.add(queued);
     return queued.backoffEnd();

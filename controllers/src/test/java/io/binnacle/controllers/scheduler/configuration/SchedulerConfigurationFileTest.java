@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
+import io.binnacle.spi.scheduler.FilterPlugin;
+import io.binnacle.spi.scheduler.SchedulerPlugin;
+import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,8 +19,32 @@ class SchedulerConfigurationFileTest {
   private static final String HEADER =
       "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n";
 
+  private static final ExtensionServices SERVICES =
+      new ExtensionServices(
+          new OnePlugin(),
+          _ ->
+              (_, _, _) -> {
+                throw new AssertionError("validation must call no extender");
+              });
+
+  /// Has the filter plugin `own-filter`, which takes no arguments.
+  private record OnePlugin() implements SchedulerPluginRegistry {
+    @Override
+    public List<String> names() {
+      return List.of("own-filter");
+    }
+
+    @Override
+    public SchedulerPlugin create(String name, ObjectValue args) throws SpiException {
+      if (!args.isEmpty()) {
+        throw SpiException.misconfigured("unknown key");
+      }
+      return (FilterPlugin) (_, _) -> Optional.empty();
+    }
+  }
+
   private static ConfigurationReport report(String fields) throws SpiException {
-    return SchedulerConfigurationFile.parse("s.yaml", HEADER + fields).report();
+    return SchedulerConfigurationFile.parse("s.yaml", HEADER + fields, SERVICES).report();
   }
 
   private static String withArguments(String plugin, String args) {
@@ -27,16 +57,20 @@ class SchedulerConfigurationFileTest {
             report(
                 """
                 percentageOfNodesToScore: 50.0
-                extenders: []
+                podMaxBackoffSeconds: 5
+                extenders: [{urlPrefix: "http://a", filterVerb: f, httpTimeout: 1s}]
                 profiles:
                 - schedulerName: packing
                   plugins:
                     multiPoint:
                       disabled: [{name: "*"}]
                       enabled: [{name: PrioritySort}, {name: DefaultBinder}, {name: NodeResourcesFit}]
+                    filter: {enabled: [{name: own-filter}]}
                     reserve: {}
                     score:
                   pluginConfig:
+                  - {name: NodeResourcesBalancedAllocation, args: {resources: [{name: cpu}]}}
+                  - {name: InterPodAffinity, args: {ignorePreferredTermsOfExistingPods: true}}
                   - name: NodeResourcesFit
                     args: {kind: NodeResourcesFitArgs, ignoredResources: [example.com/a]}
                 """))
@@ -51,13 +85,12 @@ class SchedulerConfigurationFileTest {
           clientConnection: {kubeconfig: /etc/a, qps: 0.5}                        | clientConnection
           leaderElection: {leaderElect: false, resourceLock: endpoints}           | leaderElection
           parallelism: 32                                                         | parallelism
-          podMaxBackoffSeconds: 5                                                 | podMaxBackoffSeconds
+          profiles: [{pluginConfig: [{name: own-filter}]}] | profiles[0].pluginConfig[0]
           profiles: [{plugins: {preScore: {disabled: [{name: "*"}]}}}]            | profiles[0].plugins.preScore
           profiles: [{plugins: {filter: {disabled: [{name: EBSLimits}]}}}]        | profiles[0].plugins.filter.disabled[0]
           profiles: [{plugins: {multiPoint: {enabled: [{name: GangScheduling}]}}}] | profiles[0].plugins.multiPoint.enabled[0]
           profiles: [{pluginConfig: [{name: Own, args: {a: 1}}]}]                 | profiles[0].pluginConfig[0]
           profiles: [{pluginConfig: [{name: VolumeBinding, args: {bindTimeoutSeconds: 5}}]}] | profiles[0].pluginConfig[0].args.bindTimeoutSeconds
-          profiles: [{pluginConfig: [{name: NodeResourcesBalancedAllocation, args: {resources: [{name: cpu}]}}]}] | profiles[0].pluginConfig[0].args.resources
           """)
   void settingsWithoutEffectGetANote(String fields, String path) throws Exception {
     ConfigurationReport report = report(fields);
@@ -118,7 +151,7 @@ class SchedulerConfigurationFileTest {
   @Test
   void anOldVersionIsAMistake() throws Exception {
     assertThat(
-            SchedulerConfigurationFile.parse("s.yaml", HEADER.replace("v1", "v1beta1"))
+            SchedulerConfigurationFile.parse("s.yaml", HEADER.replace("v1", "v1beta1"), SERVICES)
                 .report()
                 .mistakes())
         .singleElement()
@@ -131,7 +164,16 @@ class SchedulerConfigurationFileTest {
       delimiter = '|',
       textBlock =
           """
-          extenders: [{urlPrefix: a}]                                   | extenders: scheduler extenders are not supported
+          extenders: [{urlprefix: a}] | unknown field "urlprefix"
+          extenders: [{prioritizeVerb: p}] | weight: Invalid value: 0: must have a positive weight applied to it
+          extenders: [{bindVerb: a}, {bindVerb: b}] | "found 2 extenders implementing bind": only one extender can implement bind
+          extenders: [{managedResources: [{name: cpu}]}] | "cpu": is an invalid extended resource name
+          extenders: [{managedResources: [{name: a.io/b}]}, {managedResources: [{name: a.io/b}]}] | duplicate extender managed resource name
+          extenders: [{tlsConfig: {insecure: true, caData: YQ==}}] | with the insecure flag is not allowed
+          extenders: [{tlsConfig: {caData: "%"}}] | caData is not base64
+          extenders: [{tlsConfig: {caFile: no-such-ca.crt}}] | no-such-ca.crt
+          profiles: [{plugins: {score: {enabled: [{name: own-filter}]}}}] | plugin "own-filter" does not extend score
+          profiles: [{plugins: {filter: {enabled: [{name: own-filter}]}}, pluginConfig: [{name: own-filter, args: {a: 1}}]}] | initializing plugin "own-filter": unknown key
           extenders: {urlPrefix: a}                                     | extenders: must be a list
           kind: KubeSchedulerConfiguration                              | kind: is specified twice
           percentageOfNodesToScore: 101                                 | not in valid range [0, 100]

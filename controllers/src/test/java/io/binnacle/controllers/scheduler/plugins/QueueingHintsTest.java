@@ -25,7 +25,8 @@ class QueueingHintsTest {
 
   private final SchedulingPlugin spread =
       new PodTopologySpread(new WorkloadSelectors(_ -> List.of(), Map.of()), List.of(), false);
-  private final SchedulingPlugin affinity = new InterPodAffinity(NONE, 1);
+  private final SchedulingPlugin affinity =
+      new InterPodAffinity(NONE, 1, /* ignoresExistingPods= */ false);
 
   private static PodInfo pod(String metadata, String spec) {
     return PodInfo.of(

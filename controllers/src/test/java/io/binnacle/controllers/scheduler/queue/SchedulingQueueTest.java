@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SchedulingQueueTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-  private final SchedulingQueue queue = new SchedulingQueue();
+  private final SchedulingQueue queue = new SchedulingQueue(Backoff.DEFAULT);
 
   private static PodInfo pod(String name, int priority) {
     return PodInfo.of(
@@ -42,7 +42,7 @@ class SchedulingQueueTest {
   @Test
   void anUnschedulablePodWaitsForAChangeThatHelps() {
     queue.add(pod("a", 0));
-    queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of("NodeName"));
+    queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of("NodeName"), NOW);
     assertThat(queue.hasNext()).isFalse();
     assertThat(queue.retry(queued -> queued.rejectedBy().isEmpty(), NOW)).isEmpty();
     assertThat(queue.retry(queued -> queued.rejectedBy().contains("NodeName"), NOW)).hasSize(1);
@@ -55,7 +55,7 @@ class SchedulingQueueTest {
   void anUnschedulablePodIsRetriedAfterFiveMinutesUnlessItIsHeld() {
     for (String name : List.of("held", "a")) {
       queue.add(pod(name, 0));
-      queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of("NodeName"));
+      queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of("NodeName"), NOW);
     }
     queue.hold("held");
     assertThat(queue.nextRetry()).contains(NOW.plusSeconds(300));
@@ -69,7 +69,7 @@ class SchedulingQueueTest {
   void periodicRetriesGetOneTurnInTenWhileOtherPodsWait() {
     for (int i = 0; i < 20; i++) {
       queue.add(pod("old-" + i, 0));
-      queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of("NodeName"));
+      queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of("NodeName"), NOW);
     }
     IntStream.range(0, 20).forEach(i -> queue.add(pod("new-" + i, 0)));
     assertThat(Stream.generate(() -> next(NOW.plusSeconds(300)).orElseThrow()).limit(20))
@@ -82,7 +82,7 @@ class SchedulingQueueTest {
     queue.add(pod("a", 0));
     Instant time = NOW;
     for (long seconds : new long[] {1, 2, 4, 8, 10, 10}) {
-      Instant next = queue.addFailed(queue.poll(time).orElseThrow());
+      Instant next = queue.addFailed(queue.poll(time).orElseThrow(), time);
       assertThat(next).isEqualTo(time.plusSeconds(seconds));
       assertThat(queue.nextRetry()).contains(next);
       assertThat(next(next.minusMillis(1))).isEmpty();
@@ -91,11 +91,31 @@ class SchedulingQueueTest {
   }
 
   @Test
+  void theBackoffStartsWhenASlowAttemptEndsAndCountsOnlyErrorsInARow() {
+    queue.add(pod("a", 0));
+    for (int i = 0; i < 3; i++) {
+      queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of("NodeName"), NOW);
+      assertThat(queue.retry(_ -> true, NOW)).hasSize(1);
+    }
+    assertThat(queue.addFailed(queue.poll(NOW).orElseThrow(), NOW.plusSeconds(5)))
+        .isEqualTo(NOW.plusSeconds(6));
+  }
+
+  @Test
+  void theBackoffIsConfigurable() {
+    Backoff backoff =
+        Backoff.of(TestCluster.parse("{podInitialBackoffSeconds: 3, podMaxBackoffSeconds: 20}"));
+    assertThat(IntStream.of(1, 2, 3, 4, 65).mapToObj(count -> backoff.after(count).toSeconds()))
+        .containsExactly(3L, 6L, 12L, 20L, 20L);
+    assertThat(new Backoff(Long.MAX_VALUE, Long.MAX_VALUE).after(2)).hasDays(365);
+  }
+
+  @Test
   void anUnschedulablePodCanBecomeAFailedOne() {
     queue.add(pod("a", 0));
-    queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of());
+    queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of(), NOW);
     queue.hold("a");
-    Instant next = queue.addFailed(queue.takeUnschedulable("a").orElseThrow());
+    Instant next = queue.addFailed(queue.takeUnschedulable("a").orElseThrow(), NOW);
     assertThat(queue.takeUnschedulable("a")).isEmpty();
     assertThat(next(NOW)).isEmpty();
     assertThat(next(next)).contains("a");
@@ -105,7 +125,7 @@ class SchedulingQueueTest {
   void aHeldPodIsTriedLaterIfAChangeHelpedMeanwhile() {
     for (boolean isHelped : new boolean[] {true, false}) {
       queue.add(pod("a", 0));
-      queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of());
+      queue.addUnschedulable(queue.poll(NOW).orElseThrow(), Set.of(), NOW);
       queue.hold("a");
       assertThat(queue.retry(_ -> isHelped, NOW)).isEmpty();
       assertThat(queue.release("a", NOW)).isEqualTo(isHelped);

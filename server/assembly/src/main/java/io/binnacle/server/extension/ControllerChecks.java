@@ -1,7 +1,6 @@
 package io.binnacle.server.extension;
 
 import io.binnacle.kernel.plugin.ExtensionChoice;
-import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
@@ -20,15 +19,17 @@ import org.slf4j.LoggerFactory;
 
 /// Checks the configuration of controllers, which are otherwise created only after startup and only
 /// on the leader.
-public record ControllerChecks(ControllerOptions options, PluginRegistry plugins) {
+public record ControllerChecks(ControllerOptions options, Extensions extensions) {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerChecks.class);
+  private static final ControllerServices NOT_RUNNING =
+      new ControllerServices(_ -> new EmptyInformer(), List::of);
 
   /// Logs the mistakes and notes.
   ///
   /// @throws SpiException if the server must not start
   public void atStartup() throws SpiException {
     for (ExtensionChoice choice : configured()) {
-      ConfigurationReport report = plugins.checkController(choice);
+      ConfigurationReport report = extensions.checkController(choice, NOT_RUNNING);
       for (String mistake : report.mistakes()) {
         LOG.atWarn()
             .addKeyValue("controller", choice.name())
@@ -49,18 +50,16 @@ public record ControllerChecks(ControllerOptions options, PluginRegistry plugins
   /// @param serverKeys the directory of the server's certificates and keys
   /// @return the notes
   /// @throws SpiException for any mistake
-  public List<String> strictly(Extensions extensions, Path serverKeys) throws SpiException {
+  public List<String> strictly(Path serverKeys) throws SpiException {
     List<String> notes = new ArrayList<>();
     for (ExtensionChoice choice : configured()) {
-      ConfigurationReport report = plugins.checkController(choice);
+      ConfigurationReport report = extensions.checkController(choice, NOT_RUNNING);
       if (!report.mistakes().isEmpty()) {
         throw SpiException.misconfigured(String.join("; ", report.mistakes()));
       }
       notes.addAll(report.notes());
       try {
-        var _ =
-            extensions.createController(
-                choice, new ControllerServices(_ -> new EmptyInformer(), List::of));
+        var _ = extensions.createController(choice, NOT_RUNNING);
       } catch (SpiException e) {
         // Controllers default to the server's own keys, which the first startup creates.
         if (!String.valueOf(e.getMessage()).contains(serverKeys.toString())) {

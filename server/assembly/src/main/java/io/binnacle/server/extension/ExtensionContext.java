@@ -27,12 +27,16 @@ import io.binnacle.spi.expression.DeviceSelector;
 import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.webhook.ClientTlsSettings;
+import io.binnacle.spi.webhook.JsonClient;
 import io.binnacle.spi.webhook.ReviewClient;
 import io.binnacle.spi.webhook.WebhookClient;
 import io.binnacle.transport.tls.ClientCertificates;
 import io.binnacle.transport.webhook.CertificateDefectReporter;
 import io.binnacle.transport.webhook.EndpointServiceResolver;
+import io.binnacle.transport.webhook.HttpJsonClient;
 import io.binnacle.transport.webhook.KubeconfigReviewClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -52,6 +56,7 @@ import java.util.random.RandomGenerator;
 /// @param serverId the server's id
 /// @param admission what only admission plugins can use; empty for other extensions
 /// @param controllers what only controllers can use; empty for other extensions
+/// @param installedSchedulerPlugins the filter and score plugins, for controllers
 /// @param serverKeys the directory of the server's certificates and keys, for controllers
 /// @param currentTokenTrust returns the issuers, audiences and keys of the service account tokens
 ///   that are accepted now
@@ -69,6 +74,7 @@ record ExtensionContext(
     ControllerClient client,
     Optional<AdmissionServices> admission,
     Optional<ControllerServices> controllers,
+    Optional<SchedulerPluginRegistry> installedSchedulerPlugins,
     Optional<Path> serverKeys,
     Optional<Supplier<TokenTrust>> currentTokenTrust,
     Optional<PeerNetwork> peers,
@@ -125,6 +131,16 @@ record ExtensionContext(
         CertificateDefectReporter.ofWebhooks(kubernetesMeters),
         random,
         firstPause);
+  }
+
+  @Override
+  public JsonClient jsonClient(ClientTlsSettings tls) throws SpiException {
+    return HttpJsonClient.of(tls);
+  }
+
+  @Override
+  public SchedulerPluginRegistry schedulerPlugins() {
+    return installedSchedulerPlugins.orElseGet(PluginContext.super::schedulerPlugins);
   }
 
   @Override

@@ -23,8 +23,10 @@ import io.binnacle.spi.admission.AdmissionFactory;
 import io.binnacle.spi.admission.AdmissionPlugin;
 import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
@@ -137,6 +139,13 @@ public final class Extensions implements AutoCloseable {
         ExtensionPoint.CONTROLLERS,
         choice,
         context(ExtensionPoint.CONTROLLERS, choice, Optional.of(services)));
+  }
+
+  /// Lets the factory of a controller check its configuration.
+  ConfigurationReport checkController(ExtensionChoice choice, ControllerServices services)
+      throws SpiException {
+    return plugins.checkController(
+        choice, context(ExtensionPoint.CONTROLLERS, choice, Optional.of(services)));
   }
 
   /// Starts the store, which is closed last, after all extensions that use it.
@@ -287,12 +296,18 @@ public final class Extensions implements AutoCloseable {
             ? authorizer.map(this::admissionServices)
             : Optional.empty(),
         controllers,
+        controllers.map(this::schedulerPlugins),
         controllers.map(_ -> options.dataDirectory().resolve("pki")),
         tokenTrust,
         storage ? peers : Optional.empty(),
         fileWatcher,
         otherAuthorities::add,
         failure);
+  }
+
+  private SchedulerPluginRegistry schedulerPlugins(ControllerServices services) {
+    return new InstalledSchedulerPlugins(
+        plugins, choice -> context(ExtensionPoint.SCHEDULING, choice, Optional.of(services)));
   }
 
   private AdmissionServices admissionServices(Authorizer authorization) {

@@ -67,7 +67,7 @@ public record ConfigurationFile(String name, ObjectValue content) {
     for (Setting setting : Setting.values()) {
       known.add(setting.key());
     }
-    for (ExtensionPoint<?> point : ExtensionPoint.ALL) {
+    for (ExtensionPoint<?> point : ExtensionPoint.WITH_SECTION) {
       known.add(point.key());
       checkSections(name, point, content.get(point.key()).orElse(NullValue.NULL));
     }

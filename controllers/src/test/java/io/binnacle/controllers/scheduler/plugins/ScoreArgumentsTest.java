@@ -1,0 +1,68 @@
+package io.binnacle.controllers.scheduler.plugins;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.scheduler.FakeInformer;
+import io.binnacle.controllers.scheduler.cluster.Cluster;
+import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ScoreArgumentsTest {
+  private static final NodeInfo NODE =
+      NodeInfo.of(
+          Node.of(
+              TestCluster.parse(
+                  """
+                  metadata: {name: a, labels: {zone: a}}
+                  status: {allocatable: {cpu: "4", memory: "4", a.io/gpu: "4"}}
+                  """)),
+          List.of());
+
+  private static PodInfo pod(String spec) {
+    return PodInfo.of(
+        TestCluster.parse("{metadata: {namespace: a, uid: a}, spec: {%s}}".formatted(spec)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cpu: "2", memory: "2", a.io/gpu: "4" |                                           | 75
+          cpu: "2"                             |                                           | 62
+          cpu: "2", memory: "2", a.io/gpu: "4" | {name: cpu}, {name: memory}, {name: a.io/gpu} | 63
+          cpu: "2", memory: "2"                | {name: cpu}, {name: memory}, {name: a.io/gpu} | 75
+          """)
+  void balancesTheConfiguredResources(String requests, String resources, long score) {
+    SchedulingPlugin plugin =
+        NodeResourcesBalancedAllocation.of(
+            TestCluster.parse("resources: [" + Objects.toString(resources, "") + "]"));
+    PodInfo pod = pod("containers: [{resources: {requests: {" + requests + "}}}]");
+    assertThat(plugin.scorer(pod, List.of(NODE), new Cluster()).orElseThrow().score(NODE))
+        .isEqualTo(score);
+  }
+
+  @Test
+  void thePreferencesOfExistingPodsCanBeIgnored() {
+    Cluster cluster = new Cluster();
+    cluster.put(NODE.node());
+    cluster.put(
+        pod(
+            """
+            nodeName: a, affinity: {podAffinity: {preferredDuringSchedulingIgnoredDuringExecution:
+              [{weight: 1, podAffinityTerm: {topologyKey: zone, labelSelector: {}}}]}}
+            """));
+    for (boolean ignores : List.of(false, true)) {
+      SchedulingPlugin plugin = new InterPodAffinity(new FakeInformer(List.of()), 1, ignores);
+      assertThat(plugin.scorer(pod(""), List.of(NODE), cluster).isEmpty()).isEqualTo(ignores);
+    }
+  }
+}
