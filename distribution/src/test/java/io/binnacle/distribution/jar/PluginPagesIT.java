@@ -76,6 +76,15 @@ class PluginPagesIT {
   }
 
   @Test
+  void theSchedulerPluginSeparatesTenants() throws Exception {
+    try (Walkthrough reader = inCopyOf("tenant-isolation")) {
+      reader.follow(pageOf("tenant-isolation"));
+      assertTested("tenant-isolation", "TenantIsolationTest");
+      reader.run(SERVER + " plugins --plugins-dir plugins", "…scheduling/tenant-isolation…");
+    }
+  }
+
+  @Test
   void thePolicyAsksTheCalendarAndFailsWithoutIt() throws Exception {
     try (Walkthrough reader = inCopyOf("change-freeze")) {
       reader.follow(pageOf("change-freeze").replace("8099", "" + ReservedPorts.next()));
