@@ -41,7 +41,7 @@ public final class ControllerManager {
     this.leadership = leadership;
     this.candidate = candidate;
     this.informers = new SharedInformerFactory(dependencies.informerSource());
-    this.events = new EventRecorder(dependencies.time());
+    this.events = new EventRecorder(dependencies.time(), identity);
     for (EnabledController controller : controllers) {
       controllersByLease
           .computeIfAbsent(controller.leaseName(), _ -> new ArrayList<>())

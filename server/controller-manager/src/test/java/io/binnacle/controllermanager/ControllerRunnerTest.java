@@ -56,7 +56,7 @@ class ControllerRunnerTest {
         enabled,
         dependencies,
         new SharedInformerFactory(dependencies.informerSource()),
-        new EventRecorder(dependencies.time()),
+        new EventRecorder(dependencies.time(), "here"),
         term);
   }
 

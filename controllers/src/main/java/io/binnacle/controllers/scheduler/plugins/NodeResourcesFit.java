@@ -34,12 +34,6 @@ public record NodeResourcesFit(
     Supplier<DeviceCounter> devices)
     implements SchedulingPlugin {
 
-  /// Creates the plugin with a score that ignores the devices of DeviceClasses.
-  public NodeResourcesFit(
-      ResourceScore score, Set<String> ignored, Predicate<String> hasDeviceClass) {
-    this(score, ignored, hasDeviceClass, () -> DeviceCounter.NONE);
-  }
-
   @Override
   public String name() {
     return "NodeResourcesFit";
