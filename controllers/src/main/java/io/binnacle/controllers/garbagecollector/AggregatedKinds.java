@@ -179,8 +179,9 @@ final class AggregatedKinds {
     try {
       return new Discovery(client)
           .resourcesOf(address.group(), address.version()).stream()
-          .anyMatch(
-              resource -> resource.address().equals(address) && resource.verbs().contains("get"));
+              .anyMatch(
+                  resource ->
+                      resource.address().equals(address) && resource.verbs().contains("get"));
     } catch (ApiFailure e) {
       if (ApiFailures.isNotFound(e)) {
         return false;

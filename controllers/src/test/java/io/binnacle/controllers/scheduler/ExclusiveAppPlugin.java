@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Offers the scheduler plugin `exclusive-app`. It counts the pods of one app in the cluster, lets
-/// no pod run while there are any or while a ConfigMap exists, and scores nodes by their
-/// label `score`.
+/// no pod run while there are any or while a ConfigMap exists, and scores nodes by their label
+/// `score`.
 public final class ExclusiveAppPlugin implements Plugin {
   static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
 
@@ -71,7 +71,8 @@ public final class ExclusiveAppPlugin implements Plugin {
       }
       return Optional.of(
           new Count(
-              this, nodes.stream().flatMap(node -> node.pods().stream()).filter(this::counts).count()));
+              this,
+              nodes.stream().flatMap(node -> node.pods().stream()).filter(this::counts).count()));
     }
 
     boolean counts(ObjectValue pod) {

@@ -83,7 +83,10 @@ class ExtensionsTest {
 
   private static void createPod(String name, String limit, String spec) {
     scheduling.createPod(
-        name, "1", "initContainers: [{name: i, image: i, resources: {limits: {%s}}}]\n  %s".formatted(limit, spec));
+        name,
+        "1",
+        "initContainers: [{name: i, image: i, resources: {limits: {%s}}}]\n  %s"
+            .formatted(limit, spec));
   }
 
   private static String message(String pod) {
@@ -117,7 +120,8 @@ class ExtensionsTest {
             + " are available: 2 No preemption victims found for incoming pod.");
 
     extender.reset();
-    var _ = cluster.patch(SchedulingCluster.NODES, "a", "status", "status: {nodeInfo: {bootID: x}}");
+    var _ =
+        cluster.patch(SchedulingCluster.NODES, "a", "status", "status: {nodeInfo: {bootID: x}}");
     assertThat(scheduling.nodeOf("first")).isEmpty();
     assertThat(extender.lastRequest("filter")).isEmpty();
 
@@ -167,14 +171,18 @@ class ExtensionsTest {
         "the extender vetoes preemption",
         () -> message("high").endsWith("preemption: no candidate node for preemption"));
     assertThat(
-            extender.lastRequest("preempt").orElseThrow().objects("NodeNameToMetaVictims", "a", "Pods"))
+            extender
+                .lastRequest("preempt")
+                .orElseThrow()
+                .objects("NodeNameToMetaVictims", "a", "Pods"))
         .containsExactly(ObjectValue.of("UID", Value.of(ObjectMeta.uid(scheduling.pod("low-a")))));
 
     extender.respond(
         "preempt",
         "{'NodeNameToMetaVictims':{'b':{'Pods':[{'UID':'%s'},{'UID':'%s'}]}}}"
             .formatted(
-                ObjectMeta.uid(scheduling.pod("low-b1")), ObjectMeta.uid(scheduling.pod("low-b2"))));
+                ObjectMeta.uid(scheduling.pod("low-b1")),
+                ObjectMeta.uid(scheduling.pod("low-b2"))));
     cluster.advance(Duration.ofMinutes(6));
     eventually("its victim leaves", () -> ObjectMeta.isBeingDeleted(scheduling.pod("low-b2")));
     assertThat(ObjectMeta.isBeingDeleted(scheduling.pod("low-a"))).isFalse();

@@ -417,7 +417,8 @@ class StatefulSetControllerTest {
   @Test
   void keepsConditionsOfOtherClients() {
     var _ = create("v1", 0, "");
-    var _ = cluster.patch(SETS, "db", "status", "status: {conditions: [{type: A, status: 'True'}]}");
+    var _ =
+        cluster.patch(SETS, "db", "status", "status: {conditions: [{type: A, status: 'True'}]}");
     assertThat(db().items("status", "conditions")).hasSize(1);
   }
 
@@ -429,7 +430,8 @@ class StatefulSetControllerTest {
         create(
             "v1",
             0,
-            "revisionHistoryLimit: 0\n" + CLAIMS.replace("Templates:\n", "Templates:\n" + rejected));
+            "revisionHistoryLimit: 0\n"
+                + CLAIMS.replace("Templates:\n", "Templates:\n" + rejected));
     change("spec: {replicas: 1, template: {spec: {containers: [{name: main, image: v2}]}}}");
     awaitEvent("Create Pod db-0 in StatefulSet db failed error: failed to create PVC bad-db-0: ");
     assertThat(claims()).containsExactly("disk-db-0");

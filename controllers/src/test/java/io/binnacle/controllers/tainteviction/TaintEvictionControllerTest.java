@@ -191,7 +191,8 @@ class TaintEvictionControllerTest {
     taint("{key: maintenance, effect: NoExecute}");
     eventually(
         "it has the condition",
-        () -> Conditions.find(cluster.get(Pods.RESOURCE, "leaving"), "DisruptionTarget").isPresent());
+        () ->
+            Conditions.find(cluster.get(Pods.RESOURCE, "leaving"), "DisruptionTarget").isPresent());
     release("leaving");
   }
 

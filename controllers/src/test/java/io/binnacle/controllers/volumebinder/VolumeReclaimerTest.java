@@ -132,7 +132,8 @@ class VolumeReclaimerTest {
     createOrphan("kubernetes.io/aws-ebs", "awsElasticBlockStore: {volumeID: vol-1}");
     storage.awaitPhase(VOLUMES, "old", "Released");
     ObjectValue volume = storage.cluster().get(VOLUMES, "old");
-    assertThat(ObjectMeta.annotation(volume, StorageFields.MIGRATED_TO)).contains("ebs.csi.aws.com");
+    assertThat(ObjectMeta.annotation(volume, StorageFields.MIGRATED_TO))
+        .contains("ebs.csi.aws.com");
     assertThat(Finalizers.has(volume, CsiMigration.IN_TREE_FINALIZER)).isFalse();
 
     var _ = storage.createClaim("data", "1Gi", "");

@@ -41,7 +41,9 @@ class EventSeriesWriterTest {
     write("other", 423);
 
     assertThat(client.writes)
-        .map(write -> write.text("note").orElse("count " + write.integer("series", "count").orElse(0L)))
+        .map(
+            write ->
+                write.text("note").orElse("count " + write.integer("series", "count").orElse(0L)))
         .containsExactly("same", "count 2", "count 5", "same", "other");
     assertThat(client.writes.element().text("eventTime")).contains("2026-01-01T00:00:00.000000Z");
     assertThat(client.writes.element().text("reportingInstance")).contains("test-here");

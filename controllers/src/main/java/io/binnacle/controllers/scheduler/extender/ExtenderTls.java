@@ -51,7 +51,9 @@ final class ExtenderTls {
                   StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
       throw SpiException.misconfigured(
-          prefix + (data.isEmpty() ? "File is not a path: " : "Data is not base64: ") + e.getMessage());
+          prefix
+              + (data.isEmpty() ? "File is not a path: " : "Data is not base64: ")
+              + e.getMessage());
     }
     // An empty CA file must not mean that the CAs of the Java runtime are trusted.
     if (pem.isEmpty()) {

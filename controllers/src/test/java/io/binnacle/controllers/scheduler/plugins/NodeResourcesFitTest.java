@@ -29,11 +29,13 @@ class NodeResourcesFitTest {
 
   private static PodInfo pod(String requests) {
     return PodInfo.of(
-        TestCluster.parse("spec: {containers: [{resources: {requests: {%s}}}]}".formatted(requests)));
+        TestCluster.parse(
+            "spec: {containers: [{resources: {requests: {%s}}}]}".formatted(requests)));
   }
 
   private static Node node(String allocatable) {
-    return Node.of(TestCluster.parse("status: {allocatable: {pods: 9, %s}}".formatted(allocatable)));
+    return Node.of(
+        TestCluster.parse("status: {allocatable: {pods: 9, %s}}".formatted(allocatable)));
   }
 
   @Test

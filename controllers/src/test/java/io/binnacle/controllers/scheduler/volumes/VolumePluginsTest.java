@@ -32,7 +32,8 @@ class VolumePluginsTest {
   private static final String EBS = "awsElasticBlockStore: {volumeID: vol-1}";
   private static final String BETA_ZONE = "failure-domain.beta.kubernetes.io/zone";
   private static final String OTHER_NODE = "node(s) didn't match PersistentVolume's node affinity";
-  private static final String NO_VOLUME = "node(s) didn't find available persistent volumes to bind";
+  private static final String NO_VOLUME =
+      "node(s) didn't find available persistent volumes to bind";
 
   private final List<ObjectValue> claims = new ArrayList<>();
   private final List<ObjectValue> volumes = new ArrayList<>();
@@ -174,7 +175,8 @@ class VolumePluginsTest {
     addBound("", affinity("zone"));
     ObjectValue volume = volumes.removeFirst();
     List<ObjectKey> keys = List.of(ObjectMeta.key(claims.getFirst()));
-    PreBind step = new VolumePreBind(objects, node("").node(), List.of(), List.of(), keys, () -> {});
+    PreBind step =
+        new VolumePreBind(objects, node("").node(), List.of(), List.of(), keys, () -> {});
     ControllerClient unused =
         (ControllerClient)
             Proxy.newProxyInstance(

@@ -49,7 +49,10 @@ final class TenantIsolation implements FilterPlugin, ScorePlugin {
       case "nodes" -> event.before().isEmpty();
       case "pods" ->
           event.before().isPresent()
-              && !event.before().flatMap(this::tenantOf).equals(event.after().flatMap(this::tenantOf));
+              && !event
+                  .before()
+                  .flatMap(this::tenantOf)
+                  .equals(event.after().flatMap(this::tenantOf));
       default -> false;
     };
   }

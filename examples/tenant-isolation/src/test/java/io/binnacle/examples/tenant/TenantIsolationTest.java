@@ -61,7 +61,9 @@ class TenantIsolationTest {
   void theNodeWithMostPodsOfTheTenantIsBest() throws Exception {
     Scorer scorer = plugin.preScore(pod("red"), List.of()).orElseThrow();
     long[] scores = {
-      scorer.score(node()), scorer.score(node(pod("red"))), scorer.score(node(pod("red"), pod("red")))
+      scorer.score(node()),
+      scorer.score(node(pod("red"))),
+      scorer.score(node(pod("red"), pod("red")))
     };
     scorer.normalizeScores(scores);
     assertArrayEquals(new long[] {0, 50, 100}, scores);

@@ -25,7 +25,8 @@ class HttpJsonClientTest {
   @Test
   void verifiesTheServerUnlessToldNotTo() throws Exception {
     String ca =
-        new String(Base64.getDecoder().decode(TestWebhook.tls().caBundle()), StandardCharsets.UTF_8);
+        new String(
+            Base64.getDecoder().decode(TestWebhook.tls().caBundle()), StandardCharsets.UTF_8);
     try (TestWebhook server = TestWebhook.start(TestWebhook.answering(200, "", "[]"))) {
       String url = "https://" + server.address() + "/filter";
       assertThat(post(new ClientTlsSettings(ca, "", "", "", false), url).body().utf8())
