@@ -68,6 +68,7 @@ final class StatefulSetController implements Controller {
     return List.of(
         ChangeTrigger.of(Trigger.self(RESOURCE)),
         refManager.trigger(sets, StatefulSetController::selectorOf),
+        history.trigger(sets, StatefulSetController::selectorOf),
         // A new pod may wait until an old claim is gone.
         new ChangeTrigger(
             VolumeClaims.RESOURCE,

@@ -363,6 +363,14 @@ class StatefulSetControllerTest {
   }
 
   @Test
+  void recreatesADeletedRevision() {
+    var _ = create("v1", 0, "");
+    String name = db().text("status", "updateRevision").orElseThrow();
+    cluster.delete(RevisionHistory.RESOURCE, name, "");
+    assertThat(cluster.list(RevisionHistory.RESOURCE)).map(ObjectMeta::name).containsExactly(name);
+  }
+
+  @Test
   void keepsAllRevisionsIfTheLimitIsNegative() {
     var _ = create("v1", 0, "revisionHistoryLimit: -1");
     setImage("v2");
