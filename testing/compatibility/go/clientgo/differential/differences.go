@@ -50,7 +50,7 @@ func compare(subject, reference snapshot) []difference {
 	for _, e := range theirEvents {
 		found = append(found, difference{e.Kind, e.Name, "Event " + e.Reason, absent, e.describe()})
 	}
-	return slices.DeleteFunc(found, isExempt)
+	return slices.DeleteFunc(found, func(d difference) bool { return isExempt(d, reference) })
 }
 
 func (e event) describe() string {

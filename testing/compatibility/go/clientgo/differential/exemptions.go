@@ -3,6 +3,7 @@ package main
 import (
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // exemptions match the text of the differences that are not faults. Each one is either decided by timing in Kubernetes
@@ -10,8 +11,14 @@ import (
 var exemptions = []*regexp.Regexp{
 	// The node lifecycle controller notices nodes on a timer.
 	regexp.MustCompile(`^Node \S+ Event (RegisteredNode|RemovingNode):`),
-	// The message counts the nodes of all running scenarios, and an attempt can precede a change that is under way.
-	regexp.MustCompile(`^Pod \S+ Event FailedScheduling:`),
+	// Kubernetes reports a write that lost a race, and then retries it.
+	regexp.MustCompile(`Binnacle has nothing, Kubernetes has Warning .*the object has been modified`),
+	// The volume binder notices pods on a timer.
+	regexp.MustCompile(`^PersistentVolumeClaim \S+ Event WaitForPodScheduled:`),
+	// Kubernetes loses the field when it updates a mirrored slice.
+	regexp.MustCompile(`^EndpointSlice \S+ .metadata.generateName: .* Kubernetes has nothing`),
+	// Binnacle also refreshes these annotations on a ReplicaSet that keeps its size.
+	regexp.MustCompile(`^ReplicaSet \S+ \S+/(desired|max)-replicas: Binnacle has "\d+", Kubernetes has "`),
 	// Binnacle also updates the budget that a pod leaves, and can do so before the pod's replacement exists.
 	regexp.MustCompile(`^PodDisruptionBudget \S+ Event NoPods: Binnacle has Normal`),
 	// Kubernetes records this Event for only some of the pods, and names a random budget.
@@ -22,15 +29,31 @@ var exemptions = []*regexp.Regexp{
 // which Kubernetes prints as a Go struct.
 var wording = regexp.MustCompile(`^\(combined from similar events\): |\(selector: .*\) were found`)
 
-func isExempt(d difference) bool {
+// retention matches the results of a StatefulSet's PVC retention policy, which Kubernetes applies only to ready pods.
+var retention = regexp.MustCompile(
+	`^(PersistentVolumeClaim data-web-\d+ .metadata.ownerReferences|StatefulSet web Event SuccessfulUpdate)`)
+
+func isExempt(d difference, reference snapshot) bool {
 	text := d.String()
+	if retention.MatchString(text) && slices.ContainsFunc(reference.ofKind("Pod"), isNotReady) {
+		return true
+	}
 	return slices.ContainsFunc(exemptions, func(e *regexp.Regexp) bool { return e.MatchString(text) })
 }
 
-// dropTimingOfCondition removes the message of an unschedulable pod, which counts the nodes of all running scenarios.
-// It is removed instead of exempted because it would also decide the order of the pods.
-func dropTimingOfCondition(fields object) {
-	if fields["type"] == "PodScheduled" {
-		delete(fields, "message")
+func isNotReady(pod canonicalObject) bool {
+	return !strings.Contains(pod.text, `"ready":true`)
+}
+
+// dropNoise removes what other scenarios change in an object, and reports whether anything is left to compare. The
+// message about an unschedulable pod counts the nodes of all scenarios, so it would keep a sandbox from settling.
+func dropNoise(kindName string, o object) bool {
+	delete(child(o, "metadata"), "resourceVersion")
+	delete(child(o, "metadata"), "managedFields")
+	for _, item := range get[[]any](o, "status", "conditions") {
+		if condition := item.(object); condition["type"] == "PodScheduled" {
+			delete(condition, "message")
+		}
 	}
+	return kindName != "Event" || o["reason"] != "FailedScheduling"
 }

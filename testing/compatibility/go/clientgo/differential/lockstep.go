@@ -43,6 +43,11 @@ func (o outcome) signature() string {
 	return o.differences[0].signature()
 }
 
+// concerns reports whether another difference is about the same object as one of the outcome's.
+func (o outcome) concerns(other difference) bool {
+	return slices.ContainsFunc(o.differences, func(d difference) bool { return d.kind == other.kind && d.name == other.name })
+}
+
 func (o outcome) describe() string {
 	const shown = 6
 	var text strings.Builder
@@ -105,7 +110,14 @@ func (p *pair) settle(subject, reference *sandbox, quiet time.Duration) []differ
 			return found
 		}
 	}
-	return []difference{{"clusters", "", "settling", subject.changedAt().String(), reference.changedAt().String()}}
+	return []difference{{"Namespace", placeholder, "activity", activityOf(subject), activityOf(reference)}}
+}
+
+func activityOf(b *sandbox) string {
+	if time.Since(b.changedAt()) < settleLimit/2 {
+		return "endless writes"
+	}
+	return "settled"
 }
 
 func both(first, second func()) {

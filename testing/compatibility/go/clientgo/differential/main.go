@@ -19,7 +19,7 @@ var (
 	firstSeed     = flag.Uint64("seed", 1, "seed of the first scenario; the next ones count up from it")
 	count         = flag.Uint64("count", 100, "number of seeds")
 	only          = flag.String("only", ".*", "regular expression for the grammars to use")
-	parallel      = flag.Int("parallel", 24, "scenarios that run at the same time")
+	parallel      = flag.Int("parallel", 48, "scenarios that run at the same time")
 	shrinking     = flag.Bool("shrink", true, "shrink the first scenario that shows each difference")
 	ignore        = flag.String("ignore", "", "regular expression for differences to look past")
 	replay        = flag.String("replay", "", "run the scenario in this file instead of random ones")

@@ -3,6 +3,8 @@ package main
 import (
 	"fmt"
 	"net/http"
+	"reflect"
+	"slices"
 	"sync"
 	"time"
 )
@@ -52,6 +54,8 @@ func (b *sandbox) observe(kindName string, o object, deleted bool) {
 		b.events[e] = true
 	case deleted:
 		delete(b.objects, key)
+	case reflect.DeepEqual(b.objects[key], o):
+		return
 	default:
 		b.aliases.learn(kindName, o)
 		b.objects[key] = o
@@ -74,9 +78,10 @@ func (b *sandbox) path(r reference) string {
 func (b *sandbox) resync() bool {
 	touched := false
 	for _, o := range b.snapshot().objects {
-		if o.kind == "DaemonSet" || o.kind == "Service" || o.kind == "PodDisruptionBudget" {
-			for _, value := range []any{"true", nil} {
-				b.send(http.MethodPatch, b.path(o.reference), object{"metadata": object{"annotations": object{"resync": value}}})
+		if slices.Contains([]string{"DaemonSet", "PodDisruptionBudget", "Service", "StatefulSet"}, o.kind) {
+			// A finalizer, because controllers copy labels and annotations to other objects.
+			for _, field := range []string{"finalizers", "$deleteFromPrimitiveList/finalizers"} {
+				b.send(http.MethodPatch, b.path(o.reference), object{"metadata": object{field: []any{"example.com/resync"}}})
 			}
 			touched = true
 		}

@@ -131,7 +131,6 @@ func (a aliases) canonical(field string, value, generation any) any {
 				fields[a.rewrite(name)] = a.canonical(name, item, generation)
 			}
 		}
-		dropTimingOfCondition(fields)
 		return fields
 	}
 	return value

@@ -11,8 +11,8 @@ const (
 	same verdict = "same"
 	// kubernetesVaries means that Kubernetes itself has more than one result: pods tie, or its controllers race.
 	kubernetesVaries verdict = "Kubernetes varies"
-	// once means that the difference did not recur: a rare race in either cluster, or in this program.
-	once      verdict = "seen once"
+	// rare means that most repetitions did not show the difference: a race in either cluster, or in this program.
+	rare      verdict = "rare"
 	different verdict = "DIFFERENT"
 )
 
@@ -25,18 +25,21 @@ func (p *pair) judge(s scenario) (verdict, outcome) {
 		return same, first
 	}
 	last := len(first.references) - 1
-	result := once
+	recurrences := 0
 	for range repeats {
 		again := p.run(s.upTo(first.step))
 		reached := min(last, len(again.references)-1)
-		if len(compare(again.references[reached], first.references[reached])) > 0 {
+		if slices.ContainsFunc(compare(again.references[reached], first.references[reached]), first.concerns) {
 			return kubernetesVaries, first
 		}
 		if slices.Contains(again.differences, first.differences[0]) {
-			result = different
+			recurrences++
 		}
 	}
-	return result, first
+	if recurrences < repeats/2 {
+		return rare, first
+	}
+	return different, first
 }
 
 // runAll runs a few scenarios at a time, and reports which of them show the difference.

@@ -9,7 +9,6 @@ setup:
     with: {metadata: {name: web}, spec: {replicas: !any [0, 1, 2], selector: *selector, template: *pod-template}}
   - &own
     do: own
-    kind: !any [ConfigMap, ConfigMap, ConfigMap, ConfigMap, ReplicaSet, Pod]
     pick: *pick
     with:
       owner: !any
@@ -21,7 +20,13 @@ setup:
       reference:
         blockOwnerDeletion: !maybe [true, true, false]
         controller: !rarely [true, false]
-        +: !rarely [{name: wrong}, {kind: configmap}, {kind: configmap, name: gone, uid: 1-2-3}, {kind: Unknown}]
+    +: !any
+      - {kind: !any [ReplicaSet, Pod]}
+      - &dependent
+        kind: ConfigMap
+        with:
+          reference: !rarely [{name: wrong}, {kind: configmap}, {kind: configmap, name: gone, uid: 1-2-3}, {kind: Unknown}]
+      - *dependent
   - *own
   - *own
 changes:
