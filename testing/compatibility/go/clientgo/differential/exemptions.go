@@ -33,9 +33,13 @@ var wording = regexp.MustCompile(`^\(combined from similar events\): |\(selector
 var retention = regexp.MustCompile(
 	`^(PersistentVolumeClaim data-web-\d+ .metadata.ownerReferences|StatefulSet web Event SuccessfulUpdate)`)
 
+// revisions matches what depends on the revisions of a StatefulSet, which Binnacle does not recreate during its deletion.
+var revisions = regexp.MustCompile(`^(StatefulSet web .status|ControllerRevision )`)
+
 func isExempt(d difference, reference snapshot) bool {
 	text := d.String()
-	if retention.MatchString(text) && slices.ContainsFunc(reference.ofKind("Pod"), isNotReady) {
+	if retention.MatchString(text) && slices.ContainsFunc(reference.ofKind("Pod"), isNotReady) ||
+		revisions.MatchString(text) && slices.ContainsFunc(reference.ofKind("StatefulSet"), isBeingDeleted) {
 		return true
 	}
 	return slices.ContainsFunc(exemptions, func(e *regexp.Regexp) bool { return e.MatchString(text) })
@@ -43,6 +47,10 @@ func isExempt(d difference, reference snapshot) bool {
 
 func isNotReady(pod canonicalObject) bool {
 	return !strings.Contains(pod.text, `"ready":true`)
+}
+
+func isBeingDeleted(o canonicalObject) bool {
+	return get[string](o.actual, "metadata", "deletionTimestamp") != ""
 }
 
 // dropNoise removes what other scenarios change in an object, and reports whether anything is left to compare. The
