@@ -5,6 +5,7 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
@@ -20,24 +21,44 @@ import java.util.Optional;
 record PodStatusWriter(Clock clock) {
   private static final int NOT_FOUND = 404;
 
-  /// Another pod has the name by now.
+  /// The pod has changed, or another pod has the name by now.
   private static final int CONFLICT = 409;
+
+  private static final int MAX_ATTEMPTS = 5;
 
   private static final String SCHEDULED = "PodScheduled";
   private static final String NOMINATED_NODE = "nominatedNodeName";
 
-  /// Sets the condition `PodScheduled` to `False`. Does nothing if the status is the same already.
+  /// Sets the condition `PodScheduled` to `False`. Does nothing if the status is the same already,
+  /// or if the pod has a node by now: another worker may have retried and bound it.
   ///
   /// @param reason `Unschedulable` or `SchedulerError`
   /// @param nominatedNode the nominated node; empty for none
   void markUnscheduled(
       PodInfo pod, String reason, String message, String nominatedNode, ControllerClient client)
+      throws SpiException {
+    var condition = new Conditions.Condition(SCHEDULED, "False", reason, message);
+    Optional<PodInfo> pending = Optional.of(pod);
+    for (int attempt = 0; attempt < MAX_ATTEMPTS && pending.isPresent(); attempt++) {
+      if (markIfUnchanged(pending.get(), condition, nominatedNode, client)) {
+        return;
+      }
+      pending =
+          client
+              .fetch(Pods.RESOURCE, pod.key(), "")
+              .filter(now -> ObjectMeta.uid(now).equals(pod.uid()) && Pods.node(now).isEmpty())
+              .map(PodInfo::of);
+    }
+  }
+
+  private boolean markIfUnchanged(
+      PodInfo pod, Conditions.Condition condition, String nominatedNode, ControllerClient client)
       throws ApiFailure {
-    ObjectValue change = change(pod, new Conditions.Condition(SCHEDULED, "False", reason, message));
+    ObjectValue change = change(pod, condition);
     if (!pod.nominatedNode().equals(nominatedNode)) {
       change = change.with(NOMINATED_NODE, nodeValue(nominatedNode));
     }
-    patch(pod, change, client);
+    return tryPatch(pod, "resourceVersion", change, client);
   }
 
   /// Writes the nominated node of a pod.
@@ -96,19 +117,28 @@ record PodStatusWriter(Clock clock) {
 
   private static void patch(PodInfo pod, ObjectValue status, ControllerClient client)
       throws ApiFailure {
+    var _ = tryPatch(pod, "uid", status, client);
+  }
+
+  /// @param precondition the key in `metadata` whose value must be unchanged
+  /// @return false if it has changed, or if the pod is gone
+  private static boolean tryPatch(
+      PodInfo pod, String precondition, ObjectValue status, ControllerClient client)
+      throws ApiFailure {
     if (status.isEmpty()) {
-      return;
+      return true;
     }
+    Value expected = pod.object().at("metadata", precondition).orElseThrow();
     ObjectValue change =
-        ObjectValue.of("metadata", ObjectValue.of("uid", Value.of(pod.uid())))
-            .with("status", status);
+        ObjectValue.of("metadata", ObjectValue.of(precondition, expected)).with("status", status);
     try {
       var _ = client.patch(Pods.RESOURCE, pod.key(), "status", Patch.strategicMerge(change));
+      return true;
     } catch (ApiFailure e) {
-      boolean isGone = e.status().code() == NOT_FOUND || e.status().code() == CONFLICT;
-      if (!isGone) {
-        throw e;
+      if (e.status().code() == NOT_FOUND || e.status().code() == CONFLICT) {
+        return false;
       }
+      throw e;
     }
   }
 }

@@ -9,9 +9,11 @@ import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.time.Clock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -86,6 +88,31 @@ class SchedulerControllerTest {
     scheduling.awaitMessage("early", "no nodes available to schedule pods");
     scheduling.createNode("late", "", "");
     scheduling.awaitNode("early", "late");
+  }
+
+  @Test
+  void dropsTheReportOfAnAttemptThatALaterOneHasOvertaken() throws Exception {
+    scheduling.createPod("early", "1", "");
+    PodInfo pending = PodInfo.of(scheduling.pod("early"));
+    scheduling.createNode("late", "", "");
+    scheduling.awaitNode("early", "late");
+
+    new PodStatusWriter(Clock.systemUTC())
+        .markUnscheduled(pending, "Unschedulable", "outdated", "", cluster.client());
+
+    assertThat(Conditions.isTrue(scheduling.pod("early"), "PodScheduled")).isTrue();
+  }
+
+  @Test
+  void reportsAFailureAboutAPodThatHasChangedMeanwhile() throws Exception {
+    scheduling.createPod("other", "1", "schedulerName: another");
+    PodInfo before = PodInfo.of(scheduling.pod("other"));
+    var _ = cluster.patch(Pods.RESOURCE, "other", "", "metadata: {labels: {changed: a}}");
+
+    new PodStatusWriter(Clock.systemUTC())
+        .markUnscheduled(before, "Unschedulable", "no room", "", cluster.client());
+
+    scheduling.awaitMessage("other", "no room");
   }
 
   @Test
