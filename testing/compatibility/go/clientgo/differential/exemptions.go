@@ -25,32 +25,42 @@ var exemptions = []*regexp.Regexp{
 	regexp.MustCompile(`^Pod \S+ Event MultiplePodDisruptionBudgets:`),
 }
 
+// conditionalExemptions apply only while Kubernetes has an object of a kind in a certain state.
+var conditionalExemptions = []struct {
+	difference *regexp.Regexp
+	kind       string
+	state      func(text string) bool
+}{
+	// Kubernetes applies the PVC retention policy of a StatefulSet only to ready pods.
+	{
+		regexp.MustCompile(`^(PersistentVolumeClaim data-web-\d+ .metadata.ownerReferences|StatefulSet web Event SuccessfulUpdate)`),
+		"Pod", func(text string) bool { return !strings.Contains(text, `"ready":true`) },
+	},
+	// Binnacle does not recreate the revisions of a StatefulSet during its deletion.
+	{
+		regexp.MustCompile(`^(StatefulSet web .status|ControllerRevision )`),
+		"StatefulSet", func(text string) bool { return strings.Contains(text, `"deletionTimestamp"`) },
+	},
+	// After a failed sync, a budget keeps these fields from whichever moment the last successful sync saw.
+	{
+		regexp.MustCompile(`^PodDisruptionBudget \S+ .status\S*(Healthy|expectedPods|observedGeneration):`),
+		"PodDisruptionBudget", func(text string) bool { return strings.Contains(text, `"SyncFailed"`) },
+	},
+}
+
 // wording is removed from the messages of Events: the prefix of an aggregated Event, and the selector in UnmanagedPods,
 // which Kubernetes prints as a Go struct.
 var wording = regexp.MustCompile(`^\(combined from similar events\): |\(selector: .*\) were found`)
 
-// retention matches the results of a StatefulSet's PVC retention policy, which Kubernetes applies only to ready pods.
-var retention = regexp.MustCompile(
-	`^(PersistentVolumeClaim data-web-\d+ .metadata.ownerReferences|StatefulSet web Event SuccessfulUpdate)`)
-
-// revisions matches what depends on the revisions of a StatefulSet, which Binnacle does not recreate during its deletion.
-var revisions = regexp.MustCompile(`^(StatefulSet web .status|ControllerRevision )`)
-
 func isExempt(d difference, reference snapshot) bool {
 	text := d.String()
-	if retention.MatchString(text) && slices.ContainsFunc(reference.ofKind("Pod"), isNotReady) ||
-		revisions.MatchString(text) && slices.ContainsFunc(reference.ofKind("StatefulSet"), isBeingDeleted) {
-		return true
+	for _, e := range conditionalExemptions {
+		isInState := func(o canonicalObject) bool { return o.kind == e.kind && e.state(o.text) }
+		if e.difference.MatchString(text) && slices.ContainsFunc(reference.objects, isInState) {
+			return true
+		}
 	}
 	return slices.ContainsFunc(exemptions, func(e *regexp.Regexp) bool { return e.MatchString(text) })
-}
-
-func isNotReady(pod canonicalObject) bool {
-	return !strings.Contains(pod.text, `"ready":true`)
-}
-
-func isBeingDeleted(o canonicalObject) bool {
-	return get[string](o.actual, "metadata", "deletionTimestamp") != ""
 }
 
 // dropNoise removes what other scenarios change in an object, and reports whether anything is left to compare. The

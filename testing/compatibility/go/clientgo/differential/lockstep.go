@@ -34,6 +34,8 @@ type outcome struct {
 	differences []difference
 	// references has the state of the Kubernetes cluster after each action.
 	references []snapshot
+	// subject is the state of the Binnacle cluster at the difference.
+	subject snapshot
 }
 
 func (o outcome) signature() string {
@@ -82,7 +84,7 @@ func (p *pair) run(s scenario) outcome {
 			}
 			references = append(references, reference.snapshot())
 			if len(found) > 0 {
-				return outcome{i, raw, found, references}
+				return outcome{i, raw, found, references, subject.snapshot()}
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"net/http"
 	"slices"
+	"strings"
 )
 
 // action is one request, or several that belong together. It returns the HTTP status.
@@ -60,6 +61,10 @@ func onOneOf(candidates []canonicalObject, s step, act func(canonicalObject) int
 }
 
 func patch(b *sandbox, s step, target canonicalObject) int {
+	if target.kind == "PersistentVolume" && get[string](target.actual, "metadata", "deletionTimestamp") != "" {
+		// If it lost its claimRef, Kubernetes would delete it before its periodic pass could bind it again.
+		return http.StatusOK
+	}
 	path := b.path(target.reference)
 	if s.With["status"] != nil {
 		path += "/status"
@@ -80,14 +85,26 @@ func own(b *sandbox, s step, target canonicalObject) int {
 			owner["uid"] = get[string](o.actual, "metadata", "uid")
 		}
 	}
+	// Kubernetes notices a changed name or kind in an existing reference only after a restart.
+	isNew := !strings.Contains(toJSON(get[any](target.actual, "metadata", "ownerReferences")), owner["uid"].(string))
 	for field, value := range get[object](s.With, "reference") {
-		owner[field] = value
+		if isNew || field == "blockOwnerDeletion" {
+			owner[field] = value
+		}
 	}
 	return b.send(http.MethodPatch, b.path(target.reference), object{"metadata": object{"ownerReferences": []any{owner}}})
 }
 
+// remove also deletes the pods of a node, as the pod garbage collector does after a minute.
 func remove(b *sandbox, s step, target canonicalObject) int {
-	return b.send(http.MethodDelete, b.path(target.reference), s.With)
+	pods := b.snapshot().ofKind("Pod")
+	status := b.send(http.MethodDelete, b.path(target.reference), s.With)
+	for _, pod := range pods {
+		if get[string](pod.actual, "spec", "nodeName") == target.name {
+			b.send(http.MethodDelete, b.path(pod.reference), object{"gracePeriodSeconds": 0})
+		}
+	}
+	return status
 }
 
 func evict(b *sandbox, _ step, target canonicalObject) int {

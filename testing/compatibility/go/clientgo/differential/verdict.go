@@ -1,6 +1,7 @@
 package main
 
 import (
+	"regexp"
 	"slices"
 	"sync"
 )
@@ -25,6 +26,9 @@ func (p *pair) judge(s scenario) (verdict, outcome) {
 		return same, first
 	}
 	last := len(first.references) - 1
+	if isDaemonSetTie(first) {
+		return kubernetesVaries, first
+	}
 	recurrences := 0
 	for range repeats {
 		again := p.run(s.upTo(first.step))
@@ -40,6 +44,17 @@ func (p *pair) judge(s scenario) (verdict, outcome) {
 		return rare, first
 	}
 	return different, first
+}
+
+var placement = regexp.MustCompile(`\$NS-[abc]\b|,"topology.kubernetes.io/zone":"\w+"`)
+
+// isDaemonSetTie reports whether a rollout has only reached other nodes. Repetitions seldom reveal this tie, because
+// Kubernetes takes the nodes in the order of a small Go map, which is mostly the same.
+func isDaemonSetTie(first outcome) bool {
+	reference := first.references[len(first.references)-1]
+	withoutPlacement := func(o canonicalObject) string { return placement.ReplaceAllString(o.text, "") }
+	ours, theirs := subtract(first.subject.objects, reference.objects, withoutPlacement)
+	return len(reference.ofKind("DaemonSet")) > 0 && len(ours)+len(theirs) == 0 && first.differences[0].kind == "Pod"
 }
 
 // runAll runs a few scenarios at a time, and reports which of them show the difference.
