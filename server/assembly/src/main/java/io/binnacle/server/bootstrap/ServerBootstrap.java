@@ -133,7 +133,7 @@ public final class ServerBootstrap {
             server.random())
         .start(
             addresses,
-            new Server(AdvertisedAddress.of(server.names().advertisedHost()), port),
+            new Server(server.names().advertised().endpointAddress(), port),
             components.aggregation(),
             server.environment().runsNamespaceController(),
             !server.options().controllers().isEmpty());

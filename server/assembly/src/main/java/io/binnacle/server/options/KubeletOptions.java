@@ -12,11 +12,16 @@ import java.util.stream.Stream;
 /// The options for connections to kubelets.
 ///
 /// @param addressTypes the address types of nodes, the preferred one first
-/// @param authority the CA of kubelets' serving certificates; without it they are not verified
+/// @param authority the CA of kubelets' serving certificates; without it they are not verified,
+///   unless `trustsClusterAuthority` is set
+/// @param trustsClusterAuthority whether the cluster CA verifies kubelets if `authority` is empty
 /// @param client the certificate that this server presents to kubelets; when empty, one issued by
 ///   the cluster CA
 public record KubeletOptions(
-    List<String> addressTypes, Optional<Path> authority, Optional<Client> client) {
+    List<String> addressTypes,
+    Optional<Path> authority,
+    boolean trustsClusterAuthority,
+    Optional<Client> client) {
 
   /// A certificate and its key, as files.
   public record Client(Path certificate, Path key) {}
@@ -28,7 +33,10 @@ public record KubeletOptions(
   /// The defaults of kube-apiserver.
   public static KubeletOptions defaults() {
     return new KubeletOptions(
-        ProxySettings.USUAL_ADDRESS_TYPES, Optional.empty(), Optional.empty());
+        ProxySettings.USUAL_ADDRESS_TYPES,
+        Optional.empty(),
+        /* trustsClusterAuthority= */ false,
+        Optional.empty());
   }
 
   /// Checks that the files can be read, without connecting.
@@ -48,9 +56,12 @@ public record KubeletOptions(
     return Stream.concat(authority.stream(), client.stream().map(Client::certificate)).toList();
   }
 
-  public OutboundTls.Settings tlsSettings(Pki pki) {
+  /// @param clusterAuthority the file of the cluster CA, which holds both CAs during a rotation
+  public OutboundTls.Settings tlsSettings(Pki pki, Path clusterAuthority) {
+    Optional<Path> trusted =
+        authority.isEmpty() && trustsClusterAuthority ? Optional.of(clusterAuthority) : authority;
     return client
-        .map(own -> new OutboundTls.Settings(authority, own.certificate(), own.key()))
-        .orElseGet(() -> pki.kubeletClientSettings(authority));
+        .map(own -> new OutboundTls.Settings(trusted, own.certificate(), own.key()))
+        .orElseGet(() -> pki.kubeletClientSettings(trusted));
   }
 }

@@ -37,6 +37,7 @@ public final class ServerNames {
     if (!options.advertisedHost().isEmpty()) {
       names.add(options.advertisedHost());
     }
+    names.add(advertised().host());
     options.peers().ifPresent(peers -> names.add(peers.name()));
     ownCertificateName().ifPresent(names::add);
     names.addAll(options.certificateNames());
@@ -67,7 +68,7 @@ public final class ServerNames {
   }
 
   private static boolean isAllInterfaces(String address) {
-    return address.equals("0.0.0.0") || address.equals("::");
+    return AdvertisedAddress.isWildcard(address);
   }
 
   /// Returns the host for URLs: the advertised host, else the bind address, or `127.0.0.1` if the
@@ -109,8 +110,7 @@ public final class ServerNames {
     }
   }
 
-  /// Returns the advertised host, else the bind address, as configured.
-  public String advertisedHost() {
-    return options.advertisedHost().isEmpty() ? options.bindAddress() : options.advertisedHost();
+  public AdvertisedAddress advertised() {
+    return AdvertisedAddress.of(options.bindAddress(), options.advertisedHost());
   }
 }

@@ -37,7 +37,7 @@ public record ServerKeys(
         pki,
         certificates,
         new TokenSigner(certificates.tokenKeys()),
-        OutboundTls.open(options.kubelets().tlsSettings(pki)),
+        OutboundTls.open(options.kubelets().tlsSettings(pki, directory.resolve("ca.crt"))),
         FrontProxyTls.open(directory, clock));
   }
 

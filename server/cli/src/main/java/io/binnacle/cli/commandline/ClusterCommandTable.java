@@ -7,6 +7,7 @@ import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.cli.command.cluster.JoinTokenCommand;
 import io.binnacle.cli.command.cluster.LogLevelCommands;
 import io.binnacle.cli.command.cluster.MemberCommands;
+import io.binnacle.cli.command.cluster.NodeTokenCommand;
 import io.binnacle.cli.command.cluster.ReencryptCommand;
 import io.binnacle.cli.command.cluster.StatusCommand;
 import java.security.SecureRandom;
@@ -99,6 +100,23 @@ final class ClusterCommandTable {
                 .withExample(
                     "Create a token that is valid for ten minutes",
                     "binnacle member token --ttl 10m")));
+  }
+
+  static CommandDefinition node() {
+    return group(
+        "node",
+        "Add real nodes to the cluster.",
+        List.of(
+            command(
+                    "token",
+                    "Create a bootstrap token and print the kubeadm join command. The server must"
+                        + " run with --real-nodes.",
+                    CommandSettings.CLIENT,
+                    new NodeTokenCommand(Clock.systemUTC(), new SecureRandom()),
+                    NodeTokenCommand.TTL)
+                .withExample("Print a join command that is valid for a day", "binnacle node token")
+                .withExample(
+                    "Print one that is valid for ten minutes", "binnacle node token --ttl 10m")));
   }
 
   static CommandDefinition logLevel() {

@@ -28,6 +28,7 @@ final class CommandTable {
     all.add(CredentialCommandTable.certs());
     all.addAll(ClusterCommandTable.maintenance());
     all.add(ClusterCommandTable.member());
+    all.add(ClusterCommandTable.node());
     all.add(ClusterCommandTable.logLevel());
     all.addAll(DataCommandTable.backups());
     all.addAll(DataCommandTable.moves());

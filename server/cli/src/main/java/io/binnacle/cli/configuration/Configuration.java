@@ -15,6 +15,14 @@ import java.util.Optional;
 
 /// The effective value of every setting, and the sections of extensions. Immutable.
 public final class Configuration {
+  /// The defaults that `--real-nodes` replaces.
+  private static final Map<Setting, String> REAL_NODE_DEFAULTS =
+      Map.of(
+          Setting.BIND_ADDRESS, "0.0.0.0",
+          Setting.AUTHORIZATION_MODE, "Node,RBAC",
+          Setting.ENABLE_BOOTSTRAP_TOKEN_AUTH, "true",
+          Setting.KUBELET_PREFERRED_ADDRESS_TYPES, "InternalIP,ExternalIP,Hostname");
+
   private final EnumMap<Setting, SettingValue> values;
   private final Optional<ConfigurationFile> file;
 
@@ -34,10 +42,15 @@ public final class Configuration {
       Map<Setting, String> flags, Map<String, String> environment, Optional<ConfigurationFile> file)
       throws ConfigurationException {
     EnumMap<Setting, SettingValue> values = new EnumMap<>(Setting.class);
+    boolean hasRealNodes =
+        effectiveValue(Setting.REAL_NODES, flags, environment, file).text().equals("true");
     for (Setting setting : Setting.values()) {
-      SettingValue value =
-          SettingValidator.validate(setting, effectiveValue(setting, flags, environment, file));
-      values.put(setting, value);
+      SettingValue value = effectiveValue(setting, flags, environment, file);
+      if (hasRealNodes && value.isDefault()) {
+        String text = REAL_NODE_DEFAULTS.getOrDefault(setting, value.text());
+        value = new SettingValue(text, SettingValue.DEFAULT);
+      }
+      values.put(setting, SettingValidator.validate(setting, value));
     }
     return new Configuration(values, file);
   }
@@ -78,6 +91,12 @@ public final class Configuration {
   /// unset, because a file made by `config print` has it for every setting without a value.
   public boolean isSet(Setting setting) {
     return !value(setting).isDefault() && !text(setting).isEmpty();
+  }
+
+  /// Whether a setting is set to something other than its usual default. A file made by `config
+  /// print` sets every setting, so [#isSet] does not show that the user chose the value.
+  public boolean isChanged(Setting setting) {
+    return isSet(setting) && !text(setting).equals(setting.defaultValue());
   }
 
   public String text(Setting setting) {

@@ -57,8 +57,9 @@ public enum Setting {
       "",
       "ADDRESS",
       "Name or address that clients and other members connect to. It appears in the certificates"
-          + " and the kubeconfig. Defaults to the bind address; the server command requires it with"
-          + " a wildcard bind address."),
+          + " and the kubeconfig. Defaults to the bind address, or with a wildcard bind address to"
+          + " the address of the default route. Without --real-nodes, the server command requires"
+          + " it with a wildcard bind address."),
   TLS_SAN(
       Topic.NETWORKING,
       Prominence.COMMON,
@@ -266,7 +267,7 @@ public enum Setting {
       "MODES",
       "Authorizers; new HA clusters use Node,RBAC. They run in order. Choose from Node, RBAC, ABAC,"
           + " Webhook, AlwaysAllow, AlwaysDeny and those of plugins. The default is Node,RBAC only"
-          + " for a cluster that was created with --init."),
+          + " for a cluster that was created with --init, and with --real-nodes."),
   AUTHORIZATION_CONFIG(
       Topic.AUTHORIZATION,
       Kind.PATH,
@@ -505,7 +506,44 @@ public enum Setting {
       "",
       "N",
       "Number of hollow (simulated) nodes. Defaults to 1 for dev, and to 0 for server or with"
-          + " --ephemeral."),
+          + " --ephemeral or --real-nodes."),
+  REAL_NODES(
+      Topic.GENERAL,
+      Prominence.COMMON,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "Prepare the cluster for nodes that join with kubeadm. Changes these defaults: listens on"
+          + " 0.0.0.0; enables the Node authorizer, bootstrap tokens, pod CIDR allocation and the"
+          + " add-ons; connects to kubelets by InternalIP and verifies them against the cluster CA;"
+          + " simulates no nodes or load balancers. Explicit settings take precedence."),
+  CLUSTER_CIDR(
+      Topic.REAL_NODES,
+      Kind.TEXT,
+      "10.244.0.0/16",
+      "CIDR[,CIDR]",
+      "IPv4 range for pods. For dual-stack, append an IPv6 range: 10.244.0.0/16,fd00:10:244::/56."
+          + " Requires --real-nodes."),
+  CONTROL_PLANE_ENDPOINT(
+      Topic.REAL_NODES,
+      Kind.TEXT,
+      "",
+      "HOST[:PORT]",
+      "Address that nodes and kube-proxy connect to, such as a load balancer. It is added to the"
+          + " serving certificate. Defaults to the advertised address and --secure-port. Requires"
+          + " --real-nodes."),
+  ADDONS(
+      Topic.REAL_NODES,
+      Kind.LIST,
+      "kube-proxy,coredns",
+      "NAMES",
+      "Add-ons to install: kube-proxy, coredns, or none. Requires --real-nodes."),
+  IMAGE_REPOSITORY(
+      Topic.REAL_NODES,
+      Kind.TEXT,
+      "registry.k8s.io",
+      "REPOSITORY",
+      "Registry and path of the add-on images. Requires --real-nodes."),
   MAX_REQUESTS_INFLIGHT(
       Topic.FLOW_CONTROL, Kind.NUMBER, "400", "N", "Maximum number of concurrent read requests."),
   MAX_MUTATING_REQUESTS_INFLIGHT(
@@ -589,7 +627,7 @@ public enum Setting {
       "",
       "FILE",
       "CA bundle for kubelet serving certificates. If unset, they are not verified, as in"
-          + " kube-apiserver."),
+          + " kube-apiserver; with --real-nodes, the cluster CA verifies them."),
   KUBELET_CLIENT_CERTIFICATE(
       Topic.KUBELETS,
       Kind.PATH,

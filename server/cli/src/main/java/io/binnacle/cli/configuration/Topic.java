@@ -6,6 +6,7 @@ public enum Topic {
   NETWORKING("Networking"),
   CLUSTER("Cluster membership"),
   CONTROLLERS("Controllers and scheduling"),
+  REAL_NODES("Real nodes"),
   TLS("TLS certificates"),
   AUTHENTICATION("Authentication"),
   OIDC("OIDC authentication"),

@@ -148,7 +148,9 @@ final class AuthorizerSettings {
   static NodeAuthorizationOptions nodeAuthorization(
       Configuration configuration, boolean isClusterNode) {
     Setting mode = Setting.AUTHORIZATION_MODE;
-    if (configuration.isSet(mode) || configuration.isSet(Setting.AUTHORIZATION_CONFIG)) {
+    if (configuration.isSet(mode)
+        || configuration.isSet(Setting.AUTHORIZATION_CONFIG)
+        || configuration.isTrue(Setting.REAL_NODES)) {
       return new NodeAuthorizationOptions(
           isClusterNode && usesNodeAuthorizer(configuration), Optional.empty(), List.of());
     }

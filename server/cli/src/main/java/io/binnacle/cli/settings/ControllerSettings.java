@@ -59,7 +59,7 @@ final class ControllerSettings {
 
   /// Returns the selected controllers. Without a setting that selects them, controllers run neither
   /// on the stores of releases that had none, nor with `--ephemeral`, since tests write statuses
-  /// themselves.
+  /// themselves. `--real-nodes` selects them in both cases.
   ///
   /// @throws ConfigurationException when a controller does not exist
   static ControllerOptions of(Configuration configuration, PluginRegistry plugins)
@@ -88,7 +88,7 @@ final class ControllerSettings {
             ObjectValue.builder().putAll(derivedSettings).putAll(section).build(),
             ExtensionPoint.CONTROLLERS.key() + "." + name,
             configuration.sourceOf(setting));
-    if (configuration.isSet(setting)) {
+    if (configuration.isSet(setting) || hasRealNodes()) {
       enabled.add(choice);
     } else if (!configuration.isTrue(Setting.EPHEMERAL)
         && plugins.names(ExtensionPoint.CONTROLLERS).contains(name)) {
@@ -96,11 +96,24 @@ final class ControllerSettings {
     }
   }
 
+  private boolean hasRealNodes() {
+    return configuration.isTrue(Setting.REAL_NODES);
+  }
+
+  private boolean isOnByDefault(ControllerFactory<?> factory) {
+    if (!hasRealNodes()) {
+      return factory.isOnByDefault();
+    }
+    return RealNodeSettings.ADDED_CONTROLLERS.contains(factory.name())
+        || (factory.isOnByDefault()
+            && !factory.name().equals(RealNodeSettings.SIMULATED_LOAD_BALANCER));
+  }
+
   private int hollowNodes() {
     if (configuration.isSet(Setting.NODES)) {
       return configuration.number(Setting.NODES);
     }
-    return ServerSettings.isClusterNode(configuration) ? 0 : 1;
+    return ServerSettings.isClusterNode(configuration) || hasRealNodes() ? 0 : 1;
   }
 
   /// Returns the names that `--controllers` selects, as kube-controller-manager reads it: `*` for
@@ -120,7 +133,7 @@ final class ControllerSettings {
       if (plugins.factory(ExtensionPoint.CONTROLLERS, choice)
           instanceof ControllerFactory<?> factory) {
         factory.aliases().forEach(alias -> names.putIfAbsent(alias, name));
-        if (factory.isOnByDefault()) {
+        if (isOnByDefault(factory)) {
           onByDefault.add(name);
         }
       }
@@ -161,14 +174,14 @@ final class ControllerSettings {
   }
 
   /// Returns the settings of a controller that follow from settings of the server.
-  private ObjectValue derivedSettings(String name) {
-    return name.equals("serviceaccount-token-controller")
-        ? configuration
-            .path(Setting.SERVICE_ACCOUNT_SIGNING_KEY_FILE)
-            .map(
-                key -> ObjectValue.of("service-account-private-key-file", Value.of(key.toString())))
-            .orElse(ObjectValue.empty())
-        : ObjectValue.empty();
+  private ObjectValue derivedSettings(String name) throws ConfigurationException {
+    if (name.equals("serviceaccount-token-controller")) {
+      return configuration
+          .path(Setting.SERVICE_ACCOUNT_SIGNING_KEY_FILE)
+          .map(key -> ObjectValue.of("service-account-private-key-file", Value.of(key.toString())))
+          .orElse(ObjectValue.empty());
+    }
+    return hasRealNodes() ? RealNodeSettings.sectionOf(configuration, name) : ObjectValue.empty();
   }
 
   /// Returns the admission plugin for service accounts if the controller that creates them runs by
@@ -184,15 +197,16 @@ final class ControllerSettings {
     return byDefault.stream().anyMatch(choice -> choice.name().equals(name));
   }
 
-  /// Whether the setting `--controllers` itself selects the controller of service accounts, so that
+  /// Whether `--controllers` or `--real-nodes` selects the controller of service accounts, so that
   /// the admission plugin is enabled with it.
   static boolean createsServiceAccounts(Configuration configuration) {
+    if (!configuration.isSet(Setting.CONTROLLERS)) {
+      return configuration.isTrue(Setting.REAL_NODES);
+    }
     List<String> items = configuration.list(Setting.CONTROLLERS);
     boolean isNamed = items.contains(SERVICE_ACCOUNTS) || items.contains("serviceaccount");
     boolean isExcluded =
         items.contains("-" + SERVICE_ACCOUNTS) || items.contains("-serviceaccount");
-    return configuration.isSet(Setting.CONTROLLERS)
-        && !items.contains("-*")
-        && (isNamed || (items.contains("*") && !isExcluded));
+    return !items.contains("-*") && (isNamed || (items.contains("*") && !isExcluded));
   }
 }

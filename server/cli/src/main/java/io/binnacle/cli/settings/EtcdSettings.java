@@ -149,8 +149,7 @@ public final class EtcdSettings {
   private static void refuse(Configuration configuration, Set<Setting> settings, String why)
       throws ConfigurationException {
     for (Setting setting : settings) {
-      if (configuration.isSet(setting)
-          && !configuration.text(setting).equals(setting.defaultValue())) {
+      if (configuration.isChanged(setting)) {
         throw new ConfigurationException(configuration.sourceOf(setting), why);
       }
     }

@@ -22,6 +22,7 @@ final class KubeletSettings {
     return new KubeletOptions(
         types,
         configuration.path(Setting.KUBELET_CERTIFICATE_AUTHORITY),
+        RealNodeSettings.kubeletsHaveClusterCertificates(configuration),
         clientCertificate(configuration));
   }
 

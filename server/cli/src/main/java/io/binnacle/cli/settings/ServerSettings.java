@@ -3,6 +3,7 @@ package io.binnacle.cli.settings;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.options.AdvertisedAddress;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.PeerSettings;
@@ -34,7 +35,7 @@ public final class ServerSettings {
         configuration.text(Setting.BIND_ADDRESS),
         configuration.number(Setting.SECURE_PORT),
         configuration.text(Setting.ADVERTISE_ADDRESS),
-        configuration.list(Setting.TLS_SAN),
+        RealNodeSettings.certificateNames(configuration),
         peers,
         configuration.text(Setting.SERVICE_CLUSTER_IP_RANGE),
         ServiceAccountTokenSettings.of(configuration),
@@ -53,6 +54,11 @@ public final class ServerSettings {
         configuration.path(Setting.TRACING_CONFIG_FILE),
         EtcdSettings.of(configuration),
         AuthorizerSettings.nodeAuthorization(configuration, peers.isPresent()));
+  }
+
+  public static AdvertisedAddress advertisedAddress(Configuration configuration) {
+    return AdvertisedAddress.of(
+        configuration.text(Setting.BIND_ADDRESS), configuration.text(Setting.ADVERTISE_ADDRESS));
   }
 
   /// Whether the configuration is for a node of a cluster.

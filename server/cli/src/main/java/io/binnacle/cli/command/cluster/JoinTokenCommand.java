@@ -28,9 +28,7 @@ public final class JoinTokenCommand implements Command {
   public static final Parameter TTL =
       Parameter.flag("--ttl", "DURATION", "How long the token is valid.", "1h");
 
-  private static final String SECRETS = "/api/v1/namespaces/kube-system/secrets";
   private static final int NOT_FOUND = 404;
-  private static final int CONFLICT = 409;
 
   private final Clock clock;
   private final RandomGenerator random;
@@ -63,7 +61,10 @@ public final class JoinTokenCommand implements Command {
                           "--kubeconfig: the kubeconfig has no CA certificate, which is needed for"
                               + " the CA hash"));
       String hash = AuthorityHash.of(authority);
-      environment.out().println(createToken(client, ttl) + " " + hash);
+      JoinToken token =
+          TokenSecrets.create(
+              random, candidate -> store(client, candidate.toSecret(clock.instant().plus(ttl))));
+      environment.out().println(token.text() + " " + hash);
       environment.out().flush();
       return ExitStatus.CLEAN;
     }
@@ -71,23 +72,11 @@ public final class JoinTokenCommand implements Command {
 
   /// Stores a token as a Secret, or else where store-only nodes keep theirs.
   private static ApiResponse store(ApiClient client, ObjectValue secret) throws SpiException {
-    ApiResponse answer = client.post(SECRETS, secret);
+    ApiResponse answer = client.post(TokenSecrets.PATH, secret);
     if (answer.status() != NOT_FOUND) {
       return answer;
     }
     ApiResponse other = client.post(StoredJoinTokens.PATH, secret);
     return other.status() == NOT_FOUND ? answer : other;
-  }
-
-  private String createToken(ApiClient client, Duration ttl) throws SpiException {
-    while (true) {
-      JoinToken token = JoinToken.random(random);
-      ApiResponse answer = store(client, token.toSecret(clock.instant().plus(ttl)));
-      // A conflict means that the token's ID is in use.
-      if (answer.status() != CONFLICT) {
-        answer.object(); // Throws if the request failed.
-        return token.text();
-      }
-    }
   }
 }

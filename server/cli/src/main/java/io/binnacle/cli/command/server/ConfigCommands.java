@@ -7,10 +7,12 @@ import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.configuration.SettingValue;
 import io.binnacle.cli.datadirectory.DataDirectoryCheck;
 import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.settings.AdvertisedAddressCheck;
 import io.binnacle.cli.settings.BindAddressCheck;
 import io.binnacle.cli.settings.EnabledExtensions;
 import io.binnacle.cli.settings.EtcdSettings;
 import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.cli.settings.RealNodeSettings;
 import io.binnacle.cli.settings.ServerSettings;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -82,7 +84,9 @@ public final class ConfigCommands {
       }
       extensions.check(plugins);
       EtcdSettings.check(configuration);
+      RealNodeSettings.check(configuration).forEach(environment::warn);
       BindAddressCheck.run(configuration);
+      AdvertisedAddressCheck.run(configuration).ifPresent(environment::warn);
       if (clusterNode) {
         ServerCommand.checkStore(configuration, extensions.storage(), plugins);
       }

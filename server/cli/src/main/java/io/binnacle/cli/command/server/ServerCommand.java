@@ -9,10 +9,12 @@ import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.cli.join.JoinTarget;
 import io.binnacle.cli.settings.EnabledExtensions;
 import io.binnacle.cli.settings.EtcdSettings;
+import io.binnacle.cli.settings.ServerSettings;
 import io.binnacle.cluster.join.MemberName;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.options.AdvertisedAddress;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
@@ -96,8 +98,9 @@ public final class ServerCommand implements Command {
       throw error(configuration, Setting.PEER_PORT, "must not be 0: peers need a known port");
     }
     String bind = configuration.text(Setting.BIND_ADDRESS);
-    boolean allInterfaces = bind.equals("0.0.0.0") || bind.equals("::");
-    if (allInterfaces && !configuration.isSet(Setting.ADVERTISE_ADDRESS)) {
+    if (AdvertisedAddress.isWildcard(bind)
+        && !configuration.isSet(Setting.ADVERTISE_ADDRESS)
+        && !configuration.isTrue(Setting.REAL_NODES)) {
       throw error(
           configuration,
           Setting.ADVERTISE_ADDRESS,
@@ -154,14 +157,10 @@ public final class ServerCommand implements Command {
   /// cluster instead.
   static PeerSettings peerSettings(Configuration configuration) {
     String bind = configuration.text(Setting.BIND_ADDRESS);
-    String host =
-        configuration.isSet(Setting.ADVERTISE_ADDRESS)
-            ? configuration.text(Setting.ADVERTISE_ADDRESS)
-            : bind;
     return new PeerSettings(
         configuration.text(Setting.NAME),
         new InetSocketAddress(bind, configuration.number(Setting.PEER_PORT)),
-        host,
+        ServerSettings.advertisedAddress(configuration).host(),
         new Entrance.Init());
   }
 

@@ -7,11 +7,13 @@ import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.settings.AdvertisedAddressCheck;
 import io.binnacle.cli.settings.AuthenticatorSettings;
 import io.binnacle.cli.settings.BindAddressCheck;
 import io.binnacle.cli.settings.EnabledExtensions;
 import io.binnacle.cli.settings.EtcdSettings;
 import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.cli.settings.RealNodeSettings;
 import io.binnacle.cli.settings.ServerSettings;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -82,7 +84,9 @@ final class ServerRun {
       EnabledExtensions.checkSections(configuration, plugins);
       extensions.check(plugins);
       EtcdSettings.check(configuration);
+      RealNodeSettings.check(configuration).forEach(environment::warn);
       BindAddressCheck.run(configuration);
+      AdvertisedAddressCheck.run(configuration).ifPresent(environment::warn);
       peers.check(extensions.storage(), plugins);
       return serve(configuration, environment, plugins, extensions, peers, shutdown);
     } finally {

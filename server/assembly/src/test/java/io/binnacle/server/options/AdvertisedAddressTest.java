@@ -1,4 +1,4 @@
-package io.binnacle.server.bootstrap;
+package io.binnacle.server.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +15,6 @@ class AdvertisedAddressTest {
     "::ffff:10.0.0.1, 10.0.0.1",
   })
   void anAddressIsToldInTheFormThatEndpointsMustHave(String given, String told) {
-    assertThat(AdvertisedAddress.of(given)).isEqualTo(told);
+    assertThat(AdvertisedAddress.of(given, "").endpointAddress()).isEqualTo(told);
   }
 }

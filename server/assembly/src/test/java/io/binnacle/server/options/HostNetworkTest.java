@@ -1,0 +1,51 @@
+package io.binnacle.server.options;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.server.options.HostNetwork.Interface;
+import io.binnacle.server.options.HostNetwork.Type;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HostNetworkTest {
+  private static final String HEADER =
+      "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n";
+
+  private static String route(String device, int metric, String mask) {
+    return "%s\t00000000\t0100000A\t0003\t0\t0\t%d\t%s\t0\t0\t0\n".formatted(device, metric, mask);
+  }
+
+  private static Optional<String> choose(List<String> onLoopback, String routes) {
+    return new HostNetwork(
+            HEADER + routes,
+            List.of(
+                new Interface("lo", Type.LOOPBACK, onLoopback),
+                new Interface("tun0", Type.POINT_TO_POINT, List.of("10.8.0.2")),
+                new Interface("docker0", Type.ORDINARY, List.of("172.17.0.1")),
+                new Interface("eth0", Type.ORDINARY, List.of("10.0.0.5", "10.0.0.99")),
+                new Interface("eth1", Type.ORDINARY, List.of())))
+        .defaultAddress();
+  }
+
+  @Test
+  void choosesTheDefaultRouteWithTheLowestMetric() {
+    String routes =
+        route("tun0", 0, "00000080")
+            + route("docker0", 600, "00000000")
+            + route("eth0", 100, "00000000");
+
+    assertThat(choose(List.of("10.9.9.9"), routes)).contains("10.0.0.5");
+  }
+
+  @Test
+  void usesTheLoopbackInterfaceIfTheRouteHasNoAddress() {
+    assertThat(choose(List.of("10.9.9.9"), route("eth1", 0, "00000000"))).contains("10.9.9.9");
+  }
+
+  @Test
+  void usesTheFirstOrdinaryInterfaceWithoutADefaultRoute() {
+    assertThat(choose(List.of("10.9.9.9"), "")).contains("172.17.0.1");
+    assertThat(new HostNetwork("", List.of()).defaultAddress()).isEmpty();
+  }
+}

@@ -1,0 +1,133 @@
+package io.binnacle.cli.command.cluster;
+
+import io.binnacle.apimachinery.token.BootstrapTokenSecret;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cluster.join.JoinToken;
+import io.binnacle.kernel.plugin.ConfigDuration;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/// Creates a bootstrap token and prints the `kubeadm join` command, as `kubeadm token create
+/// --print-join-command` does.
+public final class NodeTokenCommand implements Command {
+  public static final Parameter TTL =
+      Parameter.flag("--ttl", "DURATION", "How long the token is valid; 0s means forever.", "24h");
+
+  private static final int NOT_FOUND = 404;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  /// How long controllers get to write `cluster-info`. They start after the server is ready.
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  private final Clock clock;
+  private final RandomGenerator random;
+
+  /// @param random a cryptographically strong source
+  public NodeTokenCommand(Clock clock, RandomGenerator random) {
+    this.clock = clock;
+    this.random = random;
+  }
+
+  @Override
+  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    Duration ttl = ttl(arguments.get(TTL.name()));
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      if (awaitClusterInfo(client, _ -> true).isEmpty()) {
+        throw notPrepared("the ConfigMap kube-public/cluster-info does not exist");
+      }
+      JoinToken token =
+          TokenSecrets.create(
+              random, candidate -> client.post(TokenSecrets.PATH, secret(candidate, ttl)));
+      // The ConfigMap alone may be left from an import, or from an earlier run with --real-nodes.
+      Optional<ClusterInfo> signed =
+          awaitClusterInfo(client, info -> info.isSignedWith(token.id()));
+      if (signed.isEmpty()) {
+        // Throws if the request failed.
+        client.delete(TokenSecrets.PATH + "/" + secretName(token)).object();
+        throw notPrepared("bootstrap-signer-controller did not sign kube-public/cluster-info");
+      }
+      environment.out().println(signed.get().joinCommand(token.text()));
+      environment.out().flush();
+      return ExitStatus.CLEAN;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return ExitStatus.FAILURE;
+    }
+  }
+
+  private static Duration ttl(String text) throws ConfigurationException {
+    return ConfigDuration.parse(text)
+        .filter(duration -> !duration.isNegative())
+        .orElseThrow(
+            () ->
+                new ConfigurationException(
+                    TTL.name(), "\"" + text + "\" is not a duration such as 30m"));
+  }
+
+  private Optional<ClusterInfo> awaitClusterInfo(ApiClient client, Predicate<ClusterInfo> condition)
+      throws SpiException, InterruptedException {
+    Instant deadline = clock.instant().plus(TIMEOUT);
+    while (true) {
+      ApiResponse response = client.get(ClusterInfo.PATH);
+      Optional<ClusterInfo> found =
+          response.status() == NOT_FOUND
+              ? Optional.empty()
+              : Optional.of(new ClusterInfo(response.object())).filter(condition);
+      if (found.isPresent() || clock.instant().isAfter(deadline)) {
+        return found;
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  private static SpiException notPrepared(String symptom) {
+    return SpiException.misconfigured(
+        "nodes cannot join this cluster: " + symptom + ". Start the server with --real-nodes");
+  }
+
+  private static String secretName(JoinToken token) {
+    return BootstrapTokenSecret.keyOf(token.id()).name();
+  }
+
+  /// Returns the Secret of a token with kubeadm's default usages and group.
+  ///
+  /// @param ttl zero for a token that never expires
+  ObjectValue secret(JoinToken token, Duration ttl) {
+    ObjectValue.Builder data =
+        ObjectValue.builder()
+            .put("description", "Created by \"binnacle node token\".")
+            .put("token-id", token.id())
+            .put("token-secret", token.secret())
+            .put("usage-bootstrap-authentication", "true")
+            .put("usage-bootstrap-signing", "true")
+            .put("auth-extra-groups", "system:bootstrappers:kubeadm:default-node-token");
+    if (!ttl.isZero()) {
+      data.put("expiration", clock.instant().plus(ttl).truncatedTo(ChronoUnit.SECONDS).toString());
+    }
+    return ObjectValue.builder()
+        .put("apiVersion", "v1")
+        .put("kind", "Secret")
+        .put("metadata", ObjectValue.of("name", Value.of(secretName(token))))
+        .put("type", BootstrapTokenSecret.TYPE)
+        .put("stringData", data.build())
+        .build();
+  }
+}

@@ -1,0 +1,34 @@
+package io.binnacle.cli.configuration;
+
+import io.binnacle.apimachinery.address.IpAddress;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// A host name or IP address with a port.
+public record HostAndPort(String host, int port) {
+  private static final Pattern FORM = Pattern.compile("(\\[.*:.*]|[^:\\[\\]]+)(?::(\\d{1,5}))?");
+  private static final int MAX_PORT = 65_535;
+
+  /// Parses `HOST[:PORT]`. An IPv6 address needs brackets if a port follows.
+  ///
+  /// @return empty if the text is malformed, or no client could connect to it
+  public static Optional<HostAndPort> parse(String text, int defaultPort) {
+    Matcher parts = FORM.matcher(text);
+    boolean matches = parts.matches();
+    String host = HostName.normalized(matches ? parts.group(1) : text);
+    int port = matches && parts.group(2) != null ? Integer.parseInt(parts.group(2)) : defaultPort;
+    boolean isValid =
+        HostName.isValid(host)
+            && HostName.isValidInCertificate(host)
+            && IpAddress.parse(host).filter(IpAddress::isUnspecified).isEmpty();
+    return isValid && port > 0 && port <= MAX_PORT
+        ? Optional.of(new HostAndPort(host, port))
+        : Optional.empty();
+  }
+
+  /// Returns `HOST:PORT`, as in a URL.
+  public String text() {
+    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+  }
+}
