@@ -67,13 +67,21 @@ public record JoinToken(String id, String secret) {
         .put(
             "stringData",
             ObjectValue.builder()
-                .put("description", "Lets one node join the control plane.")
+                .put("description", "Lets one server join. The token shown is a placeholder.")
                 .put(ID, id)
+                .put("token-secret", placeholder())
                 .put(HASH, hash(secret))
                 .put(EXPIRATION, expiration.truncatedTo(ChronoUnit.SECONDS).toString())
                 .put(USAGE, "true")
                 .build())
         .build();
+  }
+
+  /// Returns a stand-in for the secret part, without which `kubeadm token list` prints an error.
+  /// Servers verify the hash instead. It is not a constant, so that it cannot be guessed if a
+  /// Secret is ever edited into an ordinary bootstrap token.
+  private String placeholder() {
+    return hash("placeholder:" + secret).substring(0, SECRET_LENGTH);
   }
 
   String secretName() {

@@ -182,6 +182,9 @@ class JoinHandlerTest {
         texts.names().stream()
             .collect(Collectors.toMap(name -> name, name -> texts.text(name).orElseThrow())));
 
+    assertThat(texts.text("token-secret").orElseThrow())
+        .as("kubeadm can list the token")
+        .matches("[a-z0-9]{16}");
     String read = secrets.readable();
     assertThat(read).contains(token.id()).doesNotContain(token.secret());
     for (String word : read.split("\\s+", -1)) {
