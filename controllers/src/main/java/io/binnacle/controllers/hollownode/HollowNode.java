@@ -166,11 +166,13 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
                 "daemonEndpoints",
                 ObjectValue.of("kubeletEndpoint", ObjectValue.of("Port", Value.of(kubelet.port()))))
             .with("declaredFeatures", DECLARED_FEATURES);
-    return node.with(
-        "status",
-        status.has("nodeInfo") && !status.hasTextAt("", "nodeInfo", "kubeletVersion")
-            ? updated
-            : updated.with("nodeInfo", nodeInfo(ObjectMeta.name(node))));
+    ObjectValue reported =
+        node.with(
+            "status",
+            status.has("nodeInfo") && !status.hasTextAt("", "nodeInfo", "kubeletVersion")
+                ? updated
+                : updated.with("nodeInfo", nodeInfo(ObjectMeta.name(node))));
+    return NodeRetirement.isRetired(node) ? NodeRetirement.withoutRoom(reported) : reported;
   }
 
   private static ListValue conditions(ObjectValue node, Instant heartbeat) {

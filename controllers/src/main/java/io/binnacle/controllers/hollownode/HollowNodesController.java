@@ -4,7 +4,9 @@ import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.kubelet.HollowKubelet;
 import io.binnacle.controllers.hollownode.kubelet.KubeletAccess;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.pod.RealNodes;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -24,6 +26,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Simulates the kubelets of all hollow nodes: maintains the Nodes, their Leases and the status of
@@ -31,6 +35,7 @@ import java.util.stream.Stream;
 final class HollowNodesController implements Controller, BootstrapObjects, Lifecycle {
   private final HollowNodesSettings settings;
   private final Informer nodes;
+  private final RealNodes realNodes;
   private final InformerCluster cluster;
   private final HollowNode hollowNode;
   private final NodeLeases leases;
@@ -43,6 +48,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
   HollowNodesController(HollowNodesSettings settings, AddressRange pool, PluginContext context) {
     this.settings = settings;
     this.nodes = context.informer(HollowNode.NODES);
+    this.realNodes = new RealNodes(nodes);
     this.clock = context.clock();
     Informer allPods = context.informer(Pods.RESOURCE);
     this.cluster = new InformerCluster(nodes, allPods);
@@ -89,9 +95,11 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
 
   @Override
   public void setQueue(ReconcileQueue queue) {
-    for (int i = 0; i < settings.count(); i++) {
-      queue.add(new ObjectKey("", HollowNode.name(i)));
-    }
+    ownNodes().forEach(queue::add);
+  }
+
+  private List<ObjectKey> ownNodes() {
+    return IntStream.range(0, settings.count()).mapToObj(HollowNode::name).map(Nodes::key).toList();
   }
 
   @Override
@@ -106,14 +114,20 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
     String name = after.or(() -> before).map(ObjectMeta::name).orElse("");
     List<ObjectKey> keys = new ArrayList<>();
     keys.add(new ObjectKey("", name));
-    boolean isNew =
-        after.filter(HollowNode::isHollow).isPresent()
-            && before.filter(HollowNode::isHollow).isEmpty();
-    if (isNew) {
+    if (becomes(HollowNode::isHollow, before, after)
+        || becomes(NodeRetirement::isRetired, before, after)) {
       keys.add(NodeLeases.key(name));
       cluster.podsOn(name).forEach(pod -> keys.add(ObjectMeta.key(pod)));
     }
+    if (settings.yieldToRealNodes() && becomes(RealNodes::isReal, before, after)) {
+      keys.addAll(ownNodes());
+    }
     return keys;
+  }
+
+  private static boolean becomes(
+      Predicate<ObjectValue> state, Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    return after.filter(state).isPresent() && before.filter(state).isEmpty();
   }
 
   private static Collection<ObjectKey> keysOfPod(Optional<ObjectValue> pod) {
@@ -133,10 +147,12 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
   private Result reconcileNode(ObjectKey key, ControllerClient client) throws SpiException {
     Optional<ObjectValue> found = nodes.get(key);
     Optional<Integer> index = HollowNode.index(key.name());
+    Optional<String> replacement =
+        settings.yieldToRealNodes() && index.isPresent() ? realNodes.any() : Optional.empty();
     Instant now = clock.instant();
     if (found.isEmpty()) {
       leases.forget(key.name());
-      if (index.filter(number -> number < settings.count()).isPresent()) {
+      if (index.filter(number -> number < settings.count()).isPresent() && replacement.isEmpty()) {
         var _ = client.create(HollowNode.NODES, "", hollowNode.create(index.get(), now));
       }
       return new Result.Done();
@@ -145,8 +161,15 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
     if (!HollowNode.isHollow(node) || ObjectMeta.isBeingDeleted(node)) {
       return new Result.Done();
     }
-    if (index.filter(number -> number >= settings.count()).isPresent()) {
+    boolean isRetired = NodeRetirement.isRetired(node);
+    // Deleting a retired node that the user now asks for brings it back as a new one.
+    boolean isWantedAgain = isRetired && !settings.yieldToRealNodes();
+    if (index.filter(number -> number >= settings.count() || isWantedAgain).isPresent()) {
       client.delete(HollowNode.NODES, key, ObjectValue.empty());
+      return new Result.Done();
+    }
+    if (!isRetired && replacement.isPresent()) {
+      NodeRetirement.retire(node, replacement.get(), client);
       return new Result.Done();
     }
     return report(node, now, client);

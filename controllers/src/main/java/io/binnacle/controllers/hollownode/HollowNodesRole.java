@@ -20,7 +20,7 @@ final class HollowNodesRole {
             .put(
                 "rules",
                 ListValue.of(
-                    rule("", "nodes", "get", "list", "watch", "create", "delete"),
+                    rule("", "nodes", "get", "list", "watch", "create", "update", "delete"),
                     rule("", "nodes/status", "update"),
                     rule("", "pods", "get", "list", "watch", "delete"),
                     rule("", "pods/status", "update"),

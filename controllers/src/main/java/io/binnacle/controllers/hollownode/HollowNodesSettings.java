@@ -13,6 +13,8 @@ import java.util.Map;
 /// @param podCidr the IPv4 range for Pods on nodes without a `podCIDR`
 /// @param address the address that the kubelet listens on and the nodes report
 /// @param port the kubelet port; 0 picks free ports
+/// @param yieldToRealNodes whether `hollow-0`, `hollow-1` and so on stop running pods when a real
+///   kubelet registers; true for the default node of `dev`
 public record HollowNodesSettings(
     @Default("0") int count,
     Map<String, String> labels,
@@ -20,7 +22,8 @@ public record HollowNodesSettings(
     Map<String, String> capacity,
     @Default("10.128.0.0/9") String podCidr,
     @Default("127.0.0.1") String address,
-    @Default("0") int port) {
+    @Default("0") int port,
+    @Default("false") boolean yieldToRealNodes) {
   public HollowNodesSettings {
     labels = Map.copyOf(labels);
     zones = List.copyOf(zones);

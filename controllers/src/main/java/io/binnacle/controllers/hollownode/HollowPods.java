@@ -58,6 +58,12 @@ final class HollowPods {
     if (node.isEmpty()) {
       return new Result.Done();
     }
+    if (NodeRetirement.isRetired(node.get())
+        && !Pods.hasEnded(pod)
+        && !ObjectMeta.isBeingDeleted(pod)) {
+      NodeRetirement.turnAway(withType(pod), client);
+      return new Result.Done();
+    }
     Instant now = clock.instant();
     if (PodAdmission.isNew(pod) && !Pods.hasEnded(pod) && !ObjectMeta.isBeingDeleted(pod)) {
       // A node that has just become hollow has not yet reported what it has.

@@ -3,6 +3,7 @@ package io.binnacle.controllers.loadbalancer;
 import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.controllers.pod.RealNodes;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /// Gives each Service of the type LoadBalancer an address of a pool, as a cloud does. Services with
@@ -40,12 +42,15 @@ final class LoadBalancerController implements Controller {
   private final AddressPool pool;
   private final Informer services;
   private final Informer nodes;
+  private final RealNodes realNodes;
   private final Informer.Index byAddress;
+  private final AtomicBoolean hasSeenRealNode = new AtomicBoolean();
 
   LoadBalancerController(AddressPool pool, PluginContext context) {
     this.pool = pool;
     this.services = context.informer(SERVICES);
     this.nodes = context.informer(Nodes.RESOURCE);
+    this.realNodes = new RealNodes(nodes);
     this.byAddress = services.index(ADDRESSES);
   }
 
@@ -84,7 +89,20 @@ final class LoadBalancerController implements Controller {
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
-    return List.of(new ChangeTrigger(SERVICES, this::affectedBy));
+    return List.of(
+        new ChangeTrigger(SERVICES, this::affectedBy),
+        new ChangeTrigger(Nodes.RESOURCE, (_, after) -> affectedByNode(after)));
+  }
+
+  /// Returns the Services whose owners must be warned when the first real node joins.
+  private Collection<ObjectKey> affectedByNode(Optional<ObjectValue> node) {
+    if (node.filter(RealNodes::isReal).isEmpty() || hasSeenRealNode.getAndSet(true)) {
+      return List.of();
+    }
+    return services.list("").stream()
+        .filter(LoadBalancerController::wantsAddress)
+        .map(ObjectMeta::key)
+        .toList();
   }
 
   /// Returns the changed Service and, if it has released an address, the Services that wait for
@@ -134,6 +152,16 @@ final class LoadBalancerController implements Controller {
       return new Result.Done();
     }
     boolean isComplete = Finalizers.has(service, FINALIZER) && !addresses(service).isEmpty();
+    if (wantsAddress(service) && isComplete && realNodes.any().isPresent()) {
+      client.recordEvent(
+          service,
+          EventType.WARNING,
+          "SimulatedLoadBalancer",
+          ("The address %s is simulated: no load balancer forwards its traffic to the cluster's"
+                  + " real nodes. Start the server with --real-nodes to disable simulated"
+                  + " addresses.")
+              .formatted(addresses(service).getFirst()));
+    }
     return wantsAddress(service) && !isComplete ? ensure(service, client) : new Result.Done();
   }
 

@@ -73,7 +73,7 @@ final class ControllerSettings {
     }
     int nodes = selection.hollowNodes();
     if (nodes > 0) {
-      selection.add(Setting.NODES, HOLLOW_NODES, ObjectValue.of("count", Value.of(nodes)));
+      selection.add(Setting.NODES, HOLLOW_NODES, selection.hollowNodeSettings(nodes));
     }
     return new ControllerOptions(
         selection.enabled, selection.byDefault, selection.admissionByDefault());
@@ -107,6 +107,18 @@ final class ControllerSettings {
     return RealNodeSettings.ADDED_CONTROLLERS.contains(factory.name())
         || (factory.isOnByDefault()
             && !factory.name().equals(RealNodeSettings.SIMULATED_LOAD_BALANCER));
+  }
+
+  /// Only the node that the user did not ask for yields to real nodes.
+  private ObjectValue hollowNodeSettings(int count) {
+    boolean isRequested =
+        configuration.isSet(Setting.NODES)
+            || configuration
+                .sections(ExtensionPoint.CONTROLLERS)
+                .at(HOLLOW_NODES, "count")
+                .isPresent();
+    return ObjectValue.of("count", Value.of(count))
+        .with("yield-to-real-nodes", Value.of(!isRequested));
   }
 
   private int hollowNodes() {

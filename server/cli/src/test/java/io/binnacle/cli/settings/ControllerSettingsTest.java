@@ -44,6 +44,15 @@ class ControllerSettingsTest {
   }
 
   @Test
+  void onlyTheDefaultHollowNodeYieldsToRealNodes() throws Exception {
+    ExtensionChoice byDefault = select(Map.of()).byDefault().getLast();
+    ExtensionChoice requested = select(Map.of(Setting.NODES, "1")).enabled().getLast();
+
+    assertThat(byDefault.section().flag("yield-to-real-nodes")).isTrue();
+    assertThat(requested.section().flag("yield-to-real-nodes")).isFalse();
+  }
+
+  @Test
   void aClusterNodeSimulatesNoNodes() throws Exception {
     ControllerOptions selected = select(Map.of(Setting.NAME, "a", Setting.INIT, "true"));
     assertThat(names(selected.byDefault())).contains("scheduler").doesNotContain("hollow-nodes");

@@ -1,0 +1,112 @@
+package io.binnacle.controllers.hollownode;
+
+import static io.binnacle.controllers.cluster.TestCluster.eventually;
+import static io.binnacle.controllers.cluster.TestCluster.remains;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.pod.Taint;
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeRetirementTest {
+  private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
+  private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
+  private static final String NODE =
+      "{apiVersion: v1, kind: Node, metadata: {name: %s, labels: {kubernetes.io/os: linux}},"
+          + " status: {nodeInfo: {kubeletVersion: v1.36.3, containerRuntimeVersion: '%s'}}}";
+
+  @TempDir private Path directory;
+
+  private static void createNode(TestCluster cluster, String name, String manager, String runtime) {
+    byte[] node = JsonWriter.write(TestCluster.parse(NODE.formatted(name, runtime)));
+    var _ =
+        cluster.handle(
+            RawRequest.loopback(
+                "POST",
+                "/api/v1/nodes",
+                Query.parse("fieldManager=" + manager),
+                "application/json",
+                () -> node));
+    eventually(name + " exists", () -> cluster.find(Nodes.RESOURCE, name).isPresent());
+  }
+
+  private static void createPod(TestCluster cluster, String name) {
+    var _ =
+        cluster.create(
+            Pods.RESOURCE,
+            """
+            metadata: {name: %s}
+            spec:
+              nodeName: hollow-0
+              tolerations: [{operator: Exists}]
+              containers: [{name: main, image: nginx}]
+            """
+                .formatted(name));
+  }
+
+  private static void awaitEvent(TestCluster cluster, String object, String reason) {
+    eventually(
+        object + " has the Event " + reason,
+        () ->
+            cluster.list(EVENTS).stream()
+                .filter(event -> event.hasTextAt(object, "involvedObject", "name"))
+                .anyMatch(event -> event.hasTextAt(reason, "reason")));
+  }
+
+  @Test
+  void simulationsStepAsideWhenAKubeletRegisters() throws Exception {
+    try (TestCluster cluster =
+        TestCluster.start(
+            directory,
+            Map.of(
+                "hollow-nodes",
+                TestCluster.parse("{count: 1, yield-to-real-nodes: true}"),
+                "service-lb-controller",
+                ObjectValue.empty()))) {
+      createNode(cluster, "copied", "kubectl-create", "containerd://2.1.0");
+      createNode(cluster, "fake", "kubelet", "");
+      var _ =
+          cluster.create(
+              SERVICES, "{metadata: {name: lb}, spec: {type: LoadBalancer, ports: [{port: 80}]}}");
+      createPod(cluster, "old");
+      eventually("the pod is ready", () -> Pods.isReady(cluster.get(Pods.RESOURCE, "old")));
+      assertThat(Taint.of(cluster.get(Nodes.RESOURCE, "hollow-0"))).isEmpty();
+
+      createNode(cluster, "real", "kubelet", "containerd://2.1.0");
+
+      eventually("the pod is gone", () -> cluster.find(Pods.RESOURCE, "old").isEmpty());
+      eventually(
+          "the node has no room",
+          () ->
+              cluster
+                  .get(Nodes.RESOURCE, "hollow-0")
+                  .hasTextAt("0", "status", "allocatable", "pods"));
+      ObjectValue node = cluster.get(Nodes.RESOURCE, "hollow-0");
+      assertThat(Taint.of(node))
+          .containsExactly(
+              new Taint("binnacle.io/real-nodes-joined", "", "NoSchedule"),
+              new Taint("binnacle.io/real-nodes-joined", "", "NoExecute"));
+      assertThat(ObjectMeta.labels(node).has("kubernetes.io/os")).isFalse();
+      awaitEvent(cluster, "hollow-0", "HollowNodeRetired");
+      awaitEvent(cluster, "lb", "SimulatedLoadBalancer");
+
+      createPod(cluster, "new");
+      awaitEvent(cluster, "new", "HollowNodeRetired");
+      assertThat(Pods.phase(cluster.get(Pods.RESOURCE, "new"))).isEqualTo("Pending");
+
+      cluster.delete(Nodes.RESOURCE, "hollow-0", "");
+      remains("the node stays deleted", () -> cluster.find(Nodes.RESOURCE, "hollow-0").isEmpty());
+    }
+  }
+}
