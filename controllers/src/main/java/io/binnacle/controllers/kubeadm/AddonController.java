@@ -1,0 +1,71 @@
+package io.binnacle.controllers.kubeadm;
+
+import io.binnacle.controllers.manifest.Manifest;
+import io.binnacle.controllers.manifest.Manifests;
+import io.binnacle.controllers.manifest.RoleOwner;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Installs the enabled add-ons, and uninstalls the others.
+///
+/// The pod templates depend only on the image repository. Servers may differ in other settings,
+/// such as the default control plane endpoint, and a failover must not replace pods.
+final class AddonController implements Controller, RoleOwner {
+  private final List<Manifest> enabled;
+  private final List<Manifest> disabled;
+
+  AddonController(AddonSettings settings) {
+    this.enabled = manifests(settings, /* isEnabled= */ true);
+    this.disabled = manifests(settings, /* isEnabled= */ false);
+  }
+
+  private static List<Manifest> manifests(AddonSettings settings, boolean isEnabled) {
+    return Stream.of(Addon.values())
+        .filter(addon -> addon.isEnabled(settings) == isEnabled)
+        .flatMap(addon -> addon.manifests(settings).stream())
+        .toList();
+  }
+
+  private List<Manifest> all() {
+    return Stream.concat(enabled.stream(), disabled.stream()).toList();
+  }
+
+  @Override
+  public List<ObjectValue> bootstrapObjects() {
+    return Manifests.load(AddonController.class, "addon-controller-roles.yaml", Map.of());
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue queue) {
+    all().forEach(manifest -> queue.add(manifest.key()));
+  }
+
+  @Override
+  public List<ChangeTrigger> changeTriggers() {
+    return Manifest.triggers(all());
+  }
+
+  @Override
+  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+    for (Manifest manifest : enabled) {
+      if (manifest.key().equals(key)) {
+        manifest.apply(client);
+      }
+    }
+    for (Manifest manifest : disabled) {
+      if (manifest.key().equals(key)) {
+        manifest.delete(client);
+      }
+    }
+    return new Result.Done();
+  }
+}

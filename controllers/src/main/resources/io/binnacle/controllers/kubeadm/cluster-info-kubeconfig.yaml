@@ -1,0 +1,5 @@
+apiVersion: v1
+kind: Config
+clusters:
+- name: ""
+  cluster: {server: $server, certificate-authority-data: $caBundle}
