@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.controllers.manifest.OptionalControllerFactory;
 import io.binnacle.controllers.meta.ConfiguredControllerFactory;
 import io.binnacle.controllers.meta.KubeControllerFactory;
 import io.binnacle.spi.Plugin;
@@ -27,6 +28,10 @@ public final class CertificatePlugin implements Plugin {
         KubeControllerFactory.of(
                 "certificatesigningrequest-cleaner-controller", CertificateCleanerController::new)
             .withAliases(List.of("csrcleaner"))
-            .withServiceAccount(ACCOUNT));
+            .withServiceAccount(ACCOUNT),
+        new OptionalControllerFactory<>(
+            "kubelet-serving-approver-controller",
+            KubeletServingApprover.Settings.class,
+            KubeletServingApprover::new));
   }
 }

@@ -1,0 +1,43 @@
+package io.binnacle.controllers.certificate;
+
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.crypto.SubjectAltName;
+import io.binnacle.spi.value.ObjectValue;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Locale;
+
+/// Brings DNS names and IP addresses into the form in which TLS clients compare them.
+final class HostNames {
+  private HostNames() {}
+
+  /// Returns the canonical text of an IP address, or a DNS name in lower case without a final dot.
+  static String canonical(String host) {
+    String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+    return IpAddress.parse(name)
+        .map(ip -> new IpAddress(ip.isIpv4(), ip.bits(), IpAddress.Form.PLAIN).toString())
+        .orElseGet(() -> name.toLowerCase(Locale.ROOT));
+  }
+
+  /// Returns the canonical form of a DNS name or IP address in a certificate request.
+  static String of(SubjectAltName name) {
+    if (name.kind() != SubjectAltName.Kind.IP) {
+      return canonical(name.value().utf8());
+    }
+    try {
+      return canonical(InetAddress.getByAddress(name.value().toArray()).getHostAddress());
+    } catch (UnknownHostException e) {
+      throw new IllegalArgumentException("an IP address must have 4 or 16 bytes", e);
+    }
+  }
+
+  /// Returns the canonical addresses in the status of a Node.
+  static List<String> ofNode(ObjectValue node) {
+    return node.objects("status", "addresses").stream()
+        .flatMap(address -> address.text("address").stream())
+        .map(HostNames::canonical)
+        .distinct()
+        .toList();
+  }
+}
