@@ -4,9 +4,12 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllers.certificate.crypto.TestRequest;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
+import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +45,8 @@ class CertificateControllersTest {
             directory,
             Map.of(
                 "certificatesigningrequest-approving-controller",
+                ObjectValue.empty(),
+                "kubelet-serving-approver-controller",
                 ObjectValue.empty(),
                 "certificatesigningrequest-cleaner-controller",
                 ObjectValue.empty(),
@@ -182,6 +187,65 @@ class CertificateControllersTest {
     assertThat(Conditions.find(get("kubelet"), "Approved").flatMap(found -> found.text("message")))
         .isEqualTo(
             Optional.of("Auto approving kubelet client certificate after SubjectAccessReview."));
+  }
+
+  @Test
+  void kubeletsGetServingCertificatesOnceTheirNodeHasTheAddresses() throws Exception {
+    var _ = cluster.create(ClusterAddresses.NODES, "metadata: {name: worker}");
+    var _ = cluster.create(ClusterAddresses.NODES, "metadata: {name: other}");
+    createAsWorker("own-address", "IP=10.0.0.7");
+    createAsWorker("service-address", "IP=10.96.0.1");
+    createAsWorker("other-node", "DNS=other");
+    assertThat(SigningRequests.isSigned(get("own-address"))).isFalse();
+
+    var _ =
+        cluster.patch(
+            ClusterAddresses.NODES,
+            "worker",
+            "status",
+            """
+            status:
+              addresses:
+              - {type: InternalIP, address: 10.0.0.7}
+              - {type: ExternalIP, address: 10.96.0.1}
+              - {type: Hostname, address: other}
+            """);
+
+    eventually("it is signed", () -> SigningRequests.isSigned(get("own-address")));
+    assertThat(get("service-address").items("status", "conditions")).isEmpty();
+    assertThat(get("other-node").items("status", "conditions")).isEmpty();
+    eventually(
+        "an Event has the reason",
+        () ->
+            cluster.list(GroupVersionResource.core("events")).stream()
+                .anyMatch(event -> event.text("message").orElse("").contains("Service range")));
+  }
+
+  private static void createAsWorker(String name, String alternativeName) throws Exception {
+    byte[] request =
+        TestRequest.of("O=system:nodes,CN=system:node:worker", List.of(alternativeName));
+    LoopbackClient worker = new LoopbackClient(cluster.client());
+    // The cluster has no Node authorizer, so the second group permits the request.
+    Headers headers =
+        new Headers(
+            Map.of(
+                "content-type", List.of("application/json"),
+                "impersonate-user", List.of("system:node:worker"),
+                "impersonate-group", List.of("system:nodes", "system:masters")));
+    worker.setPipeline(raw -> cluster.handle(raw.withHeaders(headers)));
+    var _ =
+        worker.create(
+            SigningRequests.RESOURCE,
+            "",
+            TestCluster.parse(
+                """
+                metadata: {name: %s}
+                spec:
+                  signerName: kubernetes.io/kubelet-serving
+                  request: %s
+                  usages: [digital signature, server auth]
+                """
+                    .formatted(name, Base64.getEncoder().encodeToString(request))));
   }
 
   @Test
