@@ -67,7 +67,10 @@ class RealNodeSettingsTest {
             "scheduler",
             "node-ipam-controller",
             "bootstrap-signer-controller",
-            "token-cleaner-controller")
+            "token-cleaner-controller",
+            "kubeadm-controller",
+            "addon-controller",
+            "kubelet-serving-approver-controller")
         .doesNotContain("hollow-nodes", "service-lb-controller");
   }
 
