@@ -12,6 +12,7 @@ import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.transport.http.StreamWebSocket;
 import io.binnacle.transport.outbound.Destination;
 import io.binnacle.transport.outbound.OutboundClient;
 import io.binnacle.transport.outbound.OutboundException;
@@ -23,8 +24,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/// GET of a container's log, streamed from the kubelet of the pod's node. Empty for a pod without a
-/// node. Thread-safe.
+/// GET of a container's log, streamed from the kubelet of the pod's node, over WebSocket if the
+/// client requests it. Empty for a pod without a node. Thread-safe.
 final class PodLogOperation implements Operation {
   /// The read timeout. With `follow` a much longer one applies.
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
@@ -85,7 +86,9 @@ final class PodLogOperation implements Operation {
       if (response.status() < 200 || response.status() > 206) {
         throw kubeletError(response, url, request.name());
       }
-      return new Response.Proxied(200, "text/plain", List.of(), response.proxiedBody());
+      return StreamWebSocket.isRequested(request.headers())
+          ? StreamWebSocket.respond(request.headers(), response.proxiedBody())
+          : new Response.Proxied(200, "text/plain", List.of(), response.proxiedBody());
     } catch (OutboundException e) {
       throw requestError(url, e.message());
     } catch (IOException e) {
