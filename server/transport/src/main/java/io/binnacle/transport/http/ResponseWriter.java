@@ -247,7 +247,8 @@ final class ResponseWriter {
     LongRunningRequest registered = shutdown.register(tunnel::close);
     jettyRequest.setAttribute(
         HttpStream.UPGRADE_CONNECTION_ATTRIBUTE,
-        new TunnelConnection(connection.getEndPoint(), threads, tunnel, registered::close));
+        new TunnelConnection(
+            connection.getEndPoint(), threads, tunnel, stallTimeout, registered::close));
     Request.addCompletionListener(
         jettyRequest,
         failure -> {

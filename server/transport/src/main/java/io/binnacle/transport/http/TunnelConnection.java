@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.eclipse.jetty.io.AbstractConnection;
 import org.eclipse.jetty.io.Connection;
@@ -14,22 +15,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A client's connection after it was upgraded from HTTP. Two virtual threads copy its bytes to and
-/// from a [ByteTunnel] by blocking calls. Closes when the tunnel closes.
+/// from a [ByteTunnel] by blocking calls.
+///
+/// When the tunnel ends, the connection is only half-closed, and stays open until the client closes
+/// it. The end of the stream may still be in the socket's send buffer. If the socket were closed,
+/// the next bytes from the client, such as kubectl's periodic ping, would make the operating system
+/// reset the connection and discard that buffer.
 final class TunnelConnection extends AbstractConnection implements Connection.UpgradeTo {
   private static final Logger LOG = LoggerFactory.getLogger(TunnelConnection.class);
 
   private static final int CHUNK = 32 << 10;
 
   private final ByteTunnel tunnel;
+  private final Duration lingerTimeout;
   private final Runnable onClosed;
+  private volatile boolean outputEnded;
 
   /// The bytes that the client sent right after the request, before the upgrade.
   private ByteBuffer earlyBytes = ByteBuffer.allocate(0);
 
+  /// @param lingerTimeout how long a silent client may keep the connection after the tunnel ended
   /// @param onClosed called when the connection is closed
-  TunnelConnection(EndPoint endPoint, Executor executor, ByteTunnel tunnel, Runnable onClosed) {
+  TunnelConnection(
+      EndPoint endPoint,
+      Executor executor,
+      ByteTunnel tunnel,
+      Duration lingerTimeout,
+      Runnable onClosed) {
     super(endPoint, executor);
     this.tunnel = tunnel;
+    this.lingerTimeout = lingerTimeout;
     this.onClosed = onClosed;
   }
 
@@ -46,8 +61,30 @@ final class TunnelConnection extends AbstractConnection implements Connection.Up
     super.onOpen();
     // The tunnel has its own idle timeout.
     getEndPoint().setIdleTimeout(0);
-    copy("tunnel-in", () -> tunnel.copyFromClient(new FromClient()));
-    copy("tunnel-out", () -> tunnel.copyToClient(new ToClient()));
+    Thread.ofVirtual().name("tunnel-in").start(this::copyFromClient);
+    Thread.ofVirtual().name("tunnel-out").start(this::copyToClient);
+  }
+
+  private void copyFromClient() {
+    InputStream in = new FromClient();
+    try (tunnel) {
+      copy(() -> tunnel.copyFromClient(in));
+      if (outputEnded) {
+        copy(() -> in.transferTo(OutputStream.nullOutputStream()));
+      }
+    } finally {
+      getEndPoint().close();
+    }
+  }
+
+  private void copyToClient() {
+    try (tunnel) {
+      copy(() -> tunnel.copyToClient(new ToClient()));
+      outputEnded = true;
+    } finally {
+      getEndPoint().setIdleTimeout(lingerTimeout.toMillis());
+      getEndPoint().shutdownOutput();
+    }
   }
 
   /// Copies bytes in one direction until the connection or the tunnel closes.
@@ -56,23 +93,12 @@ final class TunnelConnection extends AbstractConnection implements Connection.Up
     void run() throws IOException;
   }
 
-  /// Copies in one direction on a new thread. At its end the connection is closed, which ends the
-  /// other direction too.
-  private void copy(String name, Direction direction) {
-    Thread.ofVirtual()
-        .name(name)
-        .start(
-            () -> {
-              try (tunnel) {
-                direction.run();
-              } catch (IOException | RuntimeException brokenOff) {
-                LOG.atDebug()
-                    .addKeyValue("reason", brokenOff.getMessage())
-                    .log("upgraded connection failed");
-              } finally {
-                getEndPoint().close();
-              }
-            });
+  private static void copy(Direction direction) {
+    try {
+      direction.run();
+    } catch (IOException | RuntimeException brokenOff) {
+      LOG.atDebug().addKeyValue("reason", brokenOff.getMessage()).log("upgraded connection failed");
+    }
   }
 
   /// Closes the tunnel too, even if the connection broke before a thread used it.

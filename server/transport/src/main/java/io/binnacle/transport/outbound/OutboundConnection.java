@@ -180,6 +180,11 @@ final class OutboundConnection implements AutoCloseable {
     socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
   }
 
+  /// Signals the end of the output to the backend. Reading remains possible.
+  void shutdownOutput() throws IOException {
+    socket.shutdownOutput();
+  }
+
   /// Closes the socket beneath TLS: closing TLS would wait for a thread that is writing.
   @Override
   public void close() {

@@ -12,6 +12,7 @@ import io.binnacle.kernel.exchange.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
@@ -106,6 +107,42 @@ class UpgradeTest {
       sender.join();
       socket.close();
       assertThat(echo.ended.await(60, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+
+  /// kubectl sends a ping every five seconds, also while it is behind with reading.
+  @Test
+  void aSlowClientThatKeepsSendingGetsTheEndOfTheStream() throws Exception {
+    int size = 32 << 10;
+    CountDownLatch closed = new CountDownLatch(1);
+    ByteTunnel ending =
+        new ByteTunnel() {
+          @Override
+          public void copyFromClient(InputStream fromClient) throws IOException {
+            fromClient.read();
+          }
+
+          @Override
+          public void copyToClient(OutputStream toClient) throws IOException {
+            toClient.write(new byte[size]);
+          }
+
+          @Override
+          public void close() {
+            closed.countDown();
+          }
+        };
+    try (ServedFixture served = new ServedFixture(directory, LARGEST, _ -> switched(ending));
+        Socket socket = served.socket(served.tls(false), 2 << 10)) {
+      send(socket, ASK);
+      InputStream in = socket.getInputStream();
+      head(in);
+      assertThat(closed.await(60, TimeUnit.SECONDS)).isTrue();
+      for (int received = 0; received < size; received += 512) {
+        send(socket, "ping");
+        assertThat(in.readNBytes(512)).hasSize(512);
+      }
+      assertThat(in.read()).isNegative();
     }
   }
 

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -257,9 +258,16 @@ class PersistentProxyTest {
             request.client());
     Response.Upgrade upgraded = (Response.Upgrade) proxy.upgrade(upgrading, List.of(), there());
     assertThat(upgraded.headers()).extracting(header -> header.value()).contains("echo");
-    upgraded.tunnel().copyFromClient(new ByteArrayInputStream(new byte[] {7}));
+    FutureTask<Boolean> input =
+        new FutureTask<>(
+            () -> {
+              upgraded.tunnel().copyFromClient(new ByteArrayInputStream(new byte[] {7}));
+              return true;
+            });
+    Thread.ofVirtual().start(input);
     ByteArrayOutputStream back = new ByteArrayOutputStream();
     upgraded.tunnel().copyToClient(back);
     assertThat(back.toByteArray()).containsExactly(8);
+    assertThat(input.get()).isTrue();
   }
 }
