@@ -78,17 +78,30 @@ public final class Proxy {
           Status.failure(
               503, "ServiceUnavailable", "error trying to reach service: " + e.message()));
     }
-    LocationRewriter locations =
-        new LocationRewriter(prefix, destination.authority(), request.client().host());
+    LinkRewriter links =
+        new LinkRewriter(UrlPath.escape(prefix), destination.authority(), request.client().host());
     List<Header> responseHeaders =
         ProxyHeaders.forResponse(response.headers()).stream()
             .map(
                 header ->
                     header.name().equalsIgnoreCase("Location")
-                        ? new Header(header.name(), locations.rewrite(header.value()))
+                        ? new Header(header.name(), links.rewrite(header.value()))
                         : header)
             .toList();
-    return proxied(response, responseHeaders);
+    return HtmlBody.isRewritable(response)
+        ? rewritten(response, responseHeaders, links)
+        : proxied(response, responseHeaders);
+  }
+
+  private static Response rewritten(
+      OutboundResponse response, List<Header> headers, LinkRewriter links) {
+    return new Response.Proxied(
+        response.status(),
+        response.header("Content-Type").orElse(""),
+        headers.stream()
+            .filter(header -> !header.name().equalsIgnoreCase("Content-Length"))
+            .toList(),
+        new HtmlBody(response, links));
   }
 
   /// The path under which the proxy serves the backend's root.

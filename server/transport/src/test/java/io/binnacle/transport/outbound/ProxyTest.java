@@ -2,6 +2,7 @@ package io.binnacle.transport.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.ByteTunnel;
@@ -18,6 +19,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -29,7 +31,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -147,7 +156,7 @@ class ProxyTest {
     StringBuilder body = new StringBuilder();
     try (var frames = ((Response.Proxied) response).body()) {
       for (List<byte[]> next = frames.next(); !next.isEmpty(); next = frames.next()) {
-        next.forEach(frame -> body.append(new String(frame, StandardCharsets.US_ASCII)));
+        next.forEach(frame -> body.append(new String(frame, StandardCharsets.ISO_8859_1)));
       }
     }
     return body.toString();
@@ -256,7 +265,9 @@ class ProxyTest {
         "http://elsewhere/there | http://elsewhere/there",
         "beside | beside",
         "/pods/p/proxy/there | /pods/p/proxy/there",
-        "/a b | /a b"
+        "//api.example:6443/there | //api.example:6443/pods/p/proxy/there",
+        "/a b | /pods/p/proxy/a%20b",
+        "/a%zz | /a%zz"
       })
   void redirectionsLeadBackThroughTheProxy(String location, String expected) throws Exception {
     String told = location.replace("BACKEND", there().authority());
@@ -264,6 +275,76 @@ class ProxyTest {
     Response response = proxy.forward(get(Map.of()), there(), "/x");
     assertThat(response.headers()).contains(new Header("Location", expected));
     body(response);
+  }
+
+  private static final String PAGE = "<a href=\"/rewriteme\">test</a>";
+  private static final String REWRITTEN = "<a href=\"/pods/p/proxy/rewriteme\">test</a>";
+
+  private Response forwardPage(String header, String content) throws IOException {
+    String length = "Content-Length: " + content.length();
+    answer(String.join("\r\n", "HTTP/1.1 200 OK", header, length, "", content), false);
+    return proxy.forward(get(Map.of()), there(), "/x");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"text/html", "text/html ; charset=utf-8"})
+  void linksInHtmlLeadBackThroughTheProxy(String type) throws Exception {
+    Response response = forwardPage("Content-Type: " + type, PAGE);
+    assertThat(response.contentType()).isEqualTo(type);
+    assertThat(response.headers()).as("the length has changed").isEmpty();
+    assertThat(body(response)).isEqualTo(REWRITTEN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Content-Type: text/plain",
+        "Content-Type: application/xhtml+xml",
+        "Content-Type: text/html\r\nContent-Encoding: br",
+        "Content-Type: text/html\r\nLocation: /there"
+      })
+  void otherBodiesAreUnchanged(String header) throws Exception {
+    Response response = forwardPage(header, PAGE);
+    assertThat(response.headers()).contains(new Header("Content-Length", "" + PAGE.length()));
+    assertThat(body(response)).isEqualTo(PAGE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"gzip,false", "deflate,true", "deflate,false"})
+  void compressedPagesKeepTheirEncoding(String encoding, boolean isRaw) throws Exception {
+    boolean isGzip = encoding.equals("gzip");
+    ByteArrayOutputStream page = new ByteArrayOutputStream();
+    try (OutputStream out =
+        isGzip
+            ? new GZIPOutputStream(page)
+            : new DeflaterOutputStream(page, new Deflater(Deflater.BEST_SPEED, isRaw))) {
+      out.write(PAGE.repeat(5_000).getBytes(StandardCharsets.US_ASCII));
+    }
+    Response response =
+        forwardPage(
+            "Content-Type: text/html\r\nContent-Encoding: " + encoding,
+            page.toString(StandardCharsets.ISO_8859_1));
+    assertThat(response.headers()).containsExactly(new Header("Content-Encoding", encoding));
+    InputStream received =
+        new ByteArrayInputStream(body(response).getBytes(StandardCharsets.ISO_8859_1));
+    try (InputStream in =
+        isGzip
+            ? new GZIPInputStream(received)
+            : new InflaterInputStream(received, new Inflater(isRaw))) {
+      assertThat(in).hasContent(REWRITTEN.repeat(5_000));
+    }
+  }
+
+  @Test
+  void aCompressedPageMayHaveNoBody() throws Exception {
+    assertThat(body(forwardPage("Content-Type: text/html\r\nContent-Encoding: gzip", "")))
+        .isEmpty();
+  }
+
+  @Test
+  void aCorruptPageIsAborted() throws Exception {
+    Response response = forwardPage("Content-Type: text/html\r\nContent-Encoding: gzip", PAGE);
+    assertThatThrownBy(() -> body(response)).isInstanceOf(UncheckedIOException.class);
   }
 
   private static final Map<String, List<String>> LEAVING =
@@ -280,6 +361,42 @@ class ProxyTest {
     ByteArrayOutputStream toClient = new ByteArrayOutputStream();
     switched.tunnel().copyToClient(toClient);
     assertThat(toClient.toString(StandardCharsets.US_ASCII)).isEqualTo("first");
+  }
+
+  @Test
+  void aTunnelOutlivesAFailedWriteToABackendThatHasClosed() throws Exception {
+    answer("HTTP/1.1 101 Switching Protocols\r\nUpgrade: echo\r\n\r\nlast", true);
+    try (ByteTunnel tunnel =
+        ((Response.Upgrade) proxy.tunnel(get(LEAVING), there(), "/x", "")).tunnel()) {
+      InputStream fromClient = new ByteArrayInputStream(new byte[16 << 20]);
+      tunnel.copyFromClient(fromClient);
+      assertThat(fromClient.available()).isZero();
+      ByteArrayOutputStream toClient = new ByteArrayOutputStream();
+      // The operating system may report the reset again after the last bytes.
+      var _ = catchThrowable(() -> tunnel.copyToClient(toClient));
+      assertThat(toClient.toString(StandardCharsets.US_ASCII)).isEqualTo("last");
+    }
+  }
+
+  @Test
+  void theEndOfTheClientsInputOnlyHalfClosesTheBackend() throws Exception {
+    answer("HTTP/1.1 101 Switching Protocols\r\nUpgrade: echo\r\n\r\nlast", false);
+    try (ByteTunnel tunnel =
+        ((Response.Upgrade) proxy.tunnel(get(LEAVING), there(), "/x", "")).tunnel()) {
+      FutureTask<Boolean> input =
+          new FutureTask<>(
+              () -> {
+                tunnel.copyFromClient(InputStream.nullInputStream());
+                return true;
+              });
+      Thread.ofVirtual().start(input);
+      assertThat(hungUp.get(60, TimeUnit.SECONDS)).isTrue();
+      assertThat(input).isNotDone();
+      ByteArrayOutputStream toClient = new ByteArrayOutputStream();
+      tunnel.copyToClient(toClient);
+      assertThat(toClient.toString(StandardCharsets.US_ASCII)).isEqualTo("last");
+      assertThat(input.get(60, TimeUnit.SECONDS)).isTrue();
+    }
   }
 
   @Test
