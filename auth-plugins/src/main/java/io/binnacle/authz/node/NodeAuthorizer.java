@@ -1,5 +1,6 @@
 package io.binnacle.authz.node;
 
+import io.binnacle.authz.cache.CacheWatches;
 import io.binnacle.authz.node.RelatedObject.Kind;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.ObjectReader;
@@ -11,7 +12,6 @@ import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.authorization.RuleSet;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +31,7 @@ final class NodeAuthorizer implements Authorizer, Lifecycle {
 
   private final ObjectReader objects;
   private final NodeRelations relations = new NodeRelations();
-  private final List<ObjectReader.Following> watches = new ArrayList<>();
+  private final CacheWatches watches = new CacheWatches("Node");
 
   NodeAuthorizer(ObjectReader objects) {
     this.objects = objects;
@@ -46,7 +46,7 @@ final class NodeAuthorizer implements Authorizer, Lifecycle {
 
   @Override
   public void close() {
-    watches.forEach(ObjectReader.Following::close);
+    watches.close();
   }
 
   /// The node of a kubelet; empty for other users.
@@ -64,7 +64,7 @@ final class NodeAuthorizer implements Authorizer, Lifecycle {
   }
 
   @Override
-  public Decision authorize(AccessRequest request) {
+  public Decision authorize(AccessRequest request) throws SpiException {
     Optional<String> node = nodeOf(request.user());
     if (node.isEmpty()) {
       return Decision.noOpinion();
@@ -73,7 +73,7 @@ final class NodeAuthorizer implements Authorizer, Lifecycle {
       return noOpinion("unknown node for user \"" + request.user().name() + "\"");
     }
     return request instanceof ResourceAccess access
-        ? authorize(node.get(), access)
+        ? watches.decide(() -> authorize(node.get(), access))
         : Decision.noOpinion();
   }
 

@@ -1,6 +1,7 @@
 package io.binnacle.authz.rbac;
 
 import io.binnacle.apimachinery.rbac.PolicyRule;
+import io.binnacle.authz.cache.CacheWatches;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.ObjectReader;
@@ -34,7 +35,7 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
 
   private final BindingIndex clusterRoleBindings = new BindingIndex();
   private final BindingIndex roleBindings = new BindingIndex();
-  private final List<ObjectReader.Following> watches = new ArrayList<>();
+  private final CacheWatches watches = new CacheWatches("RBAC");
 
   RbacAuthorizer(ObjectReader objects) {
     this.objects = objects;
@@ -70,11 +71,15 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
 
   @Override
   public void close() {
-    watches.forEach(ObjectReader.Following::close);
+    watches.close();
   }
 
   @Override
-  public Decision authorize(AccessRequest request) {
+  public Decision authorize(AccessRequest request) throws SpiException {
+    return watches.decide(() -> decide(request));
+  }
+
+  private Decision decide(AccessRequest request) {
     String namespace = request instanceof ResourceAccess access ? access.namespace() : "";
     Set<String> errors = new LinkedHashSet<>();
     Optional<Decision> allowed =
@@ -126,7 +131,8 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
   }
 
   @Override
-  public RuleSet rulesFor(UserInfo user, String namespace) {
+  public RuleSet rulesFor(UserInfo user, String namespace) throws SpiException {
+    watches.requireLoaded();
     List<RuleSet.ResourceRule> resources = new ArrayList<>();
     List<RuleSet.PathRule> paths = new ArrayList<>();
     Set<String> errors = new LinkedHashSet<>();

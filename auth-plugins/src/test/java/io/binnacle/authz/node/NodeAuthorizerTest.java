@@ -1,7 +1,9 @@
 package io.binnacle.authz.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.authorization.Decision;
@@ -11,11 +13,14 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeAuthorizerTest {
   private static final class NoObjects implements ObjectReader {
+    boolean synced;
+
     @Override
     public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) {
       return Optional.empty();
@@ -28,7 +33,15 @@ class NodeAuthorizerTest {
 
     @Override
     public Following follow(GroupVersionResource resource, Observer observer) {
-      throw new UnsupportedOperationException();
+      return new Following() {
+        @Override
+        public boolean synced() {
+          return synced;
+        }
+
+        @Override
+        public void close() {}
+      };
     }
   }
 
@@ -47,5 +60,28 @@ class NodeAuthorizerTest {
                 new ResourceAccess(
                     node, "get", group, "v1", resource, "", "kube-node-lease", "n1"));
     assertThat(decision instanceof Decision.Allow).isEqualTo(isAllowed);
+  }
+
+  @Test
+  void kubeletsRetryUntilTheRelationsAreLoaded() throws Exception {
+    NoObjects objects = new NoObjects();
+    NodeAuthorizer authorizer = new NodeAuthorizer(objects);
+    authorizer.start();
+    UserInfo node = UserInfo.of("system:node:n1", "system:nodes");
+    assertThatThrownBy(() -> authorizer.authorize(get(node, "configmaps")))
+        .cause()
+        .isInstanceOfSatisfying(
+            ApiException.class, e -> assertThat(e.status().code()).isEqualTo(503));
+    assertThat(authorizer.authorize(get(node, "nodes"))).isInstanceOf(Decision.Allow.class);
+    assertThat(authorizer.authorize(get(UserInfo.of("alice"), "configmaps")))
+        .isEqualTo(Decision.noOpinion());
+
+    objects.synced = true;
+    assertThat(authorizer.authorize(get(node, "configmaps")).reason())
+        .isEqualTo("no relationship found between node 'n1' and this object");
+  }
+
+  private static ResourceAccess get(UserInfo user, String resource) {
+    return new ResourceAccess(user, "get", "", "v1", resource, "", "ns", "n1");
   }
 }

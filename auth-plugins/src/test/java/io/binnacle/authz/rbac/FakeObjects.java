@@ -9,13 +9,18 @@ import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Roles and bindings, told to whoever follows them.
 final class FakeObjects implements ObjectReader {
   final Map<String, Observer> observers = new HashMap<>();
+
+  /// The resources whose watches have not synced yet.
+  final Set<String> loading = new HashSet<>();
 
   @Override
   public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) {
@@ -33,7 +38,7 @@ final class FakeObjects implements ObjectReader {
     return new Following() {
       @Override
       public boolean synced() {
-        return true;
+        return !loading.contains(resource.resource());
       }
 
       @Override

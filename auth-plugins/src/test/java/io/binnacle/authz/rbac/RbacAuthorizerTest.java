@@ -3,8 +3,12 @@ package io.binnacle.authz.rbac;
 import static io.binnacle.authz.rbac.FakeObjects.binding;
 import static io.binnacle.authz.rbac.FakeObjects.role;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.ObjectReader.Observer;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.authorization.RuleSet;
@@ -15,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RbacAuthorizerTest {
   private static final String PODS = "verbs=get,list apiGroups= resources=pods";
@@ -27,17 +32,17 @@ class RbacAuthorizerTest {
     authorizer.start();
   }
 
-  private Decision decide(UserInfo user, String verb, String namespace) {
+  private Decision decide(UserInfo user, String verb, String namespace) throws SpiException {
     return authorizer.authorize(
         new AccessRequest.ResourceAccess(user, verb, "", "v1", "pods", "", namespace, ""));
   }
 
-  private boolean allows(UserInfo user, String verb, String namespace) {
+  private boolean allows(UserInfo user, String verb, String namespace) throws SpiException {
     return decide(user, verb, namespace) instanceof Decision.Allow;
   }
 
   @Test
-  void aClusterRoleBindingHoldsEverywhere() {
+  void aClusterRoleBindingHoldsEverywhere() throws Exception {
     objects.put(role("", "reader", PODS));
     objects.put(binding("", "readers", "ClusterRole/reader", "User/alice", "Group/devs"));
     assertThat(allows(UserInfo.of("alice"), "get", "ns")).isTrue();
@@ -49,7 +54,7 @@ class RbacAuthorizerTest {
   }
 
   @Test
-  void aRoleBindingHoldsInItsNamespace() {
+  void aRoleBindingHoldsInItsNamespace() throws Exception {
     objects.put(role("", "reader", PODS));
     objects.put(role("ns", "writer", "verbs=* apiGroups=* resources=*"));
     objects.put(binding("ns", "readers", "ClusterRole/reader", "User/alice"));
@@ -65,7 +70,7 @@ class RbacAuthorizerTest {
   }
 
   @Test
-  void aServiceAccountIsOneOfItsNamespace() {
+  void aServiceAccountIsOneOfItsNamespace() throws Exception {
     objects.put(role("", "reader", PODS));
     objects.put(
         binding(
@@ -79,7 +84,7 @@ class RbacAuthorizerTest {
   }
 
   @Test
-  void theReasonNamesBindingRoleAndSubject() {
+  void theReasonNamesBindingRoleAndSubject() throws Exception {
     objects.put(role("", "reader", PODS));
     objects.put(role("ns", "reader", PODS));
     objects.put(binding("", "all", "ClusterRole/reader", "User/x", "Group/devs"));
@@ -95,7 +100,7 @@ class RbacAuthorizerTest {
   }
 
   @Test
-  void aMissingRoleIsTheReasonOfNoOpinion() {
+  void aMissingRoleIsTheReasonOfNoOpinion() throws Exception {
     objects.put(binding("", "b", "ClusterRole/gone", "User/alice"));
     Decision one = decide(UserInfo.of("alice"), "get", "ns");
     assertThat(one)
@@ -119,7 +124,7 @@ class RbacAuthorizerTest {
     "get,/metrics,false",
     "post,/healthz,false",
   })
-  void pathsAreAllowedByClusterRoleBindings(String verb, String path, boolean allowed) {
+  void pathsAreAllowedByClusterRoleBindings(String verb, String path, boolean allowed) throws Exception {
     objects.put(role("", "health", "verbs=get nonResourceURLs=/healthz,/healthz/*"));
     objects.put(binding("", "b", "ClusterRole/health", "User/alice"));
     objects.put(role("", "all", "verbs=* nonResourceURLs=*"));
@@ -130,7 +135,7 @@ class RbacAuthorizerTest {
   }
 
   @Test
-  void changesAndRemovalsHoldAtOnce() {
+  void changesAndRemovalsHoldAtOnce() throws Exception {
     UserInfo alice = UserInfo.of("alice");
     objects.put(role("", "reader", PODS));
     objects.put(binding("ns", "b", "ClusterRole/reader", "User/alice"));
@@ -147,7 +152,7 @@ class RbacAuthorizerTest {
 
   /// Rights must not outlive a binding that was removed while the server did not see it.
   @Test
-  void whatIsNotToldAgainAfterARestartIsGone() {
+  void whatIsNotToldAgainAfterARestartIsGone() throws Exception {
     objects.put(role("", "reader", PODS));
     for (String namespace : List.of("", "ns")) {
       objects.put(binding(namespace, "kept", "ClusterRole/reader", "User/kept"));
@@ -170,7 +175,7 @@ class RbacAuthorizerTest {
   }
 
   @Test
-  void rulesAreThoseOfTheNamespaceAndOfTheCluster() {
+  void rulesAreThoseOfTheNamespaceAndOfTheCluster() throws Exception {
     objects.put(role("", "reader", PODS, "verbs=get nonResourceURLs=/version"));
     objects.put(role("ns", "one", "verbs=get apiGroups= resources=secrets resourceNames=s"));
     objects.put(binding("", "all", "ClusterRole/reader", "User/alice"));
@@ -210,7 +215,7 @@ class RbacAuthorizerTest {
       String apiGroup,
       String resource,
       String subresource,
-      boolean allowed) {
+      boolean allowed) throws Exception {
     DefaultRoles.objects().forEach(objects::put);
     UserInfo info = group == null ? UserInfo.of(user) : UserInfo.of(user, group);
     Decision decision =
@@ -218,5 +223,37 @@ class RbacAuthorizerTest {
             new AccessRequest.ResourceAccess(
                 info, verb, apiGroup, "v1", resource, subresource, "ns", "x"));
     assertThat(decision instanceof Decision.Allow).isEqualTo(allowed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"roles", "clusterroles", "rolebindings", "clusterrolebindings"})
+  void requestsAreAllowedOrRetriedUntilEverythingIsLoaded(String loading) throws Exception {
+    objects.loading.add(loading);
+    objects.put(role("", "reader", PODS));
+    objects.put(binding("", "readers", "ClusterRole/reader", "User/alice"));
+    assertThat(allows(UserInfo.of("alice"), "get", "ns")).isTrue();
+    assertThatThrownBy(() -> decide(UserInfo.of("bob"), "get", "ns"))
+        .cause()
+        .isInstanceOfSatisfying(
+            ApiException.class,
+            e ->
+                assertThat(e.status())
+                    .isEqualTo(
+                        ApiErrors.unavailable(
+                                "the server is starting: the RBAC authorizer is still loading", 1)
+                            .status()));
+    assertThatThrownBy(() -> authorizer.rulesFor(UserInfo.of("bob"), "ns"))
+        .isInstanceOf(SpiException.class);
+
+    objects.loading.clear();
+    assertThat(decide(UserInfo.of("bob"), "get", "ns")).isEqualTo(Decision.noOpinion());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'get,list,watch,create,update,patch,delete',false", "*,true"})
+  void theEmptyVerbOfOptionsNeedsAWildcard(String verbs, boolean allowed) throws Exception {
+    objects.put(role("", "user", "verbs=" + verbs + " apiGroups= resources=pods"));
+    objects.put(binding("", "users", "ClusterRole/user", "User/alice"));
+    assertThat(allows(UserInfo.of("alice"), "", "ns")).isEqualTo(allowed);
   }
 }

@@ -139,7 +139,9 @@ public final class AuthenticationChain {
       try {
         result = authenticator.authenticate(credentials, context);
       } catch (SpiException e) {
-        LOG.atWarn().addKeyValue("reason", e.getMessage()).log("authenticator failed");
+        LOG.atLevel(PluginFailures.logLevel(e))
+            .addKeyValue("reason", e.getMessage())
+            .log("authenticator failed");
         rejected = true;
         readError = readError.or(() -> ApiException.causeOf(e));
         continue;

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /// Calls the authorizers in their order; the first that allows or denies decides, and without a
 /// decision the request is forbidden. If an authorizer could not read the objects that it needs,
-/// the request fails with the store's error instead, so that clients try again. Members of
-/// `system:masters` may do everything, as with kube-apiserver. Thread-safe.
+/// the request fails with the store's error unless another one allows it, so that clients try
+/// again. Members of `system:masters` may do everything, as with kube-apiserver. Thread-safe.
 ///
 /// It is an [Authorizer] itself, for admission plugins.
 public final class AuthorizationChain implements Authorizer {
@@ -104,7 +104,7 @@ public final class AuthorizationChain implements Authorizer {
 
   /// The decision of the authorizers with their errors.
   ///
-  /// @throws ApiException when none decides and one of them could not read from the store
+  /// @throws ApiException when none allows the request and one could not read from the store
   public Evaluation evaluate(AccessRequest request) {
     if (request.user().inGroup(UserInfo.MASTERS)) {
       return new Evaluation(new Decision.Allow(""));
@@ -115,6 +115,10 @@ public final class AuthorizationChain implements Authorizer {
     for (Authorizer authorizer : authorizers()) {
       try {
         Decision decision = authorizer.authorize(request);
+        if (decision instanceof Decision.Deny && readError.isPresent()) {
+          // The denial is not final: the earlier authorizer might have allowed the request.
+          break;
+        }
         if (!(decision instanceof Decision.NoOpinion)) {
           return new Evaluation(decision);
         }
@@ -127,10 +131,15 @@ public final class AuthorizationChain implements Authorizer {
             .log("an authorizer could not evaluate a request");
         errors.add(String.valueOf(e.getMessage()));
         if (e.isDenial()) {
+          if (readError.isPresent()) {
+            break;
+          }
           return new Evaluation(new Decision.Deny(""), errors);
         }
       } catch (SpiException e) {
-        LOG.atWarn().addKeyValue("reason", e.getMessage()).log("authorizer failed");
+        LOG.atLevel(PluginFailures.logLevel(e))
+            .addKeyValue("reason", e.getMessage())
+            .log("authorizer failed");
         reasons.add(String.valueOf(e.getMessage()));
         readError = readError.or(() -> ApiException.causeOf(e));
       }

@@ -59,7 +59,13 @@ class AuthorizationChainTest {
     assertThat(catchThrowableOfType(ApiException.class, () -> decide(reading, failing("down"))))
         .isSameAs(unserved);
     assertThat(decide(reading, answering(ALLOW))).isEqualTo(ALLOW);
-    assertThat(decide(reading, answering(DENY))).isEqualTo(DENY);
+    assertThat(decide(answering(DENY), reading)).isEqualTo(DENY);
+    // Access reviews call `evaluate`, and kubelets cache their results.
+    for (Authorizer later : List.of(answering(DENY), failingWith(true), failingWith(false))) {
+      AuthorizationChain chain = new AuthorizationChain(List.of(reading, later));
+      assertThat(catchThrowableOfType(ApiException.class, () -> chain.evaluate(GET)))
+          .isSameAs(unserved);
+    }
   }
 
   @Test
