@@ -127,7 +127,7 @@ final class ResourceDispatcher implements OperationDispatcher {
           case CREATE, DELETE_COLLECTION -> !named && namespaceFits;
           case LIST -> !named;
           case WATCH -> true;
-          case NONE -> false;
+          case OPTIONS, NONE -> false;
         };
     return pathFits && definition.supports(verb.word());
   }
@@ -150,13 +150,13 @@ final class ResourceDispatcher implements OperationDispatcher {
       // Subresources cannot be watched.
       throw ApiErrors.resourceNotServed();
     }
-    if (!subresource.verbs().contains(request.verb().word())) {
+    Optional<Operation> own = handlersOf(resource).operationFor(request);
+    if (own.isEmpty() && !subresource.verbs().contains(request.verb().word())) {
       throw isCustom(resource)
           ? ApiErrors.methodNotSupported(definition.address(), request.verb().word())
           : ApiErrors.methodNotAllowed();
     }
     RequestTarget target = target(request, resource, key, view(resource, subresource, served));
-    Optional<Operation> own = target.handlers().operationFor(request);
     if (own.isPresent()) {
       return own.get().execute(target);
     }
@@ -195,9 +195,12 @@ final class ResourceDispatcher implements OperationDispatcher {
               request.warnings().add(warning);
               request.audit().annotate("k8s.io/deprecated", "true");
             });
+    return new RequestTarget(request, resource, handlersOf(resource), key, view);
+  }
+
+  private ResourceHandlers handlersOf(ServedResource resource) {
     ResourceHandlers bound = handlers.get(resource.definition().address());
-    return new RequestTarget(
-        request, resource, bound == null ? ResourceHandlers.generic(resource) : bound, key, view);
+    return bound == null ? ResourceHandlers.generic(resource) : bound;
   }
 
   /// The key of the object in the path. The request was authorized in the namespace of its path, so

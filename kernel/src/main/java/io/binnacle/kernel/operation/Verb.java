@@ -10,7 +10,10 @@ public enum Verb {
   PATCH("patch"),
   DELETE("delete"),
   DELETE_COLLECTION("deletecollection"),
-  /// HTTP methods without a verb.
+  /// The HTTP method OPTIONS. As in kube-apiserver, it is authorized and audited with an empty
+  /// verb, and discovery does not list it.
+  OPTIONS(""),
+  /// Other HTTP methods, and requests that no operation may handle.
   NONE("");
 
   private final String word;

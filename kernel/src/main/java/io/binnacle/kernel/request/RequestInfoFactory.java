@@ -108,7 +108,7 @@ final class RequestInfoFactory {
     return switch (verb) {
       case LIST, WATCH, DELETE_COLLECTION ->
           SelectorReader.read(selector(query, "fieldSelector"), selector(query, "labelSelector"));
-      case GET, CREATE, UPDATE, PATCH, DELETE, NONE -> SelectorRequirements.none();
+      case GET, CREATE, UPDATE, PATCH, DELETE, OPTIONS, NONE -> SelectorRequirements.none();
     };
   }
 
@@ -137,6 +137,7 @@ final class RequestInfoFactory {
         boolean watch = CollectionOptions.requestsWatch(request.query());
         yield watch ? Verb.WATCH : Verb.LIST;
       }
+      case "OPTIONS" -> Verb.OPTIONS;
       default -> Verb.NONE;
     };
   }

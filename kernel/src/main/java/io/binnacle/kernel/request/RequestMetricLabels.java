@@ -112,7 +112,7 @@ record RequestMetricLabels(Supplier<ResourceCatalog> catalog) {
                   .isPresent()
               ? "APPLY"
               : "PATCH";
-      case CREATE, UPDATE, DELETE, DELETE_COLLECTION, NONE -> method(request.method());
+      case CREATE, UPDATE, DELETE, DELETE_COLLECTION, OPTIONS, NONE -> method(request.method());
     };
   }
 

@@ -432,7 +432,7 @@ public final class RequestPipeline {
     boolean isRead =
         switch (info.verb()) {
           case GET, LIST, WATCH -> true;
-          case CREATE, UPDATE, PATCH, DELETE, DELETE_COLLECTION, NONE -> false;
+          case CREATE, UPDATE, PATCH, DELETE, DELETE_COLLECTION, OPTIONS, NONE -> false;
         };
     boolean isProxied = info.verb() == Verb.GET && info.subresource().equals("proxy");
     boolean hasRoute = !isRead || isProxied || request.raw().method().equals("GET");

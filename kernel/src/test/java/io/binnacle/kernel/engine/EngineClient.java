@@ -111,6 +111,8 @@ public abstract class EngineClient {
           case "POST" -> Verb.CREATE;
           case "PUT" -> Verb.UPDATE;
           case "PATCH" -> Verb.PATCH;
+          case "OPTIONS" -> Verb.OPTIONS;
+          case "TRACE" -> Verb.NONE;
           case "DELETE" -> name.isEmpty() ? Verb.DELETE_COLLECTION : Verb.DELETE;
           default ->
               !name.isEmpty()

@@ -187,6 +187,29 @@ class RequestPipelineTest {
     assertThat(this.done).extracting(OperationRequest::verb).containsExactly(done);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "OPTIONS,/api/v1/nodes/n/proxy/healthz,'',OPTIONS",
+    "TRACE,/api/v1/nodes/n/proxy/healthz,'',NONE",
+    "OPTIONS,/api/v1/watch/nodes/n/proxy/healthz,watch,NONE",
+  })
+  void optionsIsRoutedOnlyIfItWasAuthorizedWithAnEmptyVerb(
+      String method, String path, String authorized, Verb routed) {
+    RawRequest get = request(path);
+    pipeline()
+        .handle(
+            new RawRequest(
+                method,
+                get.path(),
+                get.query(),
+                get.headers(),
+                get.body(),
+                get.remoteAddress(),
+                List.of()));
+    assertThat(asked).extracting(AccessRequest::verb).containsExactly(authorized);
+    assertThat(done).extracting(OperationRequest::verb).containsExactly(routed);
+  }
+
   @Test
   void nothingIsAskedOrDoneForWhoIsUnknown() {
     Response response =

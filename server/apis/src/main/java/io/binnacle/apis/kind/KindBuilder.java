@@ -353,6 +353,6 @@ public final class KindBuilder {
   }
 
   private static List<String> words(Verb... verbs) {
-    return Arrays.stream(verbs).map(Verb::word).toList();
+    return Arrays.stream(verbs).map(Verb::word).filter(word -> !word.isEmpty()).toList();
   }
 }

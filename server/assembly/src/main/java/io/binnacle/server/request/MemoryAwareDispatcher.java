@@ -6,7 +6,6 @@ import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.operation.Verb;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import java.util.Set;
@@ -35,16 +34,16 @@ public record MemoryAwareDispatcher(
   @Override
   public Response dispatch(OperationRequest request) {
     return switch (request.verb()) {
-      case Verb.CREATE -> {
+      case CREATE -> {
         if (createsObject(request) && isRestricted(request)) {
           throw shortOfMemory();
         }
         yield next.dispatch(request);
       }
-      case Verb.UPDATE, Verb.PATCH ->
+      case UPDATE, PATCH ->
           next.dispatch(
               isRestricted(request) ? request.withBody(new SmallBody(request.body())) : request);
-      case Verb.GET, Verb.LIST, Verb.WATCH, Verb.DELETE, Verb.DELETE_COLLECTION, Verb.NONE ->
+      case GET, LIST, WATCH, DELETE, DELETE_COLLECTION, OPTIONS, NONE ->
           next.dispatch(request);
     };
   }

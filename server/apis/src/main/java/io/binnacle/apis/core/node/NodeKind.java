@@ -8,6 +8,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 import static io.binnacle.kernel.operation.Verb.DELETE;
 import static io.binnacle.kernel.operation.Verb.GET;
+import static io.binnacle.kernel.operation.Verb.OPTIONS;
 import static io.binnacle.kernel.operation.Verb.PATCH;
 import static io.binnacle.kernel.operation.Verb.UPDATE;
 
@@ -49,6 +50,7 @@ public final class NodeKind {
               CREATE,
               DELETE,
               GET,
+              OPTIONS,
               PATCH,
               UPDATE)
           .statusSubresource()

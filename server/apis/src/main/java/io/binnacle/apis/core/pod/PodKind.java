@@ -5,6 +5,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 import static io.binnacle.kernel.operation.Verb.DELETE;
 import static io.binnacle.kernel.operation.Verb.GET;
+import static io.binnacle.kernel.operation.Verb.OPTIONS;
 import static io.binnacle.kernel.operation.Verb.PATCH;
 import static io.binnacle.kernel.operation.Verb.UPDATE;
 
@@ -70,6 +71,7 @@ public final class PodKind {
               CREATE,
               DELETE,
               GET,
+              OPTIONS,
               PATCH,
               UPDATE)
           .subresource("resize", GET, PATCH, UPDATE)

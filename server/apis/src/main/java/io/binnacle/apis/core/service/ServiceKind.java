@@ -9,6 +9,7 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 import static io.binnacle.kernel.operation.Verb.DELETE;
 import static io.binnacle.kernel.operation.Verb.GET;
+import static io.binnacle.kernel.operation.Verb.OPTIONS;
 import static io.binnacle.kernel.operation.Verb.PATCH;
 import static io.binnacle.kernel.operation.Verb.UPDATE;
 
@@ -47,6 +48,7 @@ public final class ServiceKind {
               CREATE,
               DELETE,
               GET,
+              OPTIONS,
               PATCH,
               UPDATE)
           .statusSubresource()

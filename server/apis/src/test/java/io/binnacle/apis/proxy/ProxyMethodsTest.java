@@ -1,0 +1,28 @@
+package io.binnacle.apis.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apis.engine.EngineFixture;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProxyMethodsTest {
+  private static final String POD = "/api/v1/namespaces/ns/pods/p";
+
+  @Test
+  void onlyTheProxiesServeOptions() throws Exception {
+    try (EngineFixture engine = new EngineFixture()) {
+      for (String object : List.of(POD, "/api/v1/namespaces/ns/services/p", "/api/v1/nodes/p")) {
+        for (String method : List.of("DELETE", "GET", "OPTIONS", "PATCH", "POST", "PUT")) {
+          assertThat(engine.send(method + " " + object + "/proxy").text("message"))
+              .as("%s %s looks for the backend", method, object)
+              .endsWith("\"p\" not found");
+        }
+        assertThat(engine.send("TRACE " + object + "/proxy").code()).isEqualTo(405);
+      }
+      for (String other : List.of("", "/status", "/log", "/exec", "/eviction")) {
+        assertThat(engine.send("OPTIONS " + POD + other).code()).as(other).isEqualTo(405);
+      }
+    }
+  }
+}
