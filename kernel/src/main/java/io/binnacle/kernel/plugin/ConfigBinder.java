@@ -93,6 +93,9 @@ public final class ConfigBinder {
       }
     }
     if (type instanceof Class<?> plain) {
+      if (plain == ObjectValue.class) {
+        return ConfigValues.object(value, path);
+      }
       if (plain.isRecord()) {
         return bind(plain.asSubclass(Record.class), ConfigValues.object(value, path), path);
       }

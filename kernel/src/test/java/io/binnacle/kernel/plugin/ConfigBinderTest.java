@@ -48,6 +48,8 @@ class ConfigBinderTest {
 
   record Small(String label, @Default("5") int count) {}
 
+  record FreeForm(ObjectValue extra) {}
+
   private static ObjectValue named() {
     return ObjectValue.of("name", Value.of("n"));
   }
@@ -69,6 +71,16 @@ class ConfigBinderTest {
                 Optional.empty(),
                 Map.of(),
                 Optional.empty()));
+  }
+
+  @Test
+  void keepsAFreeFormMapAsWritten() throws Exception {
+    ObjectValue extra = ObjectValue.of("maxPods", Value.of(200));
+    assertThat(ConfigBinder.bind(FreeForm.class, ObjectValue.of("extra", extra), "x"))
+        .isEqualTo(new FreeForm(extra));
+    assertThatThrownBy(
+            () -> ConfigBinder.bind(FreeForm.class, ObjectValue.of("extra", Value.of(1)), "x"))
+        .hasMessageContaining("x.extra");
   }
 
   @Test
