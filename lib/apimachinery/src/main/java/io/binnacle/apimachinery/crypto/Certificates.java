@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Parses X.509 certificates. For files that people edit, see [PemBundle].
+/// Parses X.509 certificates for the JDK's APIs. For files that people edit, see [PemBundle]; for
+/// the certificates of servers and their CAs, [ParsedCertificate].
 public final class Certificates {
+  static final String NONE_FOUND = "data does not contain any valid RSA or ECDSA certificates";
 
   private Certificates() {}
 
@@ -25,8 +27,7 @@ public final class Certificates {
       }
     }
     if (certificates.isEmpty()) {
-      throw new CertificateParsingException(
-          "data does not contain any valid RSA or ECDSA certificates");
+      throw new CertificateParsingException(NONE_FOUND);
     }
     return certificates;
   }
@@ -42,10 +43,10 @@ public final class Certificates {
   /// Returns Go's error for a block that is not a certificate; empty if it is one.
   static Optional<String> error(PemBlock block) {
     try {
-      var _ = decode(block);
+      var _ = ParsedCertificate.parse(block.content().unsafeArray());
       return Optional.empty();
     } catch (CertificateException malformed) {
-      return Optional.of("x509: malformed certificate");
+      return Optional.of(String.valueOf(malformed.getMessage()));
     }
   }
 }

@@ -1,7 +1,9 @@
 package io.binnacle.apimachinery.crypto;
 
+import java.math.BigInteger;
 import java.security.cert.CertificateParsingException;
 import java.util.Arrays;
+import java.util.Optional;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 
 /// A DER element, and a cursor over the elements within it. Not thread-safe.
@@ -35,14 +37,25 @@ final class Der {
     this.position = contentStart;
   }
 
+  /// Reads a value from an element.
+  @FunctionalInterface
+  interface Reader<T> {
+    T read(Der element) throws CertificateParsingException;
+  }
+
   /// Returns the SEQUENCE that the bytes consist of.
   static Der sequenceOf(byte[] bytes) throws CertificateParsingException {
+    return of(bytes, SEQUENCE);
+  }
+
+  /// Returns the element that the bytes consist of.
+  static Der of(byte[] bytes, int tag) throws CertificateParsingException {
     Der input = new Der(bytes, 0, 0, bytes.length);
-    Der sequence = input.next(SEQUENCE);
+    Der element = input.next(tag);
     if (input.hasNext()) {
       throw syntaxError("trailing data");
     }
-    return sequence;
+    return element;
   }
 
   /// Returns the identifier octet: class, constructed bit and number.
@@ -57,6 +70,33 @@ final class Der {
   /// Returns the whole element, with its tag and length.
   byte[] encoded() {
     return Arrays.copyOfRange(bytes, start, end);
+  }
+
+  /// Returns the content as an INTEGER.
+  BigInteger integer() throws CertificateParsingException {
+    byte[] content = content();
+    if (content.length == 0 || new BigInteger(content).toByteArray().length != content.length) {
+      throw structureError("integer not minimally-encoded");
+    }
+    return new BigInteger(content);
+  }
+
+  /// Returns the content as an INTEGER that is not negative, capped at the largest `int`.
+  int count() throws CertificateParsingException {
+    BigInteger value = integer();
+    if (value.signum() < 0) {
+      throw structureError("negative integer");
+    }
+    return value.min(BigInteger.valueOf(Integer.MAX_VALUE)).intValue();
+  }
+
+  /// Returns the content as a BIT STRING, padded with zeros to whole bytes.
+  byte[] bits() throws CertificateParsingException {
+    int padding = contentStart < end ? bytes[contentStart] : -1;
+    if (padding < 0 || padding >= Byte.SIZE || (bytes[end - 1] & ((1 << padding) - 1)) != 0) {
+      throw syntaxError("invalid padding bits in BIT STRING");
+    }
+    return Arrays.copyOfRange(bytes, contentStart + 1, end);
   }
 
   boolean hasNext() {
@@ -89,6 +129,23 @@ final class Der {
     Der element = new Der(bytes, elementStart, position, position + length);
     position += length;
     return element;
+  }
+
+  /// Returns the next element if it has the tag.
+  Optional<Der> optional(int tag) throws CertificateParsingException {
+    return hasNext(tag) ? Optional.of(next()) : Optional.empty();
+  }
+
+  /// Reads an optional BOOLEAN whose default is false.
+  boolean nextFlag() throws CertificateParsingException {
+    if (!hasNext(BOOLEAN)) {
+      return false;
+    }
+    byte[] content = next().content();
+    if (content.length != 1 || (content[0] != 0 && content[0] != -1)) {
+      throw syntaxError("invalid boolean");
+    }
+    return content[0] != 0;
   }
 
   /// Returns the next element, an object identifier, in dotted form.

@@ -46,11 +46,16 @@ public final class DistinguishedName {
   /// nobody.
   public static DistinguishedName of(X500Principal name) {
     try {
-      // Some CAs put `_` or `@` into a PrintableString, which cannot be misread.
-      return read(Der.sequenceOf(name.getEncoded()), ASCII);
+      return readLeniently(Der.sequenceOf(name.getEncoded()));
     } catch (CertificateParsingException malformed) {
       return new DistinguishedName(List.of());
     }
+  }
+
+  /// Reads the subject of a certificate.
+  static DistinguishedName readLeniently(Der name) throws CertificateParsingException {
+    // Some CAs put `_` or `@` into a PrintableString, which cannot be misread.
+    return read(name, ASCII);
   }
 
   /// Reads the subject of a CSR.

@@ -29,11 +29,11 @@ public final class KeyPairCheck {
     if (keyBlock.isEmpty()) {
       return Optional.of("tls: " + noKeyMessage(types(keys)));
     }
-    PublicKey publicKey;
+    Optional<PublicKey> publicKey;
     try {
-      publicKey = Certificates.decode(leaf.get()).getPublicKey();
+      publicKey = ParsedCertificate.parse(leaf.get().content().unsafeArray()).publicKey();
     } catch (GeneralSecurityException malformed) {
-      return Optional.of("x509: malformed certificate");
+      return Optional.of(String.valueOf(malformed.getMessage()));
     }
     PrivateKey privateKey;
     try {
@@ -41,7 +41,9 @@ public final class KeyPairCheck {
     } catch (GeneralSecurityException unreadable) {
       return Optional.of("tls: failed to parse private key");
     }
-    return mismatch(publicKey, privateKey);
+    return publicKey.isPresent()
+        ? mismatch(publicKey.get(), privateKey)
+        : Optional.of("tls: unknown public key algorithm");
   }
 
   private static List<String> types(List<PemBlock> blocks) {
