@@ -1,9 +1,10 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.apimachinery.crypto.CertificatePool;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
-import io.binnacle.spi.SpiException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.security.cert.CertificateException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -36,8 +37,8 @@ record IssuerCheck(FieldErrors errors, String path) {
     checkAudiences(issuer.audiences(), issuer.audienceMatchPolicy());
     if (!issuer.certificateAuthority().isEmpty()) {
       try {
-        var _ = TrustedCertificates.of(issuer.certificateAuthority());
-      } catch (SpiException e) {
+        var _ = CertificatePool.parse(issuer.certificateAuthority());
+      } catch (CertificateException e) {
         errors.invalid(path + ".certificateAuthority", "<omitted>", String.valueOf(e.getMessage()));
       }
     }

@@ -4,6 +4,7 @@ import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.auth.Jwt;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.JwtConfiguration;
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import java.time.Clock;
@@ -26,15 +27,12 @@ record JwtAuthenticator(
       JwtConfiguration jwt,
       ClaimRules rules,
       List<String> algorithms,
-      Clock clock,
+      PluginContext context,
       IssuerMetrics issuerMetrics)
       throws SpiException {
     Issuer issuer = jwt.issuer();
-    ProviderClient client =
-        new ProviderClient(
-            issuer.certificateAuthority().isEmpty()
-                ? Optional.empty()
-                : Optional.of(TrustedCertificates.of(issuer.certificateAuthority())));
+    Clock clock = context.clock();
+    ProviderClient client = ProviderClient.of(context, issuer.certificateAuthority());
     IdTokenVerifier verifier =
         new IdTokenVerifier(
             issuer.url(),

@@ -143,7 +143,7 @@ final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
         byIssuer.put(
             url,
             JwtAuthenticator.of(
-                entry, compiled, configuration.algorithms(), context.clock(), issuerMetrics(url)));
+                entry, compiled, configuration.algorithms(), context, issuerMetrics(url)));
       }
     }
     return new Loaded(Map.copyOf(byIssuer), parsed.anonymous());

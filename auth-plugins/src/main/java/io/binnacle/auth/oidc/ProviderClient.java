@@ -1,37 +1,37 @@
 package io.binnacle.auth.oidc;
 
 import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import io.binnacle.spi.webhook.ClientTlsSettings;
+import io.binnacle.spi.webhook.JsonClient;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLSocketFactory;
 
 /// Reads documents of OpenID providers over HTTPS. Thread-safe; blocks.
-///
-/// @param tls creates connections that trust the configured CA; empty to trust the CAs of the Java
-///   runtime
-record ProviderClient(Optional<SSLSocketFactory> tls) {
+record ProviderClient(JsonClient client) {
   /// The time for a whole request.
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final int MAX_BYTES = 1 << 20;
 
+  /// @param caCertificates the trusted CAs as PEM; empty for those of the Java runtime
+  static ProviderClient of(PluginContext context, String caCertificates) throws SpiException {
+    return new ProviderClient(
+        context.jsonClient(
+            new ClientTlsSettings(caCertificates, "", "", "", /* insecure= */ false)));
+  }
+
   /// @param token a bearer token for the request; empty for none
   /// @throws SpiException when there is no response with status 200; the message names the URL
   String get(String url, String token) throws SpiException {
-    // A read timeout would not stop a server that sends a byte now and then. Interrupting a virtual
-    // thread closes its socket.
+    // The client's timeout does not cover a DNS lookup that hangs.
     Future<String> request = start(() -> send(url, token));
     try {
       return await(request, url, TIMEOUT);
@@ -64,31 +64,17 @@ record ProviderClient(Optional<SSLSocketFactory> tls) {
   }
 
   private String send(String url, String token) throws SpiException {
-    try {
-      if (!(URI.create(url).toURL().openConnection() instanceof HttpsURLConnection connection)) {
-        throw failure(url, "the URL scheme must be https");
-      }
-      tls.ifPresent(connection::setSSLSocketFactory);
-      connection.setUseCaches(false);
-      connection.setRequestProperty("Accept", "application/json, */*");
-      if (!token.isEmpty()) {
-        connection.setRequestProperty("Authorization", "Bearer " + token);
-      }
-      int status = connection.getResponseCode();
-      if (status != HttpsURLConnection.HTTP_OK) {
-        connection.disconnect();
-        throw failure(url, "status " + status);
-      }
-      try (InputStream body = connection.getInputStream()) {
-        byte[] content = body.readNBytes(MAX_BYTES + 1);
-        if (content.length > MAX_BYTES) {
-          throw failure(url, "the response is longer than " + MAX_BYTES + " bytes");
-        }
-        return new String(content, StandardCharsets.UTF_8);
-      }
-    } catch (IOException | IllegalArgumentException e) {
-      throw failure(url, e.toString());
+    if (!url.toLowerCase(Locale.ROOT).startsWith("https://")) {
+      throw failure(url, "the URL scheme must be https");
     }
+    JsonClient.Response response = client.get(url, token, TIMEOUT);
+    if (response.status() != 200) {
+      throw failure(url, "status " + response.status());
+    }
+    if (response.body().unsafeArray().length > MAX_BYTES) {
+      throw failure(url, "the response is longer than " + MAX_BYTES + " bytes");
+    }
+    return response.body().utf8();
   }
 
   static SpiException failure(String url, String reason) {

@@ -18,7 +18,7 @@ import io.binnacle.server.options.EncryptionOptions;
 import io.binnacle.server.options.FlowControlOptions;
 import io.binnacle.server.options.KubeletOptions;
 import io.binnacle.server.options.ServerOptions;
-import io.binnacle.transport.tls.OutboundTls;
+import io.binnacle.transport.tls.ClientTls;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -133,15 +133,14 @@ class ForgedNodeTest {
 
   private String askAsToKubelets(BinnacleServer server, String path) throws Exception {
     Path shown = data.resolve("pki");
-    OutboundTls tls =
-        OutboundTls.open(
-            new OutboundTls.Settings(
-                Optional.empty(),
-                shown.resolve("apiserver-kubelet-client.crt"),
-                shown.resolve("apiserver-kubelet-client.key")));
+    ClientTls.Credentials credentials =
+        new ClientTls.Credentials(
+            Files.readString(shown.resolve("apiserver-kubelet-client.crt")),
+            Files.readString(shown.resolve("apiserver-kubelet-client.key")));
     HttpsURLConnection connection =
         (HttpsURLConnection) server.address().resolve(path).toURL().openConnection();
-    connection.setSSLSocketFactory(tls.socketFactory(OutboundTls.Backend.KUBELET));
+    connection.setSSLSocketFactory(
+        ClientTls.unverifiedContext(Optional.of(credentials)).getSocketFactory());
     int status = connection.getResponseCode();
     try (InputStream body =
         status < 400 ? connection.getInputStream() : connection.getErrorStream()) {

@@ -6,9 +6,9 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.transport.outbound.CertificateObserver;
 import io.binnacle.transport.outbound.PersistentProxy;
 import io.binnacle.transport.outbound.TlsParameters;
-import io.binnacle.transport.tls.ClientTls;
 import io.binnacle.transport.tls.ClientTls.Credentials;
 import io.binnacle.transport.tls.FrontProxyTls;
+import io.binnacle.transport.tls.TlsClient;
 import io.binnacle.transport.webhook.ServiceResolver;
 import io.binnacle.transport.webhook.WebhookException;
 import java.net.InetSocketAddress;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import javax.net.ssl.SSLContext;
 
 /// The connections to the servers of aggregated APIs. Thread-safe.
 final class ServerConnections {
@@ -56,29 +55,26 @@ final class ServerConnections {
     PersistentProxy connections =
         new PersistentProxy(
             new TlsParameters(
-                context(apiService, credentials).getSocketFactory(),
-                apiService.service().hostName(),
-                !apiService.skipsVerification(),
-                certificates));
+                tlsClient(apiService, credentials), apiService.service().hostName(), certificates));
     byName.put(apiService.name(), new Entry(apiService, credentials, connections));
     return connections;
   }
 
-  private static SSLContext context(RemoteApiService apiService, Credentials credentials)
+  private static TlsClient tlsClient(RemoteApiService apiService, Credentials credentials)
       throws SpiException {
     Optional<Credentials> presented = Optional.of(credentials);
     if (apiService.skipsVerification()) {
-      return ClientTls.unverifiedContext(presented);
+      return TlsClient.unverified(presented);
     }
     String bundle = apiService.caBundle();
     if (bundle.isEmpty()) {
-      return ClientTls.context(Optional.empty(), presented);
+      return TlsClient.verifying(Optional.empty(), presented);
     }
     Optional<String> error = CaBundleCheck.error(bundle);
     if (error.isPresent()) {
       throw SpiException.misconfigured(error.get());
     }
-    return ClientTls.context(Optional.of(CaBundleCheck.parsableCertificates(bundle)), presented);
+    return TlsClient.verifying(Optional.of(CaBundleCheck.parsableCertificates(bundle)), presented);
   }
 
   /// Returns an address of a server.

@@ -366,7 +366,10 @@ class ApiAggregatorTest {
       register("\"caBundle\":\"" + other.caBundle() + "\",");
       eventually("it is refused", () -> reason().equals("FailedDiscoveryCheck"));
       assertThat(condition("v1.toys.example.com").text("message").orElse(""))
-          .endsWith("x509: certificate signed by unknown authority");
+          .endsWith(
+              "x509: certificate signed by unknown authority (possibly because of \"x509: ECDSA"
+                  + " verification failure\" while trying to verify candidate authority"
+                  + " certificate \"webhooks\")");
     }
     node.merge(
         API_SERVICES + "/v1.toys.example.com",

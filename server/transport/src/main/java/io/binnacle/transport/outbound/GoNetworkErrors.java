@@ -5,13 +5,8 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
-import java.security.cert.CertPathBuilderException;
-import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateNotYetValidException;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -70,28 +65,10 @@ final class GoNetworkErrors {
     if (failure instanceof SSLException && NOT_TLS.matcher(text).matches()) {
       return "http: server gave HTTP response to HTTPS client";
     }
-    Optional<String> certificateError = certificateError(failure);
-    if (certificateError.isPresent()) {
-      return "tls: failed to verify certificate: x509: " + certificateError.get();
-    }
-    return messageOf(failure);
-  }
-
-  private static Optional<String> certificateError(Throwable failure) {
-    boolean untrusted = false;
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof CertificateExpiredException
-          || cause instanceof CertificateNotYetValidException) {
-        return Optional.of("certificate has expired or is not yet valid");
-      }
-      if (cause instanceof CertPathBuilderException
-          || cause instanceof CertPathValidatorException) {
-        untrusted = true;
-      } else if (cause instanceof CertificateException && cause.getCause() == null) {
-        return Optional.of(String.valueOf(cause.getMessage()));
-      }
-    }
-    return untrusted ? Optional.of("certificate signed by unknown authority") : Optional.empty();
+    // The TLS libraries wrap the errors of `ServerChain`, which already have Go's words.
+    return failure.getCause() instanceof CertificateException rejected
+        ? String.valueOf(rejected.getMessage())
+        : messageOf(failure);
   }
 
   /// An error on an open connection.

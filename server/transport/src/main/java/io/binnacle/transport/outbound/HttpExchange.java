@@ -52,7 +52,7 @@ final class HttpExchange {
 
   static OutboundResponse send(RequestMessage request, OutboundConnection connection)
       throws IOException {
-    Optional<IOException> sendFailure = write(request, connection.out());
+    Optional<IOException> sendFailure = write(connection.adapt(request), connection.out());
     try {
       return readResponse(request, connection, sendFailure.isEmpty());
     } catch (IOException e) {
@@ -120,7 +120,7 @@ final class HttpExchange {
     }
   }
 
-  private static boolean isOneWord(String text) {
+  static boolean isOneWord(String text) {
     return !text.isEmpty() && text.chars().allMatch(c -> c > ' ' && c != 0x7f);
   }
 
@@ -204,7 +204,7 @@ final class HttpExchange {
         && header.value().toLowerCase(Locale.ROOT).contains("close");
   }
 
-  private static int parseStatus(String line) throws ProtocolException {
+  static int parseStatus(String line) throws ProtocolException {
     String[] words = line.split(" ", 3);
     if (!line.startsWith("HTTP/1.")
         || words.length < 2
@@ -214,7 +214,7 @@ final class HttpExchange {
     return Integer.parseInt(words[1]);
   }
 
-  private static List<Header> readHeaders(LineReader reader) throws IOException {
+  static List<Header> readHeaders(LineReader reader) throws IOException {
     List<Header> headers = new ArrayList<>();
     for (String line = reader.readLine(); !line.isEmpty(); line = reader.readLine()) {
       if (headers.size() == MAX_HEADERS) {

@@ -25,7 +25,7 @@ public final class OutboundClient {
   /// @throws OutboundException when the backend cannot be reached or its response is not valid HTTP
   public OutboundResponse send(OutboundRequest request, ClientConnection client)
       throws OutboundException {
-    OutboundConnection connection = open(request.destination(), client);
+    OutboundConnection connection = open(request, client);
     try {
       return exchange(request, connection);
     } catch (IOException e) {
@@ -37,18 +37,20 @@ public final class OutboundClient {
     }
   }
 
-  private OutboundConnection open(Destination destination, ClientConnection client)
+  private OutboundConnection open(OutboundRequest request, ClientConnection client)
       throws OutboundException {
+    Destination destination = request.destination();
+    InetSocketAddress address =
+        InetSocketAddress.createUnresolved(destination.host(), destination.port());
     Optional<TlsParameters> parameters =
         destination.secure()
-            ? Optional.of(
-                new TlsParameters(
-                    tls.socketFactory(destination.type()),
-                    destination.host(),
-                    tls.verifies(destination.type())))
+            ? Optional.of(new TlsParameters(tls.client(destination.type()), destination.host()))
             : Optional.empty();
     return OutboundConnection.open(
-        InetSocketAddress.createUnresolved(destination.host(), destination.port()),
+        address,
+        HttpProxies.OF_PROCESS
+            .route(destination.secure(), address)
+            .filter(_ -> !request.message().isUpgrade()),
         parameters,
         OutboundConnection.DIAL_TIMEOUT,
         client::onDisconnect);

@@ -1,6 +1,8 @@
 package io.binnacle.transport.outbound;
 
 import io.binnacle.transport.tls.CertificateDefect;
+import io.binnacle.transport.tls.TlsChannel;
+import io.binnacle.transport.tls.TlsClient;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,14 +14,10 @@ import java.net.Socket;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
 
 /// A connection to a backend, such as a kubelet, a pod or a webhook. One thread may read while
@@ -33,58 +31,68 @@ final class OutboundConnection implements AutoCloseable {
 
   private final InetSocketAddress address;
   private final Socket tcp;
-  private final Socket socket;
+  private final Optional<ProxyRoute> forwarder;
   private final CertificateObserver observer;
   private final List<CertificateDefect> defects;
   private final InputStream in;
   private final OutputStream out;
 
+  /// @param forwarder the proxy that reads the requests; empty if the backend itself reads them
   private OutboundConnection(
-      InetSocketAddress address, Socket tcp, Socket socket, CertificateObserver observer)
+      InetSocketAddress address,
+      Socket tcp,
+      Optional<TlsChannel> tls,
+      Optional<ProxyRoute> forwarder,
+      CertificateObserver observer)
       throws IOException {
     this.observer = observer;
-    this.defects = socket instanceof SSLSocket tls ? defectsOf(tls) : List.of();
+    this.defects = tls.map(channel -> CertificateDefect.of(channel.chain())).orElse(List.of());
     this.address = address;
     this.tcp = tcp;
-    this.socket = socket;
-    this.in = new BufferedInputStream(socket.getInputStream(), 32 << 10);
-    this.out = socket.getOutputStream();
+    this.forwarder = forwarder;
+    this.in =
+        new BufferedInputStream(tls.isPresent() ? tls.get().in() : tcp.getInputStream(), 32 << 10);
+    this.out = tls.isPresent() ? tls.get().out() : tcp.getOutputStream();
   }
 
   /// Opens a connection.
   ///
   /// @param address the host, unresolved, and the port
+  /// @param route the proxy to go through; empty for a direct connection
   /// @param tls empty for a connection without TLS
   /// @param dialTimeout how long the TCP connection may take; the TLS handshake has its own timeout
   /// @param cancellation receives the action that closes the connection, as soon as there is one
   /// @throws OutboundException when it fails or exceeds kube-apiserver's timeouts
   static OutboundConnection open(
       InetSocketAddress address,
+      Optional<ProxyRoute> route,
       Optional<TlsParameters> tls,
       Duration dialTimeout,
       Consumer<Runnable> cancellation)
       throws OutboundException {
-    Socket tcp = dial(address.getHostString(), address.getPort(), dialTimeout);
-    cancellation.accept(() -> close(tcp));
     CertificateObserver observer =
         tls.map(TlsParameters::observer).orElse(CertificateObserver.NONE);
-    try {
-      Socket socket = tls.isPresent() ? startTls(tcp, address.getPort(), tls.get()) : tcp;
-      return new OutboundConnection(address, tcp, socket, observer);
-    } catch (IOException e) {
-      close(tcp);
-      OutboundException failure = GoNetworkErrors.handshakeError(e);
-      CertificateDefect.ofError(failure.message())
-          .ifPresent(defect -> observer.found(defect, address.getHostString()));
-      throw failure;
+    for (boolean isFirst = true; ; isFirst = false) {
+      Socket tcp =
+          route.isPresent() ? dialProxy(route.get(), dialTimeout) : dial(address, dialTimeout);
+      cancellation.accept(() -> close(tcp));
+      try {
+        if (tls.isEmpty()) {
+          return new OutboundConnection(address, tcp, Optional.empty(), route, observer);
+        }
+        TlsChannel channel = startTls(tcp, address.getPort(), route, tls.get());
+        return new OutboundConnection(
+            address, tcp, Optional.of(channel), Optional.empty(), observer);
+      } catch (IOException e) {
+        close(tcp);
+        if (!isFirst || !TlsClient.needsNewConnection(e)) {
+          OutboundException failure = GoNetworkErrors.handshakeError(e);
+          CertificateDefect.ofError(failure.message())
+              .ifPresent(defect -> observer.found(defect, address.getHostString()));
+          throw failure;
+        }
+      }
     }
-  }
-
-  private static List<CertificateDefect> defectsOf(SSLSocket socket) throws IOException {
-    return CertificateDefect.of(
-        Stream.of(socket.getSession().getPeerCertificates())
-            .map(X509Certificate.class::cast)
-            .toList());
   }
 
   /// Tells the observer of the defects of the backend's certificate.
@@ -94,7 +102,17 @@ final class OutboundConnection implements AutoCloseable {
     }
   }
 
-  private static Socket dial(String host, int port, Duration timeout) throws OutboundException {
+  private static Socket dialProxy(ProxyRoute route, Duration timeout) throws OutboundException {
+    try {
+      return dial(route.proxyAddress(), timeout);
+    } catch (OutboundException e) {
+      throw OutboundException.whileConnecting("proxyconnect tcp: " + e.message(), e);
+    }
+  }
+
+  private static Socket dial(InetSocketAddress address, Duration timeout) throws OutboundException {
+    String host = address.getHostString();
+    int port = address.getPort();
     InetAddress[] addresses;
     try {
       addresses = InetAddress.getAllByName(host);
@@ -138,18 +156,19 @@ final class OutboundConnection implements AutoCloseable {
     }
   }
 
-  private static SSLSocket startTls(Socket tcp, int port, TlsParameters tls) throws IOException {
-    SSLSocket socket =
-        (SSLSocket) tls.socketFactory().createSocket(tcp, tls.serverName(), port, true);
-    SSLParameters parameters = socket.getSSLParameters();
-    if (tls.verifiesName()) {
-      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+  private static TlsChannel startTls(
+      Socket tcp, int port, Optional<ProxyRoute> route, TlsParameters tls) throws IOException {
+    if (route.isPresent()) {
+      tcp.setSoTimeout(Math.toIntExact(DIAL_TIMEOUT.toMillis()));
+      route.get().openTunnel(tcp);
     }
-    parameters.setApplicationProtocols(new String[] {"http/1.1"});
-    socket.setSSLParameters(parameters);
-    socket.setSoTimeout(Math.toIntExact(HANDSHAKE_TIMEOUT.toMillis()));
-    socket.startHandshake();
-    return socket;
+    tcp.setSoTimeout(Math.toIntExact(HANDSHAKE_TIMEOUT.toMillis()));
+    return tls.client().handshake(tcp, tls.serverName(), port);
+  }
+
+  /// Returns a request as it must be written to this connection.
+  RequestMessage adapt(RequestMessage request) {
+    return forwarder.map(proxy -> proxy.forwarded(request)).orElse(request);
   }
 
   InputStream in() {
@@ -177,7 +196,7 @@ final class OutboundConnection implements AutoCloseable {
 
   /// Limits how long each read may wait from now on; zero for no limit.
   void setReadTimeout(Duration timeout) throws IOException {
-    socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+    tcp.setSoTimeout(Math.toIntExact(timeout.toMillis()));
   }
 
   /// Closes the socket beneath TLS: closing TLS would wait for a thread that is writing.

@@ -10,7 +10,9 @@ import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Sends requests to one server over connections that stay open for later requests. Idle
 /// connections are closed after a while, so that a client need not be closed. Thread-safe; blocks.
@@ -18,6 +20,7 @@ public final class PersistentClient {
   private final String authority;
   private final Optional<TlsParameters> tls;
   private final AddressResolver addresses;
+  private final Optional<ProxyRoute> route;
   private final IdleConnections idle = new IdleConnections();
 
   /// Finds the address for a new connection.
@@ -29,10 +32,21 @@ public final class PersistentClient {
     InetSocketAddress resolve() throws SpiException;
   }
 
-  /// @param authority host and port as they stand in URLs
-  /// @param tls how the connections are secured; empty for a server without TLS
+  /// Creates a client that uses no HTTP proxy.
   public PersistentClient(
       String authority, Optional<TlsParameters> tls, AddressResolver addresses) {
+    this(authority, tls, addresses, Optional.empty());
+  }
+
+  /// @param authority host and port as they stand in URLs
+  /// @param tls how the connections are secured; empty for a server without TLS
+  /// @param route the HTTP proxy, which finds the server's address itself; empty for none
+  public PersistentClient(
+      String authority,
+      Optional<TlsParameters> tls,
+      AddressResolver addresses,
+      Optional<ProxyRoute> route) {
+    this.route = route;
     this.authority = authority;
     this.tls = tls;
     this.addresses = addresses;
@@ -48,15 +62,42 @@ public final class PersistentClient {
   public CompleteResponse post(
       String target, List<Header> headers, byte[] body, long maxResponseBytes, Deadline deadline)
       throws OutboundException {
+    return exchange("Post", target, headers, body, maxResponseBytes, deadline);
+  }
+
+  /// Sends a GET and reads the whole response. See [#post].
+  public CompleteResponse get(
+      String target, List<Header> headers, long maxResponseBytes, Deadline deadline)
+      throws OutboundException {
+    return exchange("Get", target, headers, new byte[0], maxResponseBytes, deadline);
+  }
+
+  /// @param method as Go's errors write it
+  private CompleteResponse exchange(
+      String method,
+      String target,
+      List<Header> headers,
+      byte[] body,
+      long maxResponseBytes,
+      Deadline deadline)
+      throws OutboundException {
     List<Header> headersWithHost = new ArrayList<>(headers);
     headersWithHost.addFirst(new Header("Host", authority));
+    Supplier<RequestMessage> message =
+        () ->
+            new RequestMessage(
+                method.toUpperCase(Locale.ROOT),
+                target,
+                headersWithHost,
+                new ByteArrayInputStream(body),
+                body.length);
     try (Timeout timeout = Timeout.after(deadline.remaining())) {
       OutboundResponse response;
       try {
-        response = send(target, headersWithHost, body, timeout, deadline);
+        response = send(message, timeout, deadline);
       } catch (OutboundException e) {
         String scheme = tls.isPresent() ? "https://" : "http://";
-        throw failure("Post \"" + scheme + authority + target + "\": ", e, deadline);
+        throw failure(method + " \"" + scheme + authority + target + "\": ", e, deadline);
       }
       try {
         return readComplete(response, maxResponseBytes, timeout);
@@ -76,38 +117,33 @@ public final class PersistentClient {
   }
 
   private OutboundResponse send(
-      String target, List<Header> headers, byte[] body, Timeout timeout, Deadline deadline)
+      Supplier<RequestMessage> message, Timeout timeout, Deadline deadline)
       throws OutboundException {
     Optional<OutboundConnection> idleConnection = idle.take(_ -> true);
     if (idleConnection.isPresent()) {
       timeout.thenRun(idleConnection.get()::close);
       try {
-        return HttpExchange.sendWithoutReadTimeout(
-            message(target, headers, body), idleConnection.get());
+        return HttpExchange.sendWithoutReadTimeout(message.get(), idleConnection.get());
       } catch (OutboundException e) {
         if (deadline.passed() || e.getCause() instanceof ProtocolException) {
           throw e;
         }
       }
     }
-    return HttpExchange.sendWithoutReadTimeout(
-        message(target, headers, body), open(timeout, deadline));
-  }
-
-  private static RequestMessage message(String target, List<Header> headers, byte[] body) {
-    return new RequestMessage("POST", target, headers, new ByteArrayInputStream(body), body.length);
+    return HttpExchange.sendWithoutReadTimeout(message.get(), open(timeout, deadline));
   }
 
   private OutboundConnection open(Timeout timeout, Deadline deadline) throws OutboundException {
     InetSocketAddress address;
     try {
-      address = addresses.resolve();
+      address = route.isPresent() ? route.get().server() : addresses.resolve();
     } catch (SpiException e) {
       throw OutboundException.whileConnecting(String.valueOf(e.getMessage()), e);
     }
     Duration remaining = deadline.remaining();
     return OutboundConnection.open(
         address,
+        route,
         tls,
         remaining.compareTo(OutboundConnection.DIAL_TIMEOUT) < 0
             ? remaining

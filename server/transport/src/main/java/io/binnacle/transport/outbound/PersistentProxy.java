@@ -202,7 +202,13 @@ public final class PersistentProxy {
       return HttpExchange.sendWithoutReadTimeout(
           message,
           OutboundConnection.open(
-              address, Optional.of(tls), cancellation.dialTimeout(), cancellation::setCloseAction));
+              address,
+              HttpProxies.OF_PROCESS
+                  .route(/* secure= */ true, address)
+                  .filter(_ -> !message.isUpgrade()),
+              Optional.of(tls),
+              cancellation.dialTimeout(),
+              cancellation::setCloseAction));
     } catch (OutboundException e) {
       throw failure(e, cancellation);
     }

@@ -14,4 +14,9 @@ record RequestMessage(
   RequestMessage {
     headers = List.copyOf(headers);
   }
+
+  /// Whether the request upgrades its connection. kube-apiserver uses no HTTP proxy for those.
+  boolean isUpgrade() {
+    return OutboundResponse.first(headers, "Upgrade").isPresent();
+  }
 }

@@ -1,9 +1,9 @@
 package io.binnacle.transport.tls;
 
-import java.security.cert.X509Certificate;
+import io.binnacle.apimachinery.crypto.ParsedCertificate;
+import io.binnacle.apimachinery.crypto.ServerChain;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,12 +18,6 @@ public enum CertificateDefect {
       "insecure-sha1",
       "uses an insecure SHA-1 signature",
       "cannot verify signature: insecure algorithm");
-
-  private static final String ALTERNATIVE_NAMES = "2.5.29.17";
-
-  /// Go's names of the signature algorithms with SHA-1, by their OIDs.
-  private static final Map<String, String> SHA1 =
-      Map.of("1.2.840.113549.1.1.5", "SHA1-RSA", "1.2.840.10045.4.1", "ECDSA-SHA1");
 
   private final String id;
   private final String description;
@@ -45,11 +39,6 @@ public enum CertificateDefect {
     return description;
   }
 
-  /// The words in the error of a handshake that fails for this defect.
-  String refusal() {
-    return refusal;
-  }
-
   /// Returns the defect for which a handshake has failed with this error; empty for other reasons.
   public static Optional<CertificateDefect> ofError(String message) {
     return Stream.of(values())
@@ -59,29 +48,15 @@ public enum CertificateDefect {
 
   /// Returns the defects of certificates that were accepted, since they were not verified or not
   /// needed for that.
-  ///
-  /// @param chain what the server has sent, its own certificate first
-  public static List<CertificateDefect> of(List<X509Certificate> chain) {
+  public static List<CertificateDefect> of(ServerChain chain) {
+    List<ParsedCertificate> certificates = chain.certificates();
     List<CertificateDefect> defects = new ArrayList<>();
-    if (!hasAlternativeNames(chain.getFirst())) {
+    if (!certificates.getFirst().hasAlternativeNames()) {
       defects.add(MISSING_SAN);
     }
-    if (chain.stream().anyMatch(one -> sha1Algorithm(one).isPresent() && !isSelfIssued(one))) {
+    if (certificates.stream().anyMatch(one -> one.isSignedWithSha1() && !one.isSelfIssued())) {
       defects.add(INSECURE_SHA1);
     }
     return List.copyOf(defects);
-  }
-
-  static boolean hasAlternativeNames(X509Certificate certificate) {
-    return certificate.getExtensionValue(ALTERNATIVE_NAMES) != null;
-  }
-
-  /// Returns Go's name of the algorithm by which a certificate is signed, if that uses SHA-1.
-  static Optional<String> sha1Algorithm(X509Certificate certificate) {
-    return Optional.ofNullable(SHA1.get(certificate.getSigAlgOID()));
-  }
-
-  private static boolean isSelfIssued(X509Certificate certificate) {
-    return certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal());
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.transport.tls;
 
+import io.binnacle.apimachinery.crypto.CertificatePool;
 import io.binnacle.apimachinery.crypto.Certificates;
 import io.binnacle.apimachinery.crypto.KeyDecoder;
 import io.binnacle.spi.ErrorKind;
@@ -9,18 +10,16 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Creates TLS contexts for clients from CA certificates, a client certificate and its key, as in a
-/// kubeconfig.
+/// kubeconfig. They are for the JDK's HTTP client; the server's own requests use [TlsClient].
 public final class ClientTls {
   private ClientTls() {}
 
@@ -33,14 +32,23 @@ public final class ClientTls {
     }
   }
 
-  /// Creates a context that verifies the server.
+  /// A client certificate with its issuers, and its key.
+  record Identity(List<X509Certificate> chain, PrivateKey key) {
+    /// Omits the key, so that it is not logged.
+    @Override
+    public String toString() {
+      return "Identity[" + chain.getFirst().getSubjectX500Principal() + "]";
+    }
+  }
+
+  /// Creates a context that verifies the server's chain and host name.
   ///
   /// @param authorities the trusted CA certificates as PEM; empty for those of the Java runtime
   /// @param credentials the client certificate; empty for none
   /// @throws SpiException naming the value that cannot be read
   public static SSLContext context(Optional<String> authorities, Optional<Credentials> credentials)
       throws SpiException {
-    return context(trustManagers(authorities), credentials);
+    return context(trustManager(authorities), identity(credentials));
   }
 
   /// Creates a context that does not verify the server (`insecure-skip-tls-verify`).
@@ -48,67 +56,60 @@ public final class ClientTls {
   /// @param credentials the client certificate; empty for none
   public static SSLContext unverifiedContext(Optional<Credentials> credentials)
       throws SpiException {
-    return context(new TrustManager[] {new AnyServerTrustManager()}, credentials);
+    return context(new AnyServerTrustManager(), identity(credentials));
   }
 
-  private static SSLContext context(TrustManager[] trust, Optional<Credentials> credentials)
-      throws SpiException {
-    KeyManager[] keys =
-        credentials.isPresent() ? keyManagers(credentials.get()) : new KeyManager[0];
+  static SSLContext context(TrustManager trust, Optional<Identity> identity) throws SpiException {
+    KeyManager[] keys = identity.isPresent() ? keyManagers(identity.get()) : new KeyManager[0];
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keys, trust, null);
+      context.init(keys, new TrustManager[] {trust}, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new SpiException(ErrorKind.INTERNAL, "TLS", "cannot set up TLS", e);
     }
   }
 
-  private static TrustManager[] trustManagers(Optional<String> pem) throws SpiException {
+  static ServerTrustManager trustManager(Optional<String> authorities) throws SpiException {
+    if (authorities.isEmpty()) {
+      return new ServerTrustManager(RuntimeTrustStore.ROOTS, Clock.systemUTC());
+    }
     try {
-      TrustManagerFactory factory =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      // With a null key store the factory trusts the runtime's CAs; without initialization, none.
-      factory.init(pem.isPresent() ? authorities(pem.get()) : null);
-      return Arrays.stream(factory.getTrustManagers())
-          .map(
-              manager ->
-                  manager instanceof X509ExtendedTrustManager verifier
-                      ? new ServerTrustManager(verifier)
-                      : manager)
-          .toArray(TrustManager[]::new);
-    } catch (GeneralSecurityException | IOException e) {
+      CertificatePool roots = CertificatePool.parse(authorities.get());
+      return new ServerTrustManager(() -> roots, Clock.systemUTC());
+    } catch (GeneralSecurityException e) {
       throw unreadable("certificate authority", e);
     }
   }
 
-  private static KeyStore authorities(String pem)
-      throws GeneralSecurityException, IOException, SpiException {
-    List<X509Certificate> authorities = Certificates.parse(pem);
-    return InMemoryKeyStores.create(
-        store -> {
-          for (int i = 0; i < authorities.size(); i++) {
-            store.setCertificateEntry("authority-" + i, authorities.get(i));
-          }
-        });
-  }
-
-  static KeyManager[] keyManagers(Credentials credentials) throws SpiException {
+  static Optional<Identity> identity(Optional<Credentials> credentials) throws SpiException {
+    if (credentials.isEmpty()) {
+      return Optional.empty();
+    }
     try {
-      X509Certificate[] chain =
-          Certificates.parse(credentials.certificate()).toArray(X509Certificate[]::new);
-      PrivateKey key = KeyDecoder.privateKey(credentials.key());
-      if (!new CertificateAndKey(chain[0], key).keyMatches()) {
+      List<X509Certificate> chain = Certificates.parse(credentials.get().certificate());
+      PrivateKey key = KeyDecoder.privateKey(credentials.get().key());
+      if (!new CertificateAndKey(chain.getFirst(), key).keyMatches()) {
         throw new IOException("the key does not match the certificate");
       }
+      return Optional.of(new Identity(chain, key));
+    } catch (GeneralSecurityException | IOException e) {
+      throw unreadable("client certificate or key", e);
+    }
+  }
+
+  private static KeyManager[] keyManagers(Identity identity) throws SpiException {
+    X509Certificate[] chain = identity.chain().toArray(X509Certificate[]::new);
+    try {
       KeyStore keyStore =
           InMemoryKeyStores.create(
-              store -> store.setKeyEntry("own", key, InMemoryKeyStores.NO_PASSWORD, chain));
+              store ->
+                  store.setKeyEntry("own", identity.key(), InMemoryKeyStores.NO_PASSWORD, chain));
       KeyManagerFactory factory =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       factory.init(keyStore, InMemoryKeyStores.NO_PASSWORD);
       return factory.getKeyManagers();
-    } catch (GeneralSecurityException | IOException e) {
+    } catch (GeneralSecurityException e) {
       throw unreadable("client certificate or key", e);
     }
   }

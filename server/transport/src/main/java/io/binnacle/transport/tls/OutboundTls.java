@@ -1,17 +1,11 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.ClientTls.Credentials;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
 
 /// The TLS settings for the server's connections to kubelets, pods and Services, as in
 /// kube-apiserver. Kubelets get a client certificate; their own certificates are verified if a CA
@@ -19,9 +13,9 @@ import javax.net.ssl.TrustManager;
 /// certificate, and any certificate of theirs is accepted. Thread-safe.
 public final class OutboundTls {
   private final Settings settings;
-  private final SSLContext workloads;
-  private volatile SSLContext kubelets;
-  private volatile SSLContext unverified;
+  private final TlsClient workloads;
+  private volatile TlsClient kubelets;
+  private volatile TlsClient unverified;
 
   /// @param authority the file with the CA certificates that verify kubelets; if empty, kubelets
   ///   are not verified
@@ -41,10 +35,10 @@ public final class OutboundTls {
 
   private OutboundTls(Settings settings) throws SpiException {
     this.settings = settings;
-    this.workloads = context(new KeyManager[0], new TrustManager[] {new AnyServerTrustManager()});
+    this.workloads = TlsClient.unverified(Optional.empty());
     Credentials credentials = readCredentials();
-    this.unverified = unverifiedContext(credentials);
-    this.kubelets = kubeletContext(credentials, unverified);
+    this.unverified = unverifiedClient(credentials);
+    this.kubelets = kubeletClient(credentials, unverified);
   }
 
   /// @throws SpiException naming the file that cannot be read
@@ -64,69 +58,53 @@ public final class OutboundTls {
   /// @throws SpiException if the files are incomplete, for example during a renewal
   public void reload() throws SpiException {
     Credentials credentials = readCredentials();
-    SSLContext newUnverified = unverifiedContext(credentials);
-    kubelets = kubeletContext(credentials, newUnverified);
+    TlsClient newUnverified = unverifiedClient(credentials);
+    kubelets = kubeletClient(credentials, newUnverified);
     unverified = newUnverified;
   }
 
-  public SSLSocketFactory socketFactory(Backend backend) {
+  public TlsClient client(Backend backend) {
     return switch (backend) {
-      case KUBELET -> kubelets.getSocketFactory();
-      case KUBELET_UNVERIFIED -> unverified.getSocketFactory();
-      case WORKLOAD -> workloads.getSocketFactory();
+      case KUBELET -> kubelets;
+      case KUBELET_UNVERIFIED -> unverified;
+      case WORKLOAD -> workloads;
     };
-  }
-
-  /// Whether the certificates of such backends are verified, including the host name.
-  public boolean verifies(Backend backend) {
-    return backend == Backend.KUBELET && settings.authority().isPresent();
   }
 
   private Credentials readCredentials() throws SpiException {
     return new Credentials(Pem.read(settings.certificate()), Pem.read(settings.key()));
   }
 
-  private SSLContext unverifiedContext(Credentials credentials) throws SpiException {
+  private TlsClient unverifiedClient(Credentials credentials) throws SpiException {
     try {
-      return context(
-          ClientTls.keyManagers(credentials), new TrustManager[] {new AnyServerTrustManager()});
+      return TlsClient.unverified(Optional.of(credentials));
     } catch (SpiException e) {
       String files = settings.certificate() + " and " + settings.key();
       throw new SpiException(e.kind(), e.code(), files + ": " + e.getMessage(), e);
     }
   }
 
-  private SSLContext kubeletContext(Credentials credentials, SSLContext unverifiedContext)
+  private TlsClient kubeletClient(Credentials credentials, TlsClient unverifiedClient)
       throws SpiException {
     return settings.authority().isPresent()
-        ? verifyingContext(settings.authority().get(), Optional.of(credentials))
-        : unverifiedContext;
+        ? verifyingClient(settings.authority().get(), Optional.of(credentials))
+        : unverifiedClient;
   }
 
   /// Checks that a file contains CA certificates to verify kubelets with.
   ///
   /// @throws SpiException naming the file
   public static void checkAuthority(Path authority) throws SpiException {
-    verifyingContext(authority, Optional.empty());
+    var _ = verifyingClient(authority, Optional.empty());
   }
 
-  private static SSLContext verifyingContext(Path authority, Optional<Credentials> credentials)
+  private static TlsClient verifyingClient(Path authority, Optional<Credentials> credentials)
       throws SpiException {
     String pem = Pem.read(authority);
     try {
-      return ClientTls.context(Optional.of(pem), credentials);
+      return TlsClient.verifying(Optional.of(pem), credentials);
     } catch (SpiException e) {
       throw new SpiException(e.kind(), e.code(), authority + ": " + e.getMessage(), e);
-    }
-  }
-
-  private static SSLContext context(KeyManager[] keys, TrustManager[] trust) throws SpiException {
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keys, trust, null);
-      return context;
-    } catch (GeneralSecurityException e) {
-      throw new SpiException(ErrorKind.INTERNAL, "TLS", "cannot set up TLS", e);
     }
   }
 }

@@ -12,17 +12,20 @@ import io.binnacle.spi.value.Value;
 import io.binnacle.spi.webhook.ClientTlsSettings;
 import io.binnacle.spi.webhook.JsonClient;
 import io.binnacle.transport.outbound.CompleteResponse;
+import io.binnacle.transport.outbound.HttpProxies;
 import io.binnacle.transport.outbound.PersistentClient;
 import io.binnacle.transport.outbound.TlsParameters;
 import io.binnacle.transport.tls.ClientTls;
-import java.net.InetSocketAddress;
+import io.binnacle.transport.tls.TlsClient;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
+import java.util.Set;
 
 /// The [JsonClient] that plugins get. Thread-safe; blocks.
 public final class HttpJsonClient implements JsonClient {
@@ -31,23 +34,32 @@ public final class HttpJsonClient implements JsonClient {
   private static final long ADDITIONAL_RESPONSE_BYTES = 16 << 20;
 
   private static final int MAX_CLIENTS = 20;
+  private static final int MAX_REDIRECTS = 10;
+  private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+  private static final Header USER_AGENT = new Header("User-Agent", "binnacle");
   private static final List<Header> HEADERS =
-      List.of(new Header("User-Agent", "binnacle"), new Header("Content-Type", "application/json"));
+      List.of(USER_AGENT, new Header("Content-Type", "application/json"));
 
   private final ClientTlsSettings settings;
-  private final SSLSocketFactory sockets;
+  private final TlsClient tls;
+  private final HttpProxies proxies;
 
   /// The clients of the most recently called servers, by scheme and authority.
   private final Map<String, PersistentClient> clients =
       Collections.synchronizedMap(new LruMap<>(MAX_CLIENTS));
 
-  private HttpJsonClient(ClientTlsSettings settings, SSLContext tls) {
+  private HttpJsonClient(ClientTlsSettings settings, TlsClient tls, HttpProxies proxies) {
     this.settings = settings;
-    this.sockets = tls.getSocketFactory();
+    this.tls = tls;
+    this.proxies = proxies;
   }
 
   /// @throws SpiException if a certificate or the key cannot be used
   public static JsonClient of(ClientTlsSettings settings) throws SpiException {
+    return of(settings, HttpProxies.OF_PROCESS);
+  }
+
+  static JsonClient of(ClientTlsSettings settings, HttpProxies proxies) throws SpiException {
     Optional<ClientTls.Credentials> credentials =
         settings.certificate().isEmpty()
             ? Optional.empty()
@@ -56,23 +68,19 @@ public final class HttpJsonClient implements JsonClient {
     return new HttpJsonClient(
         settings,
         settings.insecure()
-            ? ClientTls.unverifiedContext(credentials)
-            : ClientTls.context(trusted, credentials));
+            ? TlsClient.unverified(credentials)
+            : TlsClient.verifying(trusted, credentials),
+        proxies);
   }
 
   @Override
   public Response post(String url, Value body, Duration timeout) throws SpiException {
-    GoUrl parsed = parse(url);
-    WebhookClientConfig.Server server =
-        WebhookClientConfig.of(ObjectValue.of("url", Value.of(url))).server();
-    String path = parsed.escapedPath().isEmpty() ? "/" : parsed.escapedPath();
+    GoUrl parsed = parse("Post", url);
     byte[] request = JsonWriter.write(body);
     CompleteResponse response =
-        clients
-            .computeIfAbsent(
-                parsed.scheme() + "://" + server.authority(), _ -> client(parsed.scheme(), server))
+        clientFor(parsed)
             .post(
-                parsed.query().isEmpty() ? path : path + "?" + parsed.query(),
+                target(parsed),
                 HEADERS,
                 request,
                 ADDITIONAL_RESPONSE_BYTES + 2L * request.length,
@@ -80,14 +88,64 @@ public final class HttpJsonClient implements JsonClient {
     return new Response(response.status(), Bytes.wrap(response.body()));
   }
 
-  private static GoUrl parse(String url) throws WebhookException {
+  @Override
+  public Response get(String url, String bearerToken, Duration timeout) throws SpiException {
+    Deadline deadline = Deadline.after(timeout);
+    GoUrl first = parse("Get", url);
+    GoUrl current = first;
+    for (int requests = 0; requests < MAX_REDIRECTS; requests++) {
+      List<Header> headers =
+          new ArrayList<>(List.of(USER_AGENT, new Header("Accept", "application/json, */*")));
+      if (!bearerToken.isEmpty() && current.host().equals(first.host())) {
+        headers.add(new Header("Authorization", "Bearer " + bearerToken));
+      }
+      CompleteResponse response =
+          clientFor(current).get(target(current), headers, ADDITIONAL_RESPONSE_BYTES, deadline);
+      Optional<GoUrl> next = redirect(current, response);
+      if (next.isEmpty()) {
+        return new Response(response.status(), Bytes.wrap(response.body()));
+      }
+      current = next.get();
+    }
+    throw new WebhookException(
+        "Get \"" + url + "\": stopped after " + MAX_REDIRECTS + " redirects");
+  }
+
+  /// Returns the URL that a response redirects to; empty if it has none with the same scheme.
+  private static Optional<GoUrl> redirect(GoUrl from, CompleteResponse response) {
+    Optional<String> location = response.header("Location");
+    if (!REDIRECTS.contains(response.status()) || location.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      URI base = new URI(from.scheme() + "://" + from.host() + target(from));
+      return Optional.of(GoUrl.parse(base.resolve(new URI(location.get())).toString()))
+          .filter(to -> to.scheme().equals(from.scheme()) && !to.host().isEmpty());
+    } catch (URISyntaxException | GoUrl.Malformed e) {
+      return Optional.empty();
+    }
+  }
+
+  private static String target(GoUrl url) {
+    String path = url.escapedPath().isEmpty() ? "/" : url.escapedPath();
+    return url.query().isEmpty() ? path : path + "?" + url.query();
+  }
+
+  private PersistentClient clientFor(GoUrl url) throws WebhookException {
+    String origin = url.scheme() + "://" + url.host();
+    WebhookClientConfig.Server server =
+        WebhookClientConfig.of(ObjectValue.of("url", Value.of(url.toString()))).server();
+    return clients.computeIfAbsent(origin, _ -> client(url.scheme().equals("https"), server));
+  }
+
+  private static GoUrl parse(String method, String url) throws WebhookException {
     GoUrl parsed;
     try {
       parsed = GoUrl.parse(url);
     } catch (GoUrl.Malformed e) {
       throw new WebhookException(String.valueOf(e.getMessage()), e);
     }
-    String prefix = "Post \"" + url + "\": ";
+    String prefix = method + " \"" + url + "\": ";
     if (!parsed.scheme().equals("http") && !parsed.scheme().equals("https")) {
       throw new WebhookException(
           prefix + "unsupported protocol scheme \"" + parsed.scheme() + "\"");
@@ -98,13 +156,12 @@ public final class HttpJsonClient implements JsonClient {
     return parsed;
   }
 
-  private PersistentClient client(String scheme, WebhookClientConfig.Server server) {
+  private PersistentClient client(boolean secure, WebhookClientConfig.Server server) {
     String name = settings.serverName().isEmpty() ? server.host() : settings.serverName();
     return new PersistentClient(
         server.authority(),
-        scheme.equals("https")
-            ? Optional.of(new TlsParameters(sockets, name, !settings.insecure()))
-            : Optional.empty(),
-        () -> InetSocketAddress.createUnresolved(server.host(), server.port()));
+        secure ? Optional.of(new TlsParameters(tls, name)) : Optional.empty(),
+        server::address,
+        proxies.route(secure, server.address()));
   }
 }

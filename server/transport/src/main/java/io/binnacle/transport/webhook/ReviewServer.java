@@ -7,18 +7,17 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.transport.outbound.CertificateObserver;
+import io.binnacle.transport.outbound.HttpProxies;
 import io.binnacle.transport.outbound.PersistentClient;
 import io.binnacle.transport.outbound.TlsParameters;
-import io.binnacle.transport.tls.ClientTls;
+import io.binnacle.transport.tls.TlsClient;
 import io.binnacle.transport.webhook.WebhookClient.Endpoint;
 import io.binnacle.transport.webhook.WebhookClientConfig.Server;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
-import javax.net.ssl.SSLSocketFactory;
 
 /// The server in a kubeconfig file to which reviews are sent. Interprets the fields as client-go
 /// does.
@@ -57,7 +56,8 @@ record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String use
             isSecure
                 ? Optional.of(tls(server.host(), credentials).withObserver(certificates))
                 : Optional.empty(),
-            () -> InetSocketAddress.createUnresolved(server.host(), server.port())),
+            server::address,
+            HttpProxies.OF_PROCESS.route(isSecure, server.address())),
         credentials,
         config.path());
   }
@@ -79,16 +79,13 @@ record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String use
     String name = cluster.text("tls-server-name").filter(text -> !text.isEmpty()).orElse(host);
     String authority = authority();
     if (!cluster.flag(INSECURE)) {
-      return TlsParameters.verifyingName(WebhookClient.socketFactory(authority, credentials), name);
+      return new TlsParameters(WebhookClient.tlsClient(authority, credentials), name);
     }
     if (!authority.isEmpty()) {
       throw new WebhookException(
           "specifying a root certificates file with the insecure flag is not allowed");
     }
-    SSLSocketFactory anyServer =
-        ClientTls.unverifiedContext(credentials.certificate()).getSocketFactory();
-    boolean verifiesName = false;
-    return new TlsParameters(anyServer, name, verifiesName);
+    return new TlsParameters(TlsClient.unverified(credentials.certificate()), name);
   }
 
   /// Returns the CA certificates in base64; empty for those of the Java runtime.

@@ -9,10 +9,11 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.transport.outbound.CertificateObserver;
 import io.binnacle.transport.outbound.CompleteResponse;
+import io.binnacle.transport.outbound.HttpProxies;
 import io.binnacle.transport.outbound.OutboundException;
 import io.binnacle.transport.outbound.PersistentClient;
 import io.binnacle.transport.outbound.TlsParameters;
-import io.binnacle.transport.tls.ClientTls;
+import io.binnacle.transport.tls.TlsClient;
 import io.binnacle.transport.webhook.WebhookClientConfig.Server;
 import io.binnacle.transport.webhook.WebhookClientConfig.Service;
 import java.net.InetSocketAddress;
@@ -24,7 +25,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.SSLSocketFactory;
 
 /// Calls webhooks as kube-apiserver does, except that redirects are not followed: a webhook could
 /// send the server to addresses that only the server can reach. Thread-safe; blocks.
@@ -51,6 +51,7 @@ public final class WebhookClient {
   private final ServiceResolver services;
   private final WebhookUsers users;
   private final CertificateObserver certificates;
+  private final HttpProxies proxies;
 
   /// The clients of the most recently called servers.
   private final Map<Server, ServerClient> clients =
@@ -74,6 +75,15 @@ public final class WebhookClient {
   /// @param certificates is told of defects of the webhooks' certificates
   public WebhookClient(
       ServiceResolver services, WebhookUsers users, CertificateObserver certificates) {
+    this(services, users, certificates, HttpProxies.OF_PROCESS);
+  }
+
+  WebhookClient(
+      ServiceResolver services,
+      WebhookUsers users,
+      CertificateObserver certificates,
+      HttpProxies proxies) {
+    this.proxies = proxies;
     this.services = services;
     this.users = users;
     this.certificates = certificates;
@@ -135,10 +145,14 @@ public final class WebhookClient {
     WebhookUser user = users.find(server.hostAndPort());
     // A Service is reported by its name, not by the address of an endpoint.
     TlsParameters tls =
-        TlsParameters.verifyingName(socketFactory(server.caBundle(), user), server.host())
+        new TlsParameters(tlsClient(server.caBundle(), user), server.host())
             .withObserver((defect, _) -> certificates.found(defect, server.host()));
     PersistentClient client =
-        new PersistentClient(server.authority(), Optional.of(tls), () -> address(server));
+        new PersistentClient(
+            server.authority(),
+            Optional.of(tls),
+            () -> address(server),
+            proxies.route(/* secure= */ true, server.address()));
     ServerClient created = new ServerClient(client, user);
     clients.put(server, created);
     return created;
@@ -148,10 +162,10 @@ public final class WebhookClient {
     Optional<Service> service = server.service();
     return service.isPresent()
         ? services.resolve(service.get().namespace(), service.get().name(), server.port())
-        : InetSocketAddress.createUnresolved(server.host(), server.port());
+        : server.address();
   }
 
-  static SSLSocketFactory socketFactory(String caBundle, WebhookUser user) throws WebhookException {
+  static TlsClient tlsClient(String caBundle, WebhookUser user) throws WebhookException {
     boolean blank =
         new String(Base64.getMimeDecoder().decode(caBundle), StandardCharsets.ISO_8859_1).isBlank();
     if (!blank) {
@@ -161,10 +175,9 @@ public final class WebhookClient {
       }
     }
     try {
-      return ClientTls.context(
-              blank ? Optional.empty() : Optional.of(CaBundleCheck.parsableCertificates(caBundle)),
-              user.certificate())
-          .getSocketFactory();
+      return TlsClient.verifying(
+          blank ? Optional.empty() : Optional.of(CaBundleCheck.parsableCertificates(caBundle)),
+          user.certificate());
     } catch (SpiException e) {
       throw new WebhookException(String.valueOf(e.getMessage()), e);
     }

@@ -3,6 +3,7 @@ package io.binnacle.transport.webhook;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.transport.outbound.UrlPath;
+import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -24,6 +25,11 @@ record WebhookClientConfig(Server server, String path) {
   ///   those of the Java runtime
   record Server(
       String authority, String host, int port, Optional<Service> service, String caBundle) {
+
+    /// Returns the host, unresolved, and the port.
+    InetSocketAddress address() {
+      return InetSocketAddress.createUnresolved(host, port);
+    }
 
     /// Returns host and port, even where the URL has no port.
     String hostAndPort() {

@@ -65,6 +65,7 @@ class HttpExchangeTest {
                 new InetSocketAddress(
                     InetAddress.getLoopbackAddress().getHostAddress(), backend.getLocalPort()),
                 Optional.empty(),
+                Optional.empty(),
                 Duration.ofSeconds(10),
                 _ -> {})) {
       CompletableFuture<Void> hungUp = CompletableFuture.runAsync(() -> refuse(backend));
@@ -84,6 +85,7 @@ class HttpExchangeTest {
         OutboundConnection connection =
             OutboundConnection.open(
                 new InetSocketAddress(loopback.getHostAddress(), backend.getLocalPort()),
+                Optional.empty(),
                 Optional.empty(),
                 Duration.ofSeconds(10),
                 _ -> {});

@@ -13,8 +13,8 @@ import io.binnacle.kernel.time.ShortTimeout;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.transport.outbound.TestApiServer.Connection;
 import io.binnacle.transport.outbound.TestApiServer.Received;
-import io.binnacle.transport.tls.ClientTls;
 import io.binnacle.transport.tls.FrontProxyTls;
+import io.binnacle.transport.tls.TlsClient;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -52,10 +52,7 @@ class PersistentProxyTest {
     FrontProxyTls identity = FrontProxyTls.open(directory, Clock.systemUTC());
     proxy =
         new PersistentProxy(
-            new TlsParameters(
-                ClientTls.unverifiedContext(Optional.of(identity.credentials())).getSocketFactory(),
-                "there",
-                false));
+            new TlsParameters(TlsClient.unverified(Optional.of(identity.credentials())), "there"));
   }
 
   @AfterEach

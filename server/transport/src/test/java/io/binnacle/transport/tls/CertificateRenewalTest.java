@@ -208,11 +208,9 @@ class CertificateRenewalTest {
                   throw new UncheckedIOException(e);
                 }
               });
-      try (Socket socket =
-          outboundTls
-              .socketFactory(OutboundTls.Backend.KUBELET)
-              .createSocket(InetAddress.getLoopbackAddress(), listening.getLocalPort())) {
-        socket.getOutputStream().write(1);
+      int port = listening.getLocalPort();
+      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        var _ = outboundTls.client(OutboundTls.Backend.KUBELET).handshake(socket, "localhost", port);
         return shown.get(60, TimeUnit.SECONDS);
       }
     }

@@ -2,12 +2,16 @@ package io.binnacle.transport.webhook;
 
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.webhook.ClientTlsSettings;
 import io.binnacle.spi.webhook.JsonClient;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -53,6 +57,42 @@ class HttpJsonClientTest {
         TestWebhook.startPlain(TestWebhook.answering(200, "", " ".repeat(17 << 20)))) {
       assertThatThrownBy(() -> post(ClientTlsSettings.DEFAULT, "http://" + server.address()))
           .isInstanceOf(SpiException.class);
+    }
+  }
+
+  @Test
+  void getFollowsRedirectsButKeepsTheTokenAndTheScheme() throws Exception {
+    JsonClient client = HttpJsonClient.of(ClientTlsSettings.DEFAULT);
+    try (TestWebhook loop =
+            TestWebhook.startPlain(TestWebhook.answering(307, "Location: /again\r\n", ""));
+        TestWebhook last =
+            TestWebhook.startPlain(
+                TestWebhook.answering(302, "Location: https://" + loop.address() + "\r\n", "last"));
+        TestWebhook first =
+            TestWebhook.startPlain(
+                TestWebhook.answering(301, "Location: http://" + last.address() + "\r\n", ""))) {
+      assertThat(client.get("http://" + first.address(), "secret", TIMEOUT).body().utf8())
+          .isEqualTo("last");
+      assertThat(first.received.remove().head()).startsWith("GET / ").contains("Bearer secret");
+      assertThat(last.received.remove().head()).doesNotContain("secret");
+      assertThatThrownBy(() -> client.get("http://" + loop.address(), "", TIMEOUT))
+          .hasMessageEndingWith("stopped after 10 redirects");
+    }
+  }
+
+  @Test
+  void closesTheConnectionToAServerThatHangsInTheHandshake() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      JsonClient client = HttpJsonClient.of(ClientTlsSettings.DEFAULT);
+      String url = "https://127.0.0.1:" + server.getLocalPort() + "/keys";
+
+      assertThatThrownBy(() -> client.get(url, "", Duration.ofMillis(200)))
+          .hasMessageEndingWith("context deadline exceeded");
+
+      try (Socket connection = server.accept()) {
+        connection.setSoTimeout(60_000);
+        assertThatCode(connection.getInputStream()::readAllBytes).doesNotThrowAnyException();
+      }
     }
   }
 

@@ -12,6 +12,9 @@ import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.webhook.ClientTlsSettings;
+import io.binnacle.spi.webhook.JsonClient;
+import io.binnacle.transport.webhook.HttpJsonClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,11 @@ import java.util.random.RandomGenerator;
 
 /// What an authenticator gets from a server without objects, whose own issuer is `https://here`.
 record TestContext(Clock clock, Metrics metrics) implements PluginContext {
+  @Override
+  public JsonClient jsonClient(ClientTlsSettings tls) throws SpiException {
+    return HttpJsonClient.of(tls);
+  }
+
   @Override
   public String instanceName() {
     return "test";

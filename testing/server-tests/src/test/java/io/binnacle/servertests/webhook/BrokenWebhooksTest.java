@@ -143,10 +143,12 @@ class BrokenWebhooksTest {
       expectFailure(url.formatted(closing.getLocalPort(), webhooks.caBundle()), ": EOF");
       expectFailure(
           url.formatted(expired.port(), expired.caBundle()),
-          certificate + "has expired or is not yet valid");
+          certificate + "has expired or is not yet valid: current time TIME is after TIME");
       expectFailure(
           url.formatted(webhooks.port(), expired.caBundle()),
-          certificate + "signed by unknown authority");
+          certificate
+              + "signed by unknown authority (possibly because of \"x509: ECDSA verification"
+              + " failure\" while trying to verify candidate authority certificate \"binnacle-ca\")");
       expectFailure(
           "{\"service\": {\"namespace\": \"default\", \"name\": \"none\"}}",
           "Post \"https://none.default.svc:443/?timeout=10s\": service \"none\" not found");
@@ -169,7 +171,9 @@ class BrokenWebhooksTest {
     ObjectValue closed = TestWebhooks.at(clientConfig, webhooks.webhook("dead", ALLOW, "{}"));
     String configuration = server.configure("validating", closed);
     WebhookedServer.Answer refused = server.createConfigMap("closed");
-    assertThat(refused.message()).startsWith(FAILED.formatted("dead")).endsWith(end);
+    assertThat(refused.message().replaceAll("[-0-9]{10}T[:0-9]{8}Z", "TIME"))
+        .startsWith(FAILED.formatted("dead"))
+        .endsWith(end);
     assertThat(refused.source()).isEqualTo(FailureSource.WEBHOOK);
     server.remove(configuration);
 
