@@ -124,7 +124,8 @@ class RbacAuthorizerTest {
     "get,/metrics,false",
     "post,/healthz,false",
   })
-  void pathsAreAllowedByClusterRoleBindings(String verb, String path, boolean allowed) throws Exception {
+  void pathsAreAllowedByClusterRoleBindings(String verb, String path, boolean allowed)
+      throws Exception {
     objects.put(role("", "health", "verbs=get nonResourceURLs=/healthz,/healthz/*"));
     objects.put(binding("", "b", "ClusterRole/health", "User/alice"));
     objects.put(role("", "all", "verbs=* nonResourceURLs=*"));
@@ -215,7 +216,8 @@ class RbacAuthorizerTest {
       String apiGroup,
       String resource,
       String subresource,
-      boolean allowed) throws Exception {
+      boolean allowed)
+      throws Exception {
     DefaultRoles.objects().forEach(objects::put);
     UserInfo info = group == null ? UserInfo.of(user) : UserInfo.of(user, group);
     Decision decision =

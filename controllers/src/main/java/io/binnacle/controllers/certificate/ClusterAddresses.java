@@ -113,7 +113,8 @@ final class ClusterAddresses implements KubeletServingPolicy.Cluster {
       }
     } catch (MalformedException | GoUrl.Malformed e) {
       throw SpiException.misconfigured(
-          "cannot read the kubeconfig in the ConfigMap kube-public/cluster-info: " + e.getMessage());
+          "cannot read the kubeconfig in the ConfigMap kube-public/cluster-info: "
+              + e.getMessage());
     }
     return hosts;
   }

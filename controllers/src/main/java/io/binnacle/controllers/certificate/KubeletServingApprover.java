@@ -30,7 +30,8 @@ final class KubeletServingApprover implements Controller, RoleOwner {
   private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
   private static final Function<ObjectValue, List<String>> PENDING_REQUESTER =
-      request -> isPending(request) ? request.text("spec", "username").stream().toList() : List.of();
+      request ->
+          isPending(request) ? request.text("spec", "username").stream().toList() : List.of();
 
   private final Informer requests;
   private final Informer.Index pendingByRequester;
@@ -39,9 +40,9 @@ final class KubeletServingApprover implements Controller, RoleOwner {
   /// The settings of `kubelet-serving-approver-controller`.
   ///
   /// @param serverNodes the Nodes that run on the machines of servers. Their certificates may have
-  ///     the addresses of the API server, so they can impersonate it.
+  ///   the addresses of the API server, so they can impersonate it.
   /// @param serverAddresses more DNS names and IP addresses of API servers, which other Nodes must
-  ///     not get a certificate for
+  ///   not get a certificate for
   record Settings(List<String> serverNodes, List<String> serverAddresses) {
     Settings {
       serverNodes = List.copyOf(serverNodes);
@@ -71,7 +72,8 @@ final class KubeletServingApprover implements Controller, RoleOwner {
         new ChangeTrigger(
             ClusterAddresses.NODES,
             (before, after) ->
-                after.isEmpty() || before.map(HostNames::ofNode).equals(after.map(HostNames::ofNode))
+                after.isEmpty()
+                        || before.map(HostNames::ofNode).equals(after.map(HostNames::ofNode))
                     ? List.of()
                     : pendingRequestsOf(after.get())));
   }

@@ -59,7 +59,8 @@ record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
   /// Returns why a CertificateSigningRequest cannot be approved now; empty if it can.
   Optional<String> objection(ObjectValue request) throws SpiException {
     String user = request.text("spec", "username").orElse("");
-    if (!user.startsWith(USER_PREFIX) || !request.texts("spec", "groups").contains("system:nodes")) {
+    if (!user.startsWith(USER_PREFIX)
+        || !request.texts("spec", "groups").contains("system:nodes")) {
       return Optional.of("the requester " + user + " is not a node");
     }
     Optional<CertificateRequest> parsed = SigningRequests.parse(request);
@@ -146,7 +147,8 @@ record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
   private static Optional<String> serverError(
       String host, Set<String> serverHosts, String nodeName) {
     int dot = host.indexOf('.');
-    return serverHosts.contains(host) || (dot > 0 && serverHosts.contains("*" + host.substring(dot)))
+    return serverHosts.contains(host)
+            || (dot > 0 && serverHosts.contains("*" + host.substring(dot)))
         ? Optional.of(
             "is an address of the API server. If the kubelet runs on a server's machine, add "
                 + nodeName

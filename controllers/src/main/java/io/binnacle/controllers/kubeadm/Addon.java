@@ -53,8 +53,10 @@ enum Addon {
             Addon.class,
             "kube-proxy-configuration.yaml",
             Map.of(
-                "bindAddress", cluster.dnsAddress().isIpv4() ? "0.0.0.0" : "::",
-                "podSubnet", cluster.podSubnet()));
+                "bindAddress",
+                cluster.dnsAddress().isIpv4() ? "0.0.0.0" : "::",
+                "podSubnet",
+                cluster.podSubnet()));
     ObjectValue configuration =
         MergePatch.apply(defaults, settings.kubeProxy().orElse(ObjectValue.empty()));
     return Map.of(

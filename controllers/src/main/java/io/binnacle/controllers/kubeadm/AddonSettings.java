@@ -8,7 +8,7 @@ import java.util.Optional;
 /// The settings of `addon-controller`.
 ///
 /// @param controlPlaneEndpoint the `HOST[:PORT]` at which kube-proxy reaches the API; the port
-///     defaults to 6443
+///   defaults to 6443
 /// @param clusterCidr the range of Pod addresses; two ranges, separated by a comma, for dual-stack
 /// @param serviceClusterIpRange the server's range or ranges of Service addresses
 /// @param imageRepository the repository from which nodes pull the images of the add-ons

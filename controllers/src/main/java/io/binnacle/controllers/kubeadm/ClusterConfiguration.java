@@ -42,16 +42,18 @@ record ClusterConfiguration(
     Cidr primary = services.getFirst();
     if (primary.networkAddress().bitLength() - primary.prefixLength() < MIN_HOST_BITS) {
       throw invalid(
-          "service-cluster-ip-range", serviceRanges, "must have a tenth address, for the DNS Service");
+          "service-cluster-ip-range",
+          serviceRanges,
+          "must have a tenth address, for the DNS Service");
     }
     if (!imageRepository.matches("[\\w.:\\[\\]-]+(/[a-z0-9._-]+)*")) {
-      throw invalid(
-          "image-repository", imageRepository, "must have the form HOST[:PORT][/PATH]");
+      throw invalid("image-repository", imageRepository, "must have the form HOST[:PORT][/PATH]");
     }
     return new ClusterConfiguration(
         withPort(endpoint)
             .orElseThrow(
-                () -> invalid("control-plane-endpoint", endpoint, "must have the form HOST[:PORT]")),
+                () ->
+                    invalid("control-plane-endpoint", endpoint, "must have the form HOST[:PORT]")),
         podRanges.map(text -> ranges("cluster-cidr", text)).orElse(List.of()),
         services,
         imageRepository);

@@ -19,7 +19,9 @@ final class JoinManifests {
     ClusterConfiguration cluster = settings.cluster();
     ObjectValue kubelet =
         MergePatch.apply(
-            load("kubelet-configuration.yaml", Map.of("dnsAddress", cluster.dnsAddress().toString())),
+            load(
+                "kubelet-configuration.yaml",
+                Map.of("dnsAddress", cluster.dnsAddress().toString())),
             settings.kubelet().orElse(ObjectValue.empty()));
     ObjectValue kubeadm =
         load(

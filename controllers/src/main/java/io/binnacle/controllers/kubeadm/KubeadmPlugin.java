@@ -13,6 +13,8 @@ public final class KubeadmPlugin implements Plugin {
         new OptionalControllerFactory<>(
             "kubeadm-controller", KubeadmSettings.class, KubeadmController::new),
         new OptionalControllerFactory<>(
-            "addon-controller", AddonSettings.class, (settings, _) -> new AddonController(settings)));
+            "addon-controller",
+            AddonSettings.class,
+            (settings, _) -> new AddonController(settings)));
   }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 /// The settings of `kubeadm-controller`.
 ///
 /// @param controlPlaneEndpoint the `HOST[:PORT]` at which nodes reach the API; the port defaults to
-///     6443
+///   6443
 /// @param clusterCidr the range of Pod addresses; two ranges, separated by a comma, for dual-stack
 /// @param serviceClusterIpRange the server's range or ranges of Service addresses
 /// @param imageRepository the repository from which nodes pull Kubernetes images

@@ -18,7 +18,7 @@ public final class Manifests {
   /// Returns the objects of a resource in the package of a class.
   ///
   /// @param variables the texts that replace values of the form `$name`. They are inserted after
-  ///     parsing, so they need no quoting and cannot change the structure.
+  ///   parsing, so they need no quoting and cannot change the structure.
   public static List<ObjectValue> load(Class<?> owner, String file, Map<String, String> variables) {
     return ObjectValue.of("items", substitute(read(owner, file), variables)).objects("items");
   }

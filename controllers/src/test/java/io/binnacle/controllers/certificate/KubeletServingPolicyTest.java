@@ -112,7 +112,8 @@ class KubeletServingPolicyTest {
             request("O=system:nodes," + subject, List.of("DNS=n1", "DNS=" + host)),
             ObjectValue.of("spec", parse(spec)));
 
-    KubeletServingPolicy policy = new KubeletServingPolicy(new FakeCluster(List.of("n1")), Set.of());
+    KubeletServingPolicy policy =
+        new KubeletServingPolicy(new FakeCluster(List.of("n1")), Set.of());
     assertThat(policy.objection(request).orElseThrow()).contains(why);
   }
 

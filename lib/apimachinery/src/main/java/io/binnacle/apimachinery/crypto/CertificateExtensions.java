@@ -161,7 +161,10 @@ record CertificateExtensions(
   }
 
   private static Bytes readKeyId(Der identifier) throws CertificateParsingException {
-    return identifier.optional(KEY_IDENTIFIER).map(id -> Bytes.wrap(id.content())).orElse(NO_KEY_ID);
+    return identifier
+        .optional(KEY_IDENTIFIER)
+        .map(id -> Bytes.wrap(id.content()))
+        .orElse(NO_KEY_ID);
   }
 
   private static boolean lacksCertSign(Der usage) throws CertificateParsingException {

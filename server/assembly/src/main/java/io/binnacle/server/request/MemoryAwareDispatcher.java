@@ -43,8 +43,7 @@ public record MemoryAwareDispatcher(
       case UPDATE, PATCH ->
           next.dispatch(
               isRestricted(request) ? request.withBody(new SmallBody(request.body())) : request);
-      case GET, LIST, WATCH, DELETE, DELETE_COLLECTION, OPTIONS, NONE ->
-          next.dispatch(request);
+      case GET, LIST, WATCH, DELETE, DELETE_COLLECTION, OPTIONS, NONE -> next.dispatch(request);
     };
   }
 

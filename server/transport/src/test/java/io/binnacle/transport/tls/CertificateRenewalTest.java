@@ -210,7 +210,8 @@ class CertificateRenewalTest {
               });
       int port = listening.getLocalPort();
       try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-        var _ = outboundTls.client(OutboundTls.Backend.KUBELET).handshake(socket, "localhost", port);
+        var _ =
+            outboundTls.client(OutboundTls.Backend.KUBELET).handshake(socket, "localhost", port);
         return shown.get(60, TimeUnit.SECONDS);
       }
     }

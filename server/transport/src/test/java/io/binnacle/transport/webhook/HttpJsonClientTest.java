@@ -67,7 +67,8 @@ class HttpJsonClientTest {
             TestWebhook.startPlain(TestWebhook.answering(307, "Location: /again\r\n", ""));
         TestWebhook last =
             TestWebhook.startPlain(
-                TestWebhook.answering(302, "Location: https://" + loop.address() + "\r\n", "last"));
+                TestWebhook.answering(
+                    302, "Location: https://" + loop.address() + "\r\n", "last"));
         TestWebhook first =
             TestWebhook.startPlain(
                 TestWebhook.answering(301, "Location: http://" + last.address() + "\r\n", ""))) {

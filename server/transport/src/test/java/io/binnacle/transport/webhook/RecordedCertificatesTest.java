@@ -79,7 +79,8 @@ class RecordedCertificatesTest {
   private static TestServerTls serverTls(ObjectValue row) throws Exception {
     String kind = text(row, "key");
     byte[] key = Base64.getDecoder().decode(TABLE.text("keys", kind).orElseThrow());
-    return serverTls(row, KeyFactory.getInstance(kind).generatePrivate(new PKCS8EncodedKeySpec(key)));
+    return serverTls(
+        row, KeyFactory.getInstance(kind).generatePrivate(new PKCS8EncodedKeySpec(key)));
   }
 
   private static TestServerTls serverTls(ObjectValue row, PrivateKey key) throws Exception {
