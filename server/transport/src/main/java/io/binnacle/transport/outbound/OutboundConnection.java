@@ -199,9 +199,9 @@ final class OutboundConnection implements AutoCloseable {
     tcp.setSoTimeout(Math.toIntExact(timeout.toMillis()));
   }
 
-  /// Signals the end of the output to the backend. Reading remains possible.
+  /// Signals the end of the output to the backend, beneath TLS. Reading remains possible.
   void shutdownOutput() throws IOException {
-    socket.shutdownOutput();
+    tcp.shutdownOutput();
   }
 
   /// Closes the socket beneath TLS: closing TLS would wait for a thread that is writing.
