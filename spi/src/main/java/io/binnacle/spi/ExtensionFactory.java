@@ -4,9 +4,10 @@ package io.binnacle.spi;
 ///
 /// @param <C> the configuration: a record whose components are the keys of the configuration
 ///   section, in kebab-case. Component types: `String`, `int`, `long`, `double`, `boolean`,
-///   `java.time.Duration`, `java.nio.file.Path`, enums, other such records, and `List`, `Optional`
-///   and `Map<String, …>` of these. A component without [Default] that is not `Optional`, `List` or
-///   `Map` is required. The server does not start with an unknown key.
+///   `java.time.Duration`, `java.nio.file.Path`, enums, other such records, `ObjectValue` for a
+///   map with any content, and `List`, `Optional` and `Map<String, …>` of these. A component
+///   without [Default] that is not `Optional`, `List` or `Map` is required. The server does not
+///   start with an unknown key.
 /// @param <T> the type of the extension
 public interface ExtensionFactory<C extends Record, T> {
 

@@ -92,6 +92,9 @@ public final class ConfigBinder {
         return convertMap(arguments[1], value, path);
       }
     }
+    if (type.equals(ObjectValue.class)) {
+      return ConfigValues.object(value, path);
+    }
     if (type instanceof Class<?> plain) {
       if (plain.isRecord()) {
         return bind(plain.asSubclass(Record.class), ConfigValues.object(value, path), path);

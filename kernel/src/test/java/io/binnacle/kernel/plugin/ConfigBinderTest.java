@@ -48,8 +48,21 @@ class ConfigBinderTest {
 
   record Small(String label, @Default("5") int count) {}
 
+  record FreeForm(Optional<ObjectValue> fields) {}
+
   private static ObjectValue named() {
     return ObjectValue.of("name", Value.of("n"));
+  }
+
+  @Test
+  void anObjectValueTakesAnyMap() throws Exception {
+    ObjectValue fields = named().with("nestedKey", ObjectValue.of("count", Value.of(0)));
+    ObjectValue notAMap = ObjectValue.of("fields", Value.of(1));
+
+    assertThat(ConfigBinder.bind(FreeForm.class, ObjectValue.of("fields", fields), "x").fields())
+        .contains(fields);
+    assertThatThrownBy(() -> ConfigBinder.bind(FreeForm.class, notAMap, "x"))
+        .hasMessage("x.fields: must be a map, not 1");
   }
 
   @Test

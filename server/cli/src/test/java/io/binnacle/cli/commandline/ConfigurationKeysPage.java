@@ -102,6 +102,7 @@ final class ConfigurationKeysPage {
     return switch (name) {
       case "int", "long" -> "integer";
       case "double" -> "number";
+      case "objectvalue" -> "object";
       default -> name;
     };
   }
