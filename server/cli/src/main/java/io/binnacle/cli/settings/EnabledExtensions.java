@@ -209,6 +209,11 @@ public record EnabledExtensions(
       for (String name : sections.names()) {
         String path = configuration.fileName() + ": " + point.key() + "." + name;
         ObjectValue section = sections.object(name).orElse(ObjectValue.empty());
+        if (point.equals(ExtensionPoint.CONTROLLERS) && configuration.isTrue(Setting.REAL_NODES)) {
+          // The flag sets keys that these controllers require.
+          ObjectValue derived = RealNodeSettings.sectionOf(configuration, name);
+          section = ObjectValue.builder().putAll(derived).putAll(section).build();
+        }
         ExtensionChoice choice = new ExtensionChoice(name, section, path, path);
         if (!of(configuration).isEnabled(point, name)) {
           plugins.check(point, choice);

@@ -1,6 +1,7 @@
 package io.binnacle.cli.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.codec.YamlReader;
@@ -69,6 +70,19 @@ class RealNodeSettingsTest {
             "bootstrap-signer-controller",
             "token-cleaner-controller")
         .doesNotContain("hollow-nodes", "service-lb-controller");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kubeadm-controller, kubelet", "addon-controller, kube-proxy"})
+  void aSectionNeedNotRepeatTheDerivedKeys(String controller, String key) throws Exception {
+    String yaml = "real-nodes: true, controllers: {%s: {%s: {oomScoreAdj: 0}}}";
+    Configuration valid = configuration(yaml.formatted(controller, key));
+    Configuration misspelled = configuration(yaml.formatted(controller, key + "x"));
+
+    assertThatCode(() -> EnabledExtensions.checkSections(valid, PLUGINS))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> EnabledExtensions.checkSections(misspelled, PLUGINS))
+        .hasMessageContaining(key + "x");
   }
 
   @Test
