@@ -7,6 +7,8 @@
 # in an empty folder, with the Go programs on the PATH and the command that starts Binnacle in BINNACLE.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
+# shellcheck source=testing/compatibility/specs/common.sh
+source "$here/common.sh"
 server=$1 stage=$2 results=$3
 shift 3
 
@@ -14,14 +16,6 @@ shift 3
 ADDRESS=198.51.100.1
 NODES=3
 export TMPDIR=$PWD/tmp KUBECONFIG=$PWD/data/admin.kubeconfig HOME=$PWD
-
-await() {
-  local deadline=$((SECONDS + 300))
-  until "$@" > /dev/null 2>&1; do
-    ((SECONDS < deadline)) || { echo "gave up waiting for: $*" >&2; return 1; }
-    sleep 1
-  done
-}
 
 start_binnacle() {
   # shellcheck disable=SC2086 # a command with its arguments
@@ -82,7 +76,7 @@ nodes_are_ready() {
   (($(kubectl get nodes --no-headers | grep --count ' Ready ') == NODES))
 }
 
-mkdir -p "$TMPDIR" "$results"
+mkdir -p "$TMPDIR"
 ip link set lo up
 ip address add $ADDRESS/32 dev lo
 
@@ -109,14 +103,5 @@ await nodes_are_ready
 # As kubeadm makes it, for the controller that signs it.
 kubectl create configmap cluster-info --namespace kube-public --from-literal 'kubeconfig=kind: Config'
 
-if [ "$stage" = serial ]; then processes=1 labels=Serial; else processes=${PROCESSES:-12} labels='!Serial'; fi
 skipped=$(grep --invert-match '^#\|^$' "$here/left-out.txt" | paste --serial --delimiters '|')
-running=()
-for ((process = 0; process < processes; process++)); do
-  e2e.test -kubeconfig "$KUBECONFIG" -results "$results" -spec-timeout 60s -dump-logs-on-failure=false \
-    -ginkgo.no-color -ginkgo.silence-skips -ginkgo.grace-period 10s -ginkgo.timeout 2h -ginkgo.seed "$process" \
-    -ginkgo.label-filter "$labels" -ginkgo.skip "$skipped" "$@" > "specs-$process.log" 2>&1 &
-  running+=($!)
-done
-# Whether the specs have passed stands in their results.
-wait "${running[@]}" || true
+run_specs "$stage" "$results" -spec-timeout 60s -ginkgo.skip "$skipped" "$@"

@@ -53,7 +53,7 @@ public final class GoProgram {
 
   /// What a kubelet serves to the API server.
   public static final GoProgram KUBELET =
-      new GoProgram("kubelet", "kubelet", ".", "k8s.io/apiserver");
+      new GoProgram("kubelet-api", "kubelet", ".", "k8s.io/apiserver");
 
   /// The server of an aggregated API.
   static final GoProgram AGGREGATED =
@@ -68,6 +68,24 @@ public final class GoProgram {
 
   /// Hollow nodes of the kubelet's own code.
   static final GoProgram KUBEMARK = ofControlPlane("kubemark");
+
+  /// The programs of a real node.
+  static final GoProgram KUBEADM = ofControlPlane("kubeadm");
+
+  static final GoProgram REAL_KUBELET = ofControlPlane("kubelet");
+
+  static final GoProgram KUBE_PROXY = ofControlPlane("kube-proxy");
+
+  static final GoProgram COREDNS = new GoProgram("coredns", "coredns", ".", GoProgram.NO_LIBRARY);
+
+  /// The programs in the images of the Conformance specs.
+  static final GoProgram AGNHOST = ofTestImage("agnhost");
+
+  static final GoProgram NO_NEW_PRIVILEGES = ofTestImage("nonewprivs");
+
+  static final GoProgram SAMPLE_API_SERVER =
+      new GoProgram(
+          "sample-apiserver", "controlplane", "k8s.io/sample-apiserver", "k8s.io/client-go");
 
   /// What envtest starts unless it is told otherwise.
   static final GoProgram API_SERVER = ofControlPlane("kube-apiserver");
@@ -154,6 +172,11 @@ public final class GoProgram {
 
   private static GoProgram ofControlPlane(String name) {
     return new GoProgram(name, "controlplane", "k8s.io/kubernetes/cmd/" + name, "k8s.io/client-go");
+  }
+
+  private static GoProgram ofTestImage(String name) {
+    String sources = "k8s.io/kubernetes/test/images/" + name;
+    return new GoProgram(name, "controlplane", sources, "k8s.io/client-go");
   }
 
   private static GoProgram ofEtcd(String name, String sources) {

@@ -8,14 +8,12 @@ import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,9 +40,9 @@ class HollowNodeSpecsIT {
     Map<String, String> states = run(nodes, "-specs", passing.toString());
 
     assertThat(Files.readAllLines(passing))
-        .as("specs that did not pass; see %s, and the logs in %s", results(), folder)
+        .as("specs that did not pass; see %s, and the logs in %s", results().directory(), folder)
         .isNotEmpty()
-        .filteredOn(name -> !"passed".equals(states.get(name)))
+        .filteredOn(name -> !SpecResults.PASSED.equals(states.get(name)))
         .isEmpty();
   }
 
@@ -60,7 +58,7 @@ class HollowNodeSpecsIT {
                 GoProgram.SCHEDULER,
                 GoProgram.KUBEMARK));
 
-    states.values().removeIf(state -> !state.equals("passed"));
+    states.values().removeIf(state -> !state.equals(SpecResults.PASSED));
     assertThat(states).as("specs that passed; see the logs in %s", folder).isNotEmpty();
     Files.write(specs().resolve("passing.txt"), states.keySet());
   }
@@ -84,28 +82,14 @@ class HollowNodeSpecsIT {
                 "BINNACLE_FAST_START",
                 "false"));
     for (String stage : List.of("parallel", "serial")) {
-      List<String> arguments = new ArrayList<>(List.of(server(), stage, results().toString()));
+      List<String> arguments =
+          new ArrayList<>(List.of(server(), stage, results().directory().toString()));
       arguments.addAll(List.of(flags));
       Path home = Files.createDirectory(folder.resolve(stage));
       ProcessResult ended = script.run(arguments, home, STAGE_ENDS_WITHIN);
       assertThat(ended.status()).as("in %s:%n%s%s", home, ended.out(), ended.err()).isZero();
     }
-    return states();
-  }
-
-  private static Map<String, String> states() throws IOException {
-    Map<String, String> states = new TreeMap<>();
-    try (Stream<Path> files = Files.list(results())) {
-      for (Path file : files.toList()) {
-        try (Stream<String> lines = Files.lines(file)) {
-          lines
-              .findFirst()
-              .map(line -> line.split("\t", -1))
-              .ifPresent(fields -> states.put(fields[2], fields[0]));
-        }
-      }
-    }
-    return states;
+    return results().states();
   }
 
   private static String server() {
@@ -120,7 +104,7 @@ class HollowNodeSpecsIT {
     return ModulePaths.SOURCES.resolve("specs");
   }
 
-  private static Path results() {
-    return ModulePaths.GO_PROGRAMS.resolveSibling("specs").resolve(server());
+  private static SpecResults results() {
+    return SpecResults.named(server());
   }
 }

@@ -10,6 +10,7 @@ public final class Suite {
   public static final String BENCHMARKS = "benchmarks";
   public static final String CHARTS = "charts";
   public static final String CLIENTS = "clients";
+  public static final String CONFORMANCE = "conformance";
   public static final String CONTROLLER_RUNTIME = "controller-runtime";
   public static final String DIFFERENTIAL = "differential";
   public static final String DOCS = "docs";
@@ -27,6 +28,7 @@ public final class Suite {
   public static final String OPERATIONS = "operations";
   public static final String PLANTED_BUGS = "planted-bugs";
   public static final String PUBLISHED_CRDS = "published-crds";
+  public static final String REAL_NODES = "real-nodes";
   public static final String RECORD_E2E = "record-e2e";
   public static final String RECORD_ETCDCTL = "record-etcdctl";
   public static final String SOAK = "soak";
