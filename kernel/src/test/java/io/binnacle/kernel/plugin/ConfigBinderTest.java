@@ -48,10 +48,21 @@ class ConfigBinderTest {
 
   record Small(String label, @Default("5") int count) {}
 
-  record FreeForm(ObjectValue extra) {}
+  record FreeForm(Optional<ObjectValue> fields) {}
 
   private static ObjectValue named() {
     return ObjectValue.of("name", Value.of("n"));
+  }
+
+  @Test
+  void anObjectValueTakesAnyMap() throws Exception {
+    ObjectValue fields = named().with("nestedKey", ObjectValue.of("count", Value.of(0)));
+    ObjectValue notAMap = ObjectValue.of("fields", Value.of(1));
+
+    assertThat(ConfigBinder.bind(FreeForm.class, ObjectValue.of("fields", fields), "x").fields())
+        .contains(fields);
+    assertThatThrownBy(() -> ConfigBinder.bind(FreeForm.class, notAMap, "x"))
+        .hasMessage("x.fields: must be a map, not 1");
   }
 
   @Test
@@ -71,16 +82,6 @@ class ConfigBinderTest {
                 Optional.empty(),
                 Map.of(),
                 Optional.empty()));
-  }
-
-  @Test
-  void keepsAFreeFormMapAsWritten() throws Exception {
-    ObjectValue extra = ObjectValue.of("maxPods", Value.of(200));
-    assertThat(ConfigBinder.bind(FreeForm.class, ObjectValue.of("extra", extra), "x"))
-        .isEqualTo(new FreeForm(extra));
-    assertThatThrownBy(
-            () -> ConfigBinder.bind(FreeForm.class, ObjectValue.of("extra", Value.of(1)), "x"))
-        .hasMessageContaining("x.extra");
   }
 
   @Test
