@@ -57,7 +57,8 @@ class ConformanceIT {
     Map<String, String> states = results.states();
     assertThat(specs)
         .as("specs that failed; see %s, and the logs in %s", results.directory(), directory)
-        .filteredOn(name -> states.containsKey(name) && !SpecResults.PASSED.equals(states.get(name)))
+        .filteredOn(
+            name -> states.containsKey(name) && !SpecResults.PASSED.equals(states.get(name)))
         .isEmpty();
     assertThat(specs.stream().filter(name -> !states.containsKey(name)).count())
         .as("number of specs that have not run yet; repeat the command to continue")

@@ -71,10 +71,14 @@ final class RealNodes {
     binnacle.addAll(1, IsolatedScript.jvmOptions());
     Map<String, String> environment =
         Map.of(
-            "PATH", path,
-            "CACHE", CACHE.toString(),
-            "BINNACLE", String.join(" ", binnacle),
-            "BINNACLE_FAST_START", "false");
+            "PATH",
+            path,
+            "CACHE",
+            CACHE.toString(),
+            "BINNACLE",
+            String.join(" ", binnacle),
+            "BINNACLE_FAST_START",
+            "false");
     try {
       assertSucceeded(
           script,
