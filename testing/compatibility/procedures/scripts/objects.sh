@@ -56,7 +56,7 @@ explained 'dial tcp ADDRESS:PORT: connect: connection refused' kubectl exec web 
 stop
 
 # kubectl stands in for the kubelet.
-run '--bind-address' ADDRESS=127.0.0.1
+quietly binnacle dev --data-dir DATA --authorization-mode Node,RBAC --nodes 0
 run 'kubeconfig create' NAME=far
 quietly env KUBECONFIG=kubelet.kubeconfig kubectl get node far
 refuses 'Forbidden' env KUBECONFIG=kubelet.kubeconfig kubectl get secrets

@@ -13,8 +13,6 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.x500.style.BCStyle;
 
 /// Decides whether a kubelet may have the serving certificate that it requests.
 ///
@@ -26,16 +24,8 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
 record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
   static final String USER_PREFIX = "system:node:";
 
-  /// The attributes besides `CN` and `O` that the signer copies into a certificate.
-  private static final List<ASN1ObjectIdentifier> OTHER_ATTRIBUTES =
-      List.of(
-          BCStyle.C,
-          BCStyle.ST,
-          BCStyle.L,
-          BCStyle.STREET,
-          BCStyle.POSTAL_CODE,
-          BCStyle.OU,
-          BCStyle.SERIALNUMBER);
+  private static final Set<String> SUBJECT_ATTRIBUTES =
+      Set.of(DistinguishedName.COMMON_NAME, DistinguishedName.ORGANIZATION);
 
   KubeletServingPolicy {
     serverNodes = Set.copyOf(serverNodes);
@@ -79,7 +69,7 @@ record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
 
   private static Optional<String> subjectError(DistinguishedName subject, String user) {
     return subject.values(DistinguishedName.COMMON_NAME).equals(List.of(user))
-            && OTHER_ATTRIBUTES.stream().allMatch(type -> subject.values(type.getId()).isEmpty())
+            && SUBJECT_ATTRIBUTES.containsAll(subject.types())
         ? Optional.empty()
         : Optional.of("the subject is not O=system:nodes, CN=" + user);
   }

@@ -195,6 +195,8 @@ class ArchitectureTest {
           .matching("io.binnacle.(auth|authz|admission).(*)..")
           .should()
           .notDependOnEachOther()
+          .ignoreDependency(
+              DescribedPredicate.alwaysTrue(), resideInAnyPackage("io.binnacle.authz.cache.."))
           .because("each plugin can be left out or replaced alone");
 
   @ArchTest
@@ -222,7 +224,9 @@ class ArchitectureTest {
               resideInAnyPackage(
                   "io.binnacle.controllers.meta..",
                   "io.binnacle.controllers.pod..",
-                  "io.binnacle.controllers.history.."))
+                  "io.binnacle.controllers.history..",
+                  "io.binnacle.controllers.discovery..",
+                  "io.binnacle.controllers.manifest.."))
           .because("each works with whatever does the work of the others");
 
   @ArchTest

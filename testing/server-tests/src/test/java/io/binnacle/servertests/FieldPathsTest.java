@@ -41,6 +41,9 @@ class FieldPathsTest {
           "io.binnacle.apimachinery.patch.JsonPatch",
           // metrics.k8s.io and the other APIs of metrics, which extension API servers serve.
           "io.binnacle.controllers.autoscaler.MetricsApis",
+          // A kubeconfig and a KubeletConfiguration.
+          "io.binnacle.controllers.certificate.ClusterAddresses",
+          "io.binnacle.controllers.kubeadm.JoinManifests",
           // KubeSchedulerConfiguration and the arguments of its plugins.
           "io.binnacle.controllers.scheduler.configuration.",
           "io.binnacle.controllers.scheduler.extender.",

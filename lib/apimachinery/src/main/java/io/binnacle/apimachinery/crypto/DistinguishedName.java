@@ -127,6 +127,11 @@ public final class DistinguishedName {
         || unit >= 0xfffe;
   }
 
+  /// Returns the object identifiers of the attributes.
+  public List<String> types() {
+    return attributes.stream().map(Attribute::type).toList();
+  }
+
   /// Returns the values of an attribute.
   ///
   /// @param type its object identifier, such as [#ORGANIZATION]

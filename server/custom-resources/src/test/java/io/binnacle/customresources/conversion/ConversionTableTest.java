@@ -61,7 +61,12 @@ class ConversionTableTest {
       }
       assertThat(webhook.received).hasSize(row.integer("calls").orElse(1L).intValue());
       if (result instanceof TextValue error) {
-        String known = error.text().replace(webhook.address(), "ADDRESS");
+        // The table omits the times and the CA's name, which differ from run to run.
+        String known =
+            error
+                .text()
+                .replace(webhook.address(), "ADDRESS")
+                .replaceFirst("(: current time | \\(possibly because of ).*", "");
         assertThat(uid.isEmpty() ? known : known.replace(uid, UID))
             .isEqualTo(row.text("error").orElse(""));
       } else {
