@@ -30,13 +30,7 @@ import java.util.stream.Stream;
 final class ClusterAddresses implements KubeletServingPolicy.Cluster {
   static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
 
-  private static final Function<ObjectValue, List<String>> HOSTS =
-      node ->
-          Stream.concat(
-                  Stream.of(HostNames.canonical(ObjectMeta.name(node))),
-                  HostNames.ofNode(node).stream())
-              .distinct()
-              .toList();
+  private static final Function<ObjectValue, List<String>> HOSTS = ClusterAddresses::hostsOf;
 
   private final Informer nodes;
   private final Informer.Index nodesByHost;
@@ -137,5 +131,12 @@ final class ClusterAddresses implements KubeletServingPolicy.Cluster {
     } catch (IOException | CertificateParsingException e) {
       throw SpiException.misconfigured("cannot read " + file.get() + ": " + e.getMessage());
     }
+  }
+
+  private static List<String> hostsOf(ObjectValue node) {
+    return Stream.concat(
+            Stream.of(HostNames.canonical(ObjectMeta.name(node))), HostNames.ofNode(node).stream())
+        .distinct()
+        .toList();
   }
 }

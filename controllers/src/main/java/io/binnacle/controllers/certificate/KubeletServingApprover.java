@@ -30,8 +30,7 @@ final class KubeletServingApprover implements Controller, RoleOwner {
   private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
   private static final Function<ObjectValue, List<String>> PENDING_REQUESTER =
-      request ->
-          isPending(request) ? request.text("spec", "username").stream().toList() : List.of();
+      KubeletServingApprover::requesterIfPending;
 
   private final Informer requests;
   private final Informer.Index pendingByRequester;
@@ -119,5 +118,9 @@ final class KubeletServingApprover implements Controller, RoleOwner {
                 "AutoApproved",
                 "Auto approving kubelet serving certificate for the addresses of its Node."));
     return new Result.Done();
+  }
+
+  private static List<String> requesterIfPending(ObjectValue request) {
+    return isPending(request) ? request.text("spec", "username").stream().toList() : List.of();
   }
 }

@@ -53,7 +53,10 @@ final class EphemeralVolumeController implements Controller {
 
   private Collection<ObjectKey> podsOfClaim(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    return before.map(OwnerReference::controllerOf).equals(after.map(OwnerReference::controllerOf))
+    return before.isPresent() == after.isPresent()
+            && before
+                .flatMap(OwnerReference::controllerOf)
+                .equals(after.flatMap(OwnerReference::controllerOf))
         ? List.of()
         : keysOf(
             before.stream()

@@ -11,8 +11,7 @@ import java.util.function.Function;
 /// Thread-safe.
 public final class RealNodes {
   private static final String REAL = "real";
-  private static final Function<ObjectValue, List<String>> IF_REAL =
-      node -> isReal(node) ? List.of(REAL) : List.of();
+  private static final Function<ObjectValue, List<String>> IF_REAL = RealNodes::keyIfReal;
 
   private final Informer.Index index;
 
@@ -33,5 +32,9 @@ public final class RealNodes {
   /// Returns the name of a real node, if the cluster has one.
   public Optional<String> any() {
     return index.get(REAL).stream().findFirst().map(ObjectMeta::name);
+  }
+
+  private static List<String> keyIfReal(ObjectValue node) {
+    return isReal(node) ? List.of(REAL) : List.of();
   }
 }

@@ -35,9 +35,9 @@ class ScaleTargetTest {
         """
         metadata: {namespace: ns}
         spec: {scaleTargetRef: {apiVersion: example.com/v1, kind: %s, name: a}}
-        """;
-    return ScaleTarget.fetch(
-        TestCluster.parse(autoscaler.formatted(kind)), List.of(), api.client());
+        """
+            .formatted(kind);
+    return ScaleTarget.fetch(TestCluster.parse(autoscaler), List.of(), api.client());
   }
 
   @ParameterizedTest

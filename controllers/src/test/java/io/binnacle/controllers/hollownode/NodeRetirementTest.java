@@ -22,14 +22,18 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeRetirementTest {
   private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
   private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
-  private static final String NODE =
-      "{apiVersion: v1, kind: Node, metadata: {name: %s, labels: {kubernetes.io/os: linux}},"
-          + " status: {nodeInfo: {kubeletVersion: v1.36.3, containerRuntimeVersion: '%s'}}}";
-
   @TempDir private Path directory;
 
   private static void createNode(TestCluster cluster, String name, String manager, String runtime) {
-    byte[] node = JsonWriter.write(TestCluster.parse(NODE.formatted(name, runtime)));
+    String yaml =
+        """
+        apiVersion: v1
+        kind: Node
+        metadata: {name: %s, labels: {kubernetes.io/os: linux}}
+        status: {nodeInfo: {kubeletVersion: v1.36.3, containerRuntimeVersion: '%s'}}
+        """
+            .formatted(name, runtime);
+    byte[] node = JsonWriter.write(TestCluster.parse(yaml));
     var _ =
         cluster.handle(
             RawRequest.loopback(

@@ -3,7 +3,6 @@ package io.binnacle.server.options;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.server.options.HostNetwork.Interface;
-import io.binnacle.server.options.HostNetwork.Type;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,11 +19,11 @@ class HostNetworkTest {
     return new HostNetwork(
             HEADER + routes,
             List.of(
-                new Interface("lo", Type.LOOPBACK, onLoopback),
-                new Interface("tun0", Type.POINT_TO_POINT, List.of("10.8.0.2")),
-                new Interface("docker0", Type.ORDINARY, List.of("172.17.0.1")),
-                new Interface("eth0", Type.ORDINARY, List.of("10.0.0.5", "10.0.0.99")),
-                new Interface("eth1", Type.ORDINARY, List.of())))
+                new Interface("lo", HostNetwork.Type.LOOPBACK, onLoopback),
+                new Interface("tun0", HostNetwork.Type.POINT_TO_POINT, List.of("10.8.0.2")),
+                new Interface("docker0", HostNetwork.Type.ORDINARY, List.of("172.17.0.1")),
+                new Interface("eth0", HostNetwork.Type.ORDINARY, List.of("10.0.0.5", "10.0.0.99")),
+                new Interface("eth1", HostNetwork.Type.ORDINARY, List.of())))
         .defaultAddress();
   }
 

@@ -68,6 +68,7 @@ final class FallbackCrypto extends BcTlsCrypto {
   }
 
   /// Returns the client certificate; empty if the server accepts no signature of its key.
+  @SuppressWarnings("JdkObsolete") // Bouncy Castle's API returns a Vector.
   Optional<TlsCredentials> credentials(
       ClientTls.Identity identity, CertificateRequest request, TlsContext context)
       throws IOException {

@@ -3,6 +3,8 @@
 Needs the package `cryptography`, kubectl, and KUBECONFIG for a kube-apiserver on this machine.
 """
 
+from __future__ import annotations
+
 import base64
 import http.server
 import ipaddress
@@ -16,6 +18,8 @@ import subprocess
 import tempfile
 import threading
 import time
+from collections.abc import Iterator, Sequence
+from typing import Any
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
@@ -40,19 +44,19 @@ ALGORITHMS = {
 SERIALS = itertools.count(1)
 
 
-def der(tag, *parts):
+def der(tag: int, *parts: bytes) -> bytes:
     body = b"".join(parts)
     size = len(body).to_bytes(2, "big").lstrip(b"\0") or b"\0"
     return bytes([tag]) + (size if len(body) < 128 else bytes([128 + len(size)]) + size) + body
 
 
-def extension(number, value, critical=False):
+def extension(number: int, value: bytes | x509.ExtensionType, critical: bool = False) -> bytes:
     """An extension with the identifier 2.5.29.number."""
     content = value if isinstance(value, bytes) else value.public_bytes()
     return der(0x30, der(6, bytes([85, 29, number])), b"\1\1\xff" if critical else b"", der(4, content))
 
 
-def general_name(text):
+def general_name(text: str) -> x509.GeneralName:
     if text[0].isdigit():
         return x509.IPAddress(ipaddress.ip_network(text) if "/" in text else ipaddress.ip_address(text))
     if "://" in text:
@@ -60,51 +64,63 @@ def general_name(text):
     return x509.RFC822Name(text) if "@" in text else x509.DNSName(text)
 
 
-def san(*names, critical=False):
+def san(*names: str, critical: bool = False) -> bytes:
     return extension(17, x509.SubjectAlternativeName([general_name(n) for n in names]), critical)
 
 
-def constraints(permitted=(), excluded=()):
+def constraints(permitted: Sequence[str | x509.GeneralName] = (), excluded: Sequence[str] = ()) -> bytes:
     lists = [[general_name(n) if isinstance(n, str) else n for n in names] or None for names in (permitted, excluded)]
     return extension(30, x509.NameConstraints(*lists), True)
 
 
-def key_usage(bits):
+def key_usage(bits: int) -> bytes:
     return extension(15, der(3, bytes([0, bits])), True)
 
 
-def extended_usage(*ids):
+def extended_usage(*ids: str) -> bytes:
     return extension(37, x509.ExtendedKeyUsage([x509.ObjectIdentifier(i) for i in ids]))
 
 
-def is_ca(path_length=None):
+def is_ca(path_length: int | None = None) -> bytes:
     return extension(19, x509.BasicConstraints(True, path_length), True)
 
 
-def policy(number):
+def policy(number: int) -> bytes:
     return extension(32, der(0x30, der(0x30, der(6, bytes([42, number])))))
 
 
-def sign(key, algorithm, data):
+def sign(key: Any, algorithm: str, data: bytes) -> bytes:
     digest = hashes.SHA1() if algorithm.endswith("SHA1") else hashes.SHA256()
     if algorithm.startswith("EC"):
-        return key.sign(data, ec.ECDSA(digest))
+        return bytes(key.sign(data, ec.ECDSA(digest)))
     if algorithm.startswith("RSA"):
         pss = padding.PSS(padding.MGF1(digest), 32)
-        return key.sign(data, pss if algorithm == "RSA-PSS" else padding.PKCS1v15(), digest)
-    return key.sign(data)
+        return bytes(key.sign(data, pss if algorithm == "RSA-PSS" else padding.PKCS1v15(), digest))
+    return bytes(key.sign(data))
 
 
 class Certificate:
     """Encoded by hand, because libraries refuse to create many of the cases."""
 
-    def __init__(self, name, extensions, issuer=None, kind="EC", key=None, variant="", years=(2020, 2120), serial=None):
+    def __init__(
+        self,
+        name: str,
+        extensions: Sequence[bytes],
+        issuer: Certificate | None = None,
+        kind: str = "EC",
+        key: Any = None,
+        variant: str = "",
+        years: tuple[int, int] = (2020, 2120),
+        serial: bytes | None = None,
+    ) -> None:
         self.kind, self.key = kind, key or KEYS[kind]
         attribute = der(0x31, der(0x30, der(6, b"\x55\4\3"), der(0x0C, name.encode())))
         self.name = der(0x30, attribute if name else b"")
         issuer = issuer or self
         algorithm = der(0x30, bytes.fromhex(ALGORITHMS[issuer.kind + variant]))
-        times = [der(0x17, b"%02d0101000000Z" % (y % 100)) if y < 2050 else der(0x18, b"%d0101000000Z" % y) for y in years]
+        times = [
+            der(0x17, b"%02d0101000000Z" % (y % 100)) if y < 2050 else der(0x18, b"%d0101000000Z" % y) for y in years
+        ]
         fields = der(
             0x30,
             der(0xA0, der(2, b"\2")) if extensions else b"",
@@ -120,11 +136,14 @@ class Certificate:
         self.pem = ssl.DER_cert_to_PEM_cert(self.der)
 
 
-def authority(name, extensions, issuer=None, **more):
+Case = tuple[str, list[Certificate], list[Certificate], str]
+
+
+def authority(name: str, extensions: Sequence[bytes], issuer: Certificate | None = None, **more: Any) -> Certificate:
     return Certificate(name, extensions, issuer, key=ec.generate_private_key(ec.SECP256R1()), **more)
 
 
-def cases():
+def cases() -> Iterator[Case]:
     """Yields the name, the certificates that the server sends, the CA bundle, and the URL's host."""
     ca, local = authority("ca", [is_ca()]), san("localhost", "127.0.0.1")
     rsa_ca = Certificate("rsa", [is_ca()], kind="RSA", key=rsa.generate_private_key(65537, 2048))
@@ -132,14 +151,24 @@ def cases():
     server, client = "1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2"
     explicit_policy = extension(36, x509.PolicyConstraints(0, None), True)
 
-    def leaf(case, extensions=(local,), issuer=ca, name="hook", host="localhost", bundle=None, **more):
-        return case, [Certificate(name, extensions, issuer, **more)], bundle or [issuer], host
+    def leaf(
+        case: str,
+        extensions: Sequence[bytes] = (local,),
+        issuer: Certificate | None = ca,
+        name: str = "hook",
+        host: str = "localhost",
+        bundle: list[Certificate] | None = None,
+        **more: Any,
+    ) -> Case:
+        return case, [Certificate(name, extensions, issuer, **more)], bundle or [issuer or ca], host
 
-    def below(case, extensions, root=ca, own=(local,), **more):
+    def below(
+        case: str, extensions: Sequence[bytes], root: Certificate = ca, own: Sequence[bytes] = (local,), **more: Any
+    ) -> Case:
         middle = authority("intermediate", extensions, root, **more)
         return case, [Certificate("hook", own, middle), middle], [root], "localhost"
 
-    def pinned(case, name, extensions, host="localhost", **more):
+    def pinned(case: str, name: str, extensions: Sequence[bytes], host: str = "localhost", **more: Any) -> Case:
         own = Certificate(name, extensions, **more)
         return case, [own], [own], host
 
@@ -220,7 +249,7 @@ def cases():
 
 
 class Allow(http.server.BaseHTTPRequestHandler):
-    def do_POST(self):
+    def do_POST(self) -> None:
         review = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         review["response"] = {"uid": review.pop("request")["uid"], "allowed": True}
         self.send_response(200)
@@ -228,15 +257,15 @@ class Allow(http.server.BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(json.dumps(review).encode())
 
-    def log_message(self, *_):
+    def log_message(self, *_: object) -> None:
         pass
 
 
-def private_bytes(key, encoding):
-    return key.private_bytes(encoding, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
+def private_bytes(key: Any, encoding: serialization.Encoding) -> bytes:
+    return bytes(key.private_bytes(encoding, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()))
 
 
-def serve(chain, row):
+def serve(chain: list[Certificate], row: dict[str, Any]) -> int:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.set_ciphers("DEFAULT:@SECLEVEL=0")
     with tempfile.NamedTemporaryFile() as file:
@@ -250,20 +279,22 @@ def serve(chain, row):
     return server.server_address[1]
 
 
-def create(document, *flags):
+def create(document: dict[str, Any], *flags: str) -> str:
     """Returns the error; an empty string for none."""
     command = [os.environ.get("KUBECTL", "kubectl"), "create", "--raw", *flags, "-f", "-"]
-    return subprocess.run(command, input=json.dumps(document), capture_output=True, text=True, check=False).stderr.strip()
+    return subprocess.run(
+        command, input=json.dumps(document), capture_output=True, text=True, check=False
+    ).stderr.strip()
 
 
-def encode(data):
+def encode(data: bytes) -> str:
     return base64.b64encode(data).decode()
 
 
-def main():
+def main() -> None:
     rows, webhooks = [], []
     for name, chain, bundle, host in cases():
-        row = {"name": name.lower(), "error": "", "host": host, "sni": "", "key": chain[0].kind}
+        row: dict[str, Any] = {"name": name.lower(), "error": "", "host": host, "sni": "", "key": chain[0].kind}
         row.update(chain=[encode(c.der) for c in chain], bundle=[encode(c.der) for c in bundle])
         rows.append(row)
         ca_bundle = encode("".join(c.pem for c in bundle).encode())
@@ -273,17 +304,25 @@ def main():
                 "admissionReviewVersions": ["v1"],
                 "sideEffects": "None",
                 "objectSelector": {"matchLabels": {"case": row["name"]}},
-                "rules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps"]}],
+                "rules": [
+                    {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps"]}
+                ],
                 "clientConfig": {"url": f"https://{host}:{serve(chain, row)}/", "caBundle": ca_bundle},
             }
         )
     group = "admissionregistration.k8s.io/v1"
     configuration = {"apiVersion": group, "kind": "ValidatingWebhookConfiguration", "webhooks": webhooks}
-    error = create({**configuration, "metadata": {"name": "certificates"}}, f"/apis/{group}/validatingwebhookconfigurations")
+    error = create(
+        {**configuration, "metadata": {"name": "certificates"}}, f"/apis/{group}/validatingwebhookconfigurations"
+    )
     assert not error, error
     time.sleep(3)
     for row in rows:
-        config_map = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "x", "labels": {"case": row["name"]}}}
+        config_map = {
+            "apiVersion": "v1",
+            "kind": "ConfigMap",
+            "metadata": {"name": "x", "labels": {"case": row["name"]}},
+        }
         error = create(config_map, "/api/v1/namespaces/default/configmaps?dryRun=All")
         error = re.sub(r'^.*(timeout=\d+s": |could not get REST client: )', "", error)
         row["error"] = re.sub(r"current time \S+", "current time NOW", error)
