@@ -170,8 +170,8 @@ final class TextParsers {
 
   private static Object url(String text) throws Throwable {
     JoinTarget.parse(text);
-    Object rewriter = call("transport.outbound.LocationRewriter.new", "/proxy", "pod:80", "server");
-    call("transport.outbound.LocationRewriter.rewrite", rewriter, text);
+    Object rewriter = call("transport.outbound.LinkRewriter.new", "/proxy", "pod:80", "server");
+    call("transport.outbound.LinkRewriter.rewrite", rewriter, text);
     GoUrl url = GoUrl.parse(text);
     return List.of(url.hostname(), url.port(), url.escapedPath(), url.parameters(), "" + url);
   }
