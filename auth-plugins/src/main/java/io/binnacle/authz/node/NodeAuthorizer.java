@@ -1,6 +1,6 @@
 package io.binnacle.authz.node;
 
-import io.binnacle.authz.cache.CacheWatches;
+import io.binnacle.authz.cache.AuthorizerWatches;
 import io.binnacle.authz.node.RelatedObject.Kind;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.ObjectReader;
@@ -31,7 +31,7 @@ final class NodeAuthorizer implements Authorizer, Lifecycle {
 
   private final ObjectReader objects;
   private final NodeRelations relations = new NodeRelations();
-  private final CacheWatches watches = new CacheWatches("Node");
+  private final AuthorizerWatches watches = new AuthorizerWatches("Node");
 
   NodeAuthorizer(ObjectReader objects) {
     this.objects = objects;

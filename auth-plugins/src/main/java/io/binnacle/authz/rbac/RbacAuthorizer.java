@@ -1,7 +1,7 @@
 package io.binnacle.authz.rbac;
 
 import io.binnacle.apimachinery.rbac.PolicyRule;
-import io.binnacle.authz.cache.CacheWatches;
+import io.binnacle.authz.cache.AuthorizerWatches;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.ObjectReader;
@@ -35,7 +35,7 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
 
   private final BindingIndex clusterRoleBindings = new BindingIndex();
   private final BindingIndex roleBindings = new BindingIndex();
-  private final CacheWatches watches = new CacheWatches("RBAC");
+  private final AuthorizerWatches watches = new AuthorizerWatches("RBAC");
 
   RbacAuthorizer(ObjectReader objects) {
     this.objects = objects;

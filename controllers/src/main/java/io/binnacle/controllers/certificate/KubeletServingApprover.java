@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.manifest.Manifests;
 import io.binnacle.controllers.manifest.RoleOwner;
 import io.binnacle.controllers.meta.ObjectMeta;
@@ -54,7 +55,7 @@ final class KubeletServingApprover implements Controller, RoleOwner {
     this.pendingByRequester = requests.index(PENDING_REQUESTER);
     this.policy =
         new KubeletServingPolicy(
-            new ClusterAddresses(context, settings.serverAddresses()),
+            new AddressOwnerLookup(context, settings.serverAddresses()),
             Set.copyOf(settings.serverNodes()));
   }
 
@@ -69,7 +70,7 @@ final class KubeletServingApprover implements Controller, RoleOwner {
     return List.of(
         ChangeTrigger.of(Trigger.self(SigningRequests.RESOURCE)),
         new ChangeTrigger(
-            ClusterAddresses.NODES,
+            Nodes.RESOURCE,
             (before, after) ->
                 after.isEmpty()
                         || before.map(HostNames::ofNode).equals(after.map(HostNames::ofNode))

@@ -213,7 +213,7 @@ final class DisruptionController implements Controller {
     List<ObjectKey> selecting = budgetsOf(pod);
     if (selecting.size() > 1) {
       client.recordEvent(
-          pod.with("apiVersion", Value.of("v1")).with("kind", Value.of("Pod")),
+          ObjectMeta.withType(pod, Pods.KIND),
           EventType.WARNING,
           "MultiplePodDisruptionBudgets",
           "Pod \"%s\"/\"%s\" matches multiple PodDisruptionBudgets.  Chose \"%s\" arbitrarily."

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.manifest;
 
+import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient;
@@ -80,7 +81,10 @@ public record Manifest(ObjectValue object) {
         LOG.atInfo()
             .addKeyValue("kind", kind())
             .addKeyValue("object", key())
-            .log("not updating an object that lacks the annotation " + MANAGED + "=true");
+            .log(
+                "not updating an unmanaged object; to let Binnacle manage it, annotate it with "
+                    + MANAGED
+                    + "=true");
         return;
       }
       desired = copy(existing.get(), desired, "spec", "replicas");
@@ -119,11 +123,8 @@ public record Manifest(ObjectValue object) {
 
   /// Supports only kinds with a regular plural.
   private GroupVersionResource resource() {
-    String apiVersion = object.text("apiVersion").orElseThrow();
-    int slash = apiVersion.indexOf('/');
+    GroupVersionKind type = GroupVersionKind.of(object.text("apiVersion").orElseThrow(), kind());
     return new GroupVersionResource(
-        apiVersion.substring(0, Math.max(slash, 0)),
-        apiVersion.substring(slash + 1),
-        kind().toLowerCase(Locale.ROOT) + "s");
+        type.group(), type.version(), kind().toLowerCase(Locale.ROOT) + "s");
   }
 }

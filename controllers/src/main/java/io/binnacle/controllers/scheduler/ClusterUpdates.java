@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.Pods;
@@ -14,7 +15,6 @@ import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
@@ -41,16 +41,15 @@ record ClusterUpdates(
     Map<String, QueuedPod> binding,
     ReconcileQueue wakeUps,
     Clock clock) {
-  static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
 
   static boolean isPodOrNode(ObjectChange change) {
-    return change.resource().equals(Pods.RESOURCE) || change.resource().equals(NODES);
+    return change.resource().equals(Pods.RESOURCE) || change.resource().equals(Nodes.RESOURCE);
   }
 
   void apply(ObjectChange change) {
     if (change.resource().equals(Pods.RESOURCE)) {
       applyPod(change);
-    } else if (change.resource().equals(NODES)) {
+    } else if (change.resource().equals(Nodes.RESOURCE)) {
       applyNode(change);
     } else {
       retry(new ClusterChange.OfObject(change.resource(), change.before(), change.after()));

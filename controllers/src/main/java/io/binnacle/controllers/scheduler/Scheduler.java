@@ -12,7 +12,7 @@ import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.framework.Victims;
-import io.binnacle.controllers.scheduler.queue.Backoff;
+import io.binnacle.controllers.scheduler.queue.PodBackoff;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
@@ -64,7 +64,7 @@ final class Scheduler {
   /// @param wakeUps receives the keys of pods, each of which wakes a worker
   Scheduler(
       Map<String, Profile> profiles,
-      Backoff backoff,
+      PodBackoff backoff,
       Clock clock,
       RandomGenerator random,
       ReconcileQueue wakeUps) {

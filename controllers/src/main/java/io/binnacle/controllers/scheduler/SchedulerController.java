@@ -1,12 +1,13 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.devices.DynamicResources;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.plugins.InterPodAffinity;
-import io.binnacle.controllers.scheduler.queue.Backoff;
+import io.binnacle.controllers.scheduler.queue.PodBackoff;
 import io.binnacle.controllers.scheduler.volumes.VolumeObjects;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -43,7 +44,7 @@ final class SchedulerController implements Controller, Lifecycle {
 
   private final Map<String, Profile> profiles;
   private final List<SchedulingPlugin> plugins;
-  private final Backoff backoff;
+  private final PodBackoff backoff;
   private final Clock clock;
   private final RandomGenerator random;
   private final StepExecution execution;
@@ -51,7 +52,7 @@ final class SchedulerController implements Controller, Lifecycle {
   private Optional<Scheduler> scheduler = Optional.empty();
 
   /// @param profiles by their `schedulerName`
-  SchedulerController(Map<String, Profile> profiles, Backoff backoff, PluginContext context) {
+  SchedulerController(Map<String, Profile> profiles, PodBackoff backoff, PluginContext context) {
     this.profiles = Map.copyOf(profiles);
     this.plugins = profiles.values().stream().flatMap(Profile::plugins).distinct().toList();
     this.backoff = backoff;
@@ -97,7 +98,7 @@ final class SchedulerController implements Controller, Lifecycle {
     triggers.add(new ChangeTrigger(Pods.RESOURCE, this::podChanged));
     Set<GroupVersionResource> others = new LinkedHashSet<>(VolumeObjects.RESOURCES);
     others.addAll(DynamicResources.RESOURCES);
-    others.add(ClusterUpdates.NODES);
+    others.add(Nodes.RESOURCE);
     others.add(InterPodAffinity.NAMESPACES);
     plugins.forEach(plugin -> others.addAll(plugin.watchedResources()));
     others.remove(Pods.RESOURCE);

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler;
 
-import io.binnacle.controllers.scheduler.configuration.ExtensionServices;
+import io.binnacle.controllers.scheduler.configuration.SchedulerExtensionServices;
 import io.binnacle.controllers.scheduler.configuration.Profiles;
 import io.binnacle.controllers.scheduler.configuration.SchedulerConfigurationFile;
-import io.binnacle.controllers.scheduler.queue.Backoff;
+import io.binnacle.controllers.scheduler.queue.PodBackoff;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
@@ -43,7 +43,8 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
       return ConfigurationReport.EMPTY;
     }
     SchedulerConfigurationFile file =
-        SchedulerConfigurationFile.read(settings.config().get(), ExtensionServices.of(context));
+        SchedulerConfigurationFile.read(
+            settings.config().get(), SchedulerExtensionServices.of(context));
     checkedFiles.put(settings.config().get(), file.content());
     return file.report();
   }
@@ -51,7 +52,7 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
   private ObjectValue contentOf(Path file, PluginContext context) throws SpiException {
     ObjectValue checked = checkedFiles.get(file);
     return checked == null
-        ? SchedulerConfigurationFile.read(file, ExtensionServices.of(context)).content()
+        ? SchedulerConfigurationFile.read(file, SchedulerExtensionServices.of(context)).content()
         : checked;
   }
 
@@ -62,7 +63,7 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
             ? contentOf(settings.config().get(), context)
             : ObjectValue.empty();
     return new SchedulerController(
-        Profiles.of(configuration, context), Backoff.of(configuration), context);
+        Profiles.of(configuration, context), PodBackoff.of(configuration), context);
   }
 
   @Override

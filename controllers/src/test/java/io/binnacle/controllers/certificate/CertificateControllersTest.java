@@ -4,6 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllers.certificate.crypto.TestRequest;
 import io.binnacle.controllers.cluster.TestCluster;
@@ -191,8 +192,8 @@ class CertificateControllersTest {
 
   @Test
   void kubeletsGetServingCertificatesOnceTheirNodeHasTheAddresses() throws Exception {
-    var _ = cluster.create(ClusterAddresses.NODES, "metadata: {name: worker}");
-    var _ = cluster.create(ClusterAddresses.NODES, "metadata: {name: other}");
+    var _ = cluster.create(Nodes.RESOURCE, "metadata: {name: worker}");
+    var _ = cluster.create(Nodes.RESOURCE, "metadata: {name: other}");
     createAsWorker("own-address", "IP=10.0.0.7");
     createAsWorker("service-address", "IP=10.96.0.1");
     createAsWorker("other-node", "DNS=other");
@@ -200,7 +201,7 @@ class CertificateControllersTest {
 
     var _ =
         cluster.patch(
-            ClusterAddresses.NODES,
+            Nodes.RESOURCE,
             "worker",
             "status",
             """

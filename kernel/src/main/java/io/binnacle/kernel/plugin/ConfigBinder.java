@@ -92,9 +92,6 @@ public final class ConfigBinder {
         return convertMap(arguments[1], value, path);
       }
     }
-    if (type.equals(ObjectValue.class)) {
-      return ConfigValues.object(value, path);
-    }
     if (type instanceof Class<?> plain) {
       if (plain == ObjectValue.class) {
         return ConfigValues.object(value, path);

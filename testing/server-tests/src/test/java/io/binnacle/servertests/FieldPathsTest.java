@@ -42,12 +42,12 @@ class FieldPathsTest {
           // metrics.k8s.io and the other APIs of metrics, which extension API servers serve.
           "io.binnacle.controllers.autoscaler.MetricsApis",
           // A kubeconfig and a KubeletConfiguration.
-          "io.binnacle.controllers.certificate.ClusterAddresses",
+          "io.binnacle.controllers.certificate.AddressOwnerLookup",
           "io.binnacle.controllers.kubeadm.JoinManifests",
           // KubeSchedulerConfiguration and the arguments of its plugins.
           "io.binnacle.controllers.scheduler.configuration.",
           "io.binnacle.controllers.scheduler.extender.",
-          "io.binnacle.controllers.scheduler.queue.Backoff",
+          "io.binnacle.controllers.scheduler.queue.PodBackoff",
           "io.binnacle.controllers.scheduler.plugins.ResourceScore");
 
   /// The key of a label, an annotation or a Secret's data, such as `tls.crt`, or a patch directive.

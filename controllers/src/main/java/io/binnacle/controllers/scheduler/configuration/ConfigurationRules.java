@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Validates a well-typed `KubeSchedulerConfiguration` as kube-scheduler does, and notes the fields
 /// that have no effect here.
-record ConfigurationRules(ExtensionServices services, ValidationResults findings) {
+record ConfigurationRules(SchedulerExtensionServices services, ValidationResults findings) {
   private static final String PERCENTAGE = "percentageOfNodesToScore";
 
   /// The settings of kube-scheduler's process.

@@ -21,13 +21,13 @@ import java.util.List;
 public record SchedulerConfigurationFile(ObjectValue content, ConfigurationReport report) {
 
   /// @throws SpiException with the file and line, if the scheduler cannot run with the file
-  public static SchedulerConfigurationFile read(Path file, ExtensionServices services)
+  public static SchedulerConfigurationFile read(Path file, SchedulerExtensionServices services)
       throws SpiException {
     return parse(file.toString(), TextFile.read(file), services);
   }
 
-  static SchedulerConfigurationFile parse(String name, String text, ExtensionServices services)
-      throws SpiException {
+  static SchedulerConfigurationFile parse(
+      String name, String text, SchedulerExtensionServices services) throws SpiException {
     byte[] yaml = text.getBytes(StandardCharsets.UTF_8);
     try {
       return validate(name, YamlReader.parseFile(yaml), YamlLines.of(yaml), services);
@@ -37,7 +37,7 @@ public record SchedulerConfigurationFile(ObjectValue content, ConfigurationRepor
   }
 
   private static SchedulerConfigurationFile validate(
-      String name, ParsedDocument parsed, YamlLines lines, ExtensionServices services)
+      String name, ParsedDocument parsed, YamlLines lines, SchedulerExtensionServices services)
       throws SpiException {
     if (!(NumberNormalizer.normalize(parsed.value()) instanceof ObjectValue content)) {
       throw SpiException.misconfigured(

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.outoftree;
 
+import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
@@ -25,7 +26,6 @@ import java.util.Optional;
 /// A plugin from a drop-in jar, as a plugin of one profile.
 public record OutOfTreePlugin(String name, SchedulerPlugin plugin)
     implements SchedulingPlugin, Lifecycle {
-  private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
 
   /// Creates an installed plugin without starting it.
   ///
@@ -93,7 +93,7 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin)
   private static ClusterEvent eventOf(ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
-          new ClusterEvent(NODES, before.map(Node::object), after.map(Node::object));
+          new ClusterEvent(Nodes.RESOURCE, before.map(Node::object), after.map(Node::object));
       case ClusterChange.OfPod(var before, var after) ->
           new ClusterEvent(Pods.RESOURCE, before.map(PodInfo::object), after.map(PodInfo::object));
       case ClusterChange.OfObject(var resource, var before, var after) ->

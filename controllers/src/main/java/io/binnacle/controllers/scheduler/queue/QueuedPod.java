@@ -50,12 +50,12 @@ public record QueuedPod(
     return new QueuedPod(pod, position, rejections, errors, now, backoffEnd, Set.of());
   }
 
-  QueuedPod rejected(Set<String> plugins, long newPosition, Instant now, Backoff backoff) {
+  QueuedPod rejected(Set<String> plugins, long newPosition, Instant now, PodBackoff backoff) {
     Instant end = now.plus(backoff.after(rejections + 1));
     return new QueuedPod(pod, newPosition, rejections + 1, 0, lastAttempt, end, plugins);
   }
 
-  QueuedPod failed(long newPosition, Instant now, Backoff backoff) {
+  QueuedPod failed(long newPosition, Instant now, PodBackoff backoff) {
     Instant end = now.plus(backoff.after(errors + 1));
     return new QueuedPod(pod, newPosition, rejections, errors + 1, lastAttempt, end, Set.of());
   }

@@ -44,9 +44,9 @@ public final class SchedulingQueue {
   private final Map<String, QueuedPod> byUid = new HashMap<>();
   private long nextPosition;
   private long turns;
-  private final Backoff delays;
+  private final PodBackoff delays;
 
-  public SchedulingQueue(Backoff delays) {
+  public SchedulingQueue(PodBackoff delays) {
     this.delays = delays;
   }
 

@@ -19,8 +19,8 @@ class SchedulerConfigurationFileTest {
   private static final String HEADER =
       "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n";
 
-  private static final ExtensionServices SERVICES =
-      new ExtensionServices(
+  private static final SchedulerExtensionServices SERVICES =
+      new SchedulerExtensionServices(
           new OnePlugin(),
           _ ->
               (_, _, _) -> {

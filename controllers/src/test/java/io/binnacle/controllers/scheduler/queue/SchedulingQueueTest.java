@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SchedulingQueueTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-  private final SchedulingQueue queue = new SchedulingQueue(Backoff.DEFAULT);
+  private final SchedulingQueue queue = new SchedulingQueue(PodBackoff.DEFAULT);
 
   private static PodInfo pod(String name, int priority) {
     return PodInfo.of(
@@ -103,11 +103,11 @@ class SchedulingQueueTest {
 
   @Test
   void theBackoffIsConfigurable() {
-    Backoff backoff =
-        Backoff.of(TestCluster.parse("{podInitialBackoffSeconds: 3, podMaxBackoffSeconds: 20}"));
+    PodBackoff backoff =
+        PodBackoff.of(TestCluster.parse("{podInitialBackoffSeconds: 3, podMaxBackoffSeconds: 20}"));
     assertThat(IntStream.of(1, 2, 3, 4, 65).mapToObj(count -> backoff.after(count).toSeconds()))
         .containsExactly(3L, 6L, 12L, 20L, 20L);
-    assertThat(new Backoff(Long.MAX_VALUE, Long.MAX_VALUE).after(2)).hasDays(365);
+    assertThat(new PodBackoff(Long.MAX_VALUE, Long.MAX_VALUE).after(2)).hasDays(365);
   }
 
   @Test

@@ -18,7 +18,7 @@ public record AdvertisedAddress(String host) {
   public static AdvertisedAddress of(String bindAddress, String advertisedHost) {
     String host = advertisedHost.isEmpty() ? bindAddress : advertisedHost;
     return new AdvertisedAddress(
-        isWildcard(host) ? HostNetwork.read().defaultAddress().orElse(LOOPBACK) : host);
+        isWildcard(host) ? HostInterfaces.read().defaultAddress().orElse(LOOPBACK) : host);
   }
 
   /// Whether a host stands for all addresses of the machine, such as `0.0.0.0` or `::`.

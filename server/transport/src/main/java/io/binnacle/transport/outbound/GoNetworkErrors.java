@@ -65,7 +65,7 @@ final class GoNetworkErrors {
     if (failure instanceof SSLException && NOT_TLS.matcher(text).matches()) {
       return "http: server gave HTTP response to HTTPS client";
     }
-    // The TLS libraries wrap the errors of `ServerChain`, which already have Go's words.
+    // The TLS libraries wrap the errors of `ServerCertificateChain`, which already have Go's words.
     return failure.getCause() instanceof CertificateException rejected
         ? String.valueOf(rejected.getMessage())
         : messageOf(failure);

@@ -1,7 +1,7 @@
 package io.binnacle.transport.tls;
 
 import io.binnacle.apimachinery.crypto.ParsedCertificate;
-import io.binnacle.apimachinery.crypto.ServerChain;
+import io.binnacle.apimachinery.crypto.ServerCertificateChain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public enum CertificateDefect {
 
   /// Returns the defects of certificates that were accepted, since they were not verified or not
   /// needed for that.
-  public static List<CertificateDefect> of(ServerChain chain) {
+  public static List<CertificateDefect> of(ServerCertificateChain chain) {
     List<ParsedCertificate> certificates = chain.certificates();
     List<CertificateDefect> defects = new ArrayList<>();
     if (!certificates.getFirst().hasAlternativeNames()) {

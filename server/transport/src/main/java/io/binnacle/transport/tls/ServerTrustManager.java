@@ -1,7 +1,7 @@
 package io.binnacle.transport.tls;
 
 import io.binnacle.apimachinery.crypto.CertificatePool;
-import io.binnacle.apimachinery.crypto.ServerChain;
+import io.binnacle.apimachinery.crypto.ServerCertificateChain;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;
@@ -27,15 +27,15 @@ final class ServerTrustManager extends X509ExtendedTrustManager {
   }
 
   /// Parses certificates that the JDK has received.
-  static ServerChain chainOf(Certificate[] certificates) throws CertificateException {
+  static ServerCertificateChain chainOf(Certificate[] certificates) throws CertificateException {
     List<byte[]> encoded = new ArrayList<>();
     for (Certificate certificate : certificates) {
       encoded.add(certificate.getEncoded());
     }
-    return ServerChain.parse(encoded);
+    return ServerCertificateChain.parse(encoded);
   }
 
-  void verify(ServerChain chain, String host) throws CertificateException {
+  void verify(ServerCertificateChain chain, String host) throws CertificateException {
     chain.verify(roots.get(), host, clock.instant());
   }
 
@@ -48,7 +48,7 @@ final class ServerTrustManager extends X509ExtendedTrustManager {
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
-    ServerChain parsed = chainOf(chain);
+    ServerCertificateChain parsed = chainOf(chain);
     ExtendedSSLSession session = (ExtendedSSLSession) engine.getHandshakeSession();
     // A server's own certificate is requested by a name other than the URL's. Either may match.
     verify(

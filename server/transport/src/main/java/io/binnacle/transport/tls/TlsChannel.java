@@ -1,10 +1,10 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.ServerChain;
+import io.binnacle.apimachinery.crypto.ServerCertificateChain;
 import java.io.InputStream;
 import java.io.OutputStream;
 
 /// The two directions of a TLS connection after its handshake. Closing the socket beneath ends it.
 ///
 /// @param chain the certificates that the server has sent
-public record TlsChannel(InputStream in, OutputStream out, ServerChain chain) {}
+public record TlsChannel(InputStream in, OutputStream out, ServerCertificateChain chain) {}

@@ -2,7 +2,7 @@ package io.binnacle.transport.tls;
 
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.cache.LruMap;
-import io.binnacle.apimachinery.crypto.ServerChain;
+import io.binnacle.apimachinery.crypto.ServerCertificateChain;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.ClientTls.Credentials;
 import java.io.IOException;
@@ -73,7 +73,7 @@ public final class TlsClient {
   public TlsChannel handshake(Socket tcp, String serverName, int port) throws IOException {
     String server = serverName + " " + port;
     if (fallbackServers.contains(server)) {
-      return FallbackHandshake.perform(tcp, serverName, trust, identity);
+      return BouncyCastleHandshake.perform(tcp, serverName, trust, identity);
     }
     try {
       return jdkHandshake(tcp, serverName, port);
@@ -89,7 +89,7 @@ public final class TlsClient {
   /// certificates. The next handshake with that server does not depend on the JDK's parser.
   public static boolean needsNewConnection(IOException failure) {
     return failure.getCause() instanceof CertificateException cause
-        && !String.valueOf(cause.getMessage()).startsWith(ServerChain.ERROR_PREFIX);
+        && !String.valueOf(cause.getMessage()).startsWith(ServerCertificateChain.ERROR_PREFIX);
   }
 
   private TlsChannel jdkHandshake(Socket tcp, String serverName, int port) throws IOException {
@@ -103,7 +103,8 @@ public final class TlsClient {
     socket.setSSLParameters(parameters);
     socket.startHandshake();
     try {
-      ServerChain chain = ServerTrustManager.chainOf(socket.getSession().getPeerCertificates());
+      ServerCertificateChain chain =
+          ServerTrustManager.chainOf(socket.getSession().getPeerCertificates());
       return new TlsChannel(socket.getInputStream(), socket.getOutputStream(), chain);
     } catch (CertificateException e) {
       throw new SSLException(e.getMessage(), e);

@@ -12,17 +12,17 @@ import java.util.Optional;
 /// messages of all errors are Go's, and start with [#ERROR_PREFIX].
 ///
 /// @param certificates the server's own certificate first
-public record ServerChain(List<ParsedCertificate> certificates) {
+public record ServerCertificateChain(List<ParsedCertificate> certificates) {
   public static final String ERROR_PREFIX = "tls: ";
 
   private static final int MAX_RSA_BITS = 8192;
 
-  public ServerChain {
+  public ServerCertificateChain {
     certificates = List.copyOf(certificates);
   }
 
   /// Parses certificates in DER, and checks what Go checks even if it skips verification.
-  public static ServerChain parse(List<byte[]> encoded) throws CertificateException {
+  public static ServerCertificateChain parse(List<byte[]> encoded) throws CertificateException {
     if (encoded.isEmpty()) {
       throw failure("received empty certificates message");
     }
@@ -43,7 +43,7 @@ public record ServerChain(List<ParsedCertificate> certificates) {
     if (sizeError.isPresent()) {
       throw failure("invalid signature by the server certificate: " + sizeError.get());
     }
-    return new ServerChain(certificates);
+    return new ServerCertificateChain(certificates);
   }
 
   /// Parses one certificate of a server.
@@ -67,12 +67,13 @@ public record ServerChain(List<ParsedCertificate> certificates) {
     ParsedCertificate leaf = certificates.getFirst();
     try {
       Optional<String> error =
-          ChainSearch.validityError(leaf, now).or(() -> HostnameCheck.error(leaf, host));
+          CertificateChainBuilder.validityError(leaf, now)
+              .or(() -> HostnameCheck.error(leaf, host));
       if (error.isPresent()) {
         throw new CertificateException(error.get());
       }
       CertificatePool sent = new CertificatePool(certificates.subList(1, certificates.size()));
-      requireUsable(ChainSearch.chains(leaf, roots, sent, now));
+      requireUsable(CertificateChainBuilder.chains(leaf, roots, sent, now));
     } catch (CertificateException e) {
       throw failure("failed to verify certificate: " + e.getMessage());
     }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.apimachinery.codec.MalformedException;
@@ -27,10 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds out who has a DNS name or IP address, from informers and the server's own certificate.
-final class ClusterAddresses implements KubeletServingPolicy.Cluster {
-  static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
+final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
 
-  private static final Function<ObjectValue, List<String>> HOSTS = ClusterAddresses::hostsOf;
+  private static final Function<ObjectValue, List<String>> HOSTS = AddressOwnerLookup::hostsOf;
 
   private final Informer nodes;
   private final Informer.Index nodesByHost;
@@ -41,8 +41,8 @@ final class ClusterAddresses implements KubeletServingPolicy.Cluster {
   private final Optional<Path> servingCertificate;
   private final List<String> configuredServerHosts;
 
-  ClusterAddresses(PluginContext context, List<String> configuredServerHosts) {
-    this.nodes = context.informer(NODES);
+  AddressOwnerLookup(PluginContext context, List<String> configuredServerHosts) {
+    this.nodes = context.informer(Nodes.RESOURCE);
     this.nodesByHost = nodes.index(HOSTS);
     this.services = context.informer(GroupVersionResource.core("services"));
     this.serviceCidrs =

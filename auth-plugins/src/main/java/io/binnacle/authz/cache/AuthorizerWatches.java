@@ -10,14 +10,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /// The watches that fill an authorizer's cache. Thread-safe.
-public final class CacheWatches {
+public final class AuthorizerWatches {
   private static final int RETRY_SECONDS = 1;
 
   private final String authorizer;
   private final List<Following> watches = new CopyOnWriteArrayList<>();
 
   /// @param authorizer the authorizer's name in error messages
-  public CacheWatches(String authorizer) {
+  public AuthorizerWatches(String authorizer) {
     this.authorizer = authorizer;
   }
 

@@ -1,6 +1,6 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.ServerChain;
+import io.binnacle.apimachinery.crypto.ServerCertificateChain;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,15 +30,15 @@ import org.jspecify.annotations.Nullable;
 
 /// One handshake with Bouncy Castle's TLS, for a server whose certificates the JDK cannot parse.
 @SuppressWarnings("JdkObsolete") // Bouncy Castle's API takes Vectors.
-final class FallbackHandshake extends AbstractTlsClient implements TlsAuthentication {
-  private final FallbackCrypto crypto;
+final class BouncyCastleHandshake extends AbstractTlsClient implements TlsAuthentication {
+  private final BouncyCastleTlsCrypto crypto;
   private final String serverName;
   private final Optional<ServerTrustManager> trust;
   private final Optional<ClientTls.Identity> identity;
-  private Optional<ServerChain> accepted = Optional.empty();
+  private Optional<ServerCertificateChain> accepted = Optional.empty();
 
-  private FallbackHandshake(
-      FallbackCrypto crypto,
+  private BouncyCastleHandshake(
+      BouncyCastleTlsCrypto crypto,
       String serverName,
       Optional<ServerTrustManager> trust,
       Optional<ClientTls.Identity> identity) {
@@ -56,8 +56,8 @@ final class FallbackHandshake extends AbstractTlsClient implements TlsAuthentica
       Optional<ServerTrustManager> trust,
       Optional<ClientTls.Identity> identity)
       throws IOException {
-    FallbackHandshake handshake =
-        new FallbackHandshake(new FallbackCrypto(), serverName, trust, identity);
+    BouncyCastleHandshake handshake =
+        new BouncyCastleHandshake(new BouncyCastleTlsCrypto(), serverName, trust, identity);
     TlsClientProtocol protocol = new TlsClientProtocol(tcp.getInputStream(), tcp.getOutputStream());
     try {
       protocol.connect(handshake);
@@ -114,7 +114,7 @@ final class FallbackHandshake extends AbstractTlsClient implements TlsAuthentica
 
   @Override
   protected Vector<?> getSupportedSignatureAlgorithms() {
-    return new Vector<>(FallbackCrypto.SIGNATURE_ALGORITHMS);
+    return new Vector<>(BouncyCastleTlsCrypto.SIGNATURE_ALGORITHMS);
   }
 
   @Override
@@ -135,7 +135,7 @@ final class FallbackHandshake extends AbstractTlsClient implements TlsAuthentica
     return false;
   }
 
-  /// [ServerChain] decides which algorithms certificates may be signed with.
+  /// [ServerCertificateChain] decides which algorithms certificates may be signed with.
   @Override
   public boolean shouldCheckSigAlgOfPeerCerts() {
     return false;
@@ -153,7 +153,7 @@ final class FallbackHandshake extends AbstractTlsClient implements TlsAuthentica
       encoded.add(certificate.getEncoded());
     }
     try {
-      ServerChain chain = ServerChain.parse(encoded);
+      ServerCertificateChain chain = ServerCertificateChain.parse(encoded);
       if (trust.isPresent()) {
         trust.get().verify(chain, serverName);
       }

@@ -2,12 +2,12 @@ package io.binnacle.server.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.server.options.HostNetwork.Interface;
+import io.binnacle.server.options.HostInterfaces.Interface;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class HostNetworkTest {
+class HostInterfacesTest {
   private static final String HEADER =
       "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n";
 
@@ -16,14 +16,15 @@ class HostNetworkTest {
   }
 
   private static Optional<String> choose(List<String> onLoopback, String routes) {
-    return new HostNetwork(
+    return new HostInterfaces(
             HEADER + routes,
             List.of(
-                new Interface("lo", HostNetwork.Type.LOOPBACK, onLoopback),
-                new Interface("tun0", HostNetwork.Type.POINT_TO_POINT, List.of("10.8.0.2")),
-                new Interface("docker0", HostNetwork.Type.ORDINARY, List.of("172.17.0.1")),
-                new Interface("eth0", HostNetwork.Type.ORDINARY, List.of("10.0.0.5", "10.0.0.99")),
-                new Interface("eth1", HostNetwork.Type.ORDINARY, List.of())))
+                new Interface("lo", HostInterfaces.Type.LOOPBACK, onLoopback),
+                new Interface("tun0", HostInterfaces.Type.POINT_TO_POINT, List.of("10.8.0.2")),
+                new Interface("docker0", HostInterfaces.Type.ORDINARY, List.of("172.17.0.1")),
+                new Interface(
+                    "eth0", HostInterfaces.Type.ORDINARY, List.of("10.0.0.5", "10.0.0.99")),
+                new Interface("eth1", HostInterfaces.Type.ORDINARY, List.of())))
         .defaultAddress();
   }
 
@@ -45,6 +46,6 @@ class HostNetworkTest {
   @Test
   void usesTheFirstOrdinaryInterfaceWithoutADefaultRoute() {
     assertThat(choose(List.of("10.9.9.9"), "")).contains("172.17.0.1");
-    assertThat(new HostNetwork("", List.of()).defaultAddress()).isEmpty();
+    assertThat(new HostInterfaces("", List.of()).defaultAddress()).isEmpty();
   }
 }

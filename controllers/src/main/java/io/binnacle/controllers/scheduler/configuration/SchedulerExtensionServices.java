@@ -5,9 +5,9 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
 
 /// What the server provides to create the drop-in plugins and extenders that a file names.
-public record ExtensionServices(
+public record SchedulerExtensionServices(
     SchedulerPluginRegistry plugins, HttpExtender.ClientFactory clients) {
-  public static ExtensionServices of(PluginContext context) {
-    return new ExtensionServices(context.schedulerPlugins(), context::jsonClient);
+  public static SchedulerExtensionServices of(PluginContext context) {
+    return new SchedulerExtensionServices(context.schedulerPlugins(), context::jsonClient);
   }
 }

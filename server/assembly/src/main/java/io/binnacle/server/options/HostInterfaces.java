@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 ///
 /// @param routeTable the content of Linux's `/proc/net/route`; empty on other systems
 /// @param interfaces the network interfaces that are up, ordered by index
-record HostNetwork(String routeTable, List<Interface> interfaces) {
+record HostInterfaces(String routeTable, List<Interface> interfaces) {
   private static final Path ROUTE_TABLE = Path.of("/proc/net/route");
 
   /// A route whose destination and mask are zero. Captures the interface and the metric.
@@ -36,8 +36,8 @@ record HostNetwork(String routeTable, List<Interface> interfaces) {
   record Interface(String name, Type type, List<String> addresses) {}
 
   /// Reads the kernel's tables. Sends no packet.
-  static HostNetwork read() {
-    return new HostNetwork(readRouteTable(), readInterfaces());
+  static HostInterfaces read() {
+    return new HostInterfaces(readRouteTable(), readInterfaces());
   }
 
   /// Returns the address of the default route's interface, as kube-apiserver chooses it. Without a

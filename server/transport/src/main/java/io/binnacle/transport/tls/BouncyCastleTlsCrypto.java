@@ -1,7 +1,7 @@
 package io.binnacle.transport.tls;
 
 import io.binnacle.apimachinery.crypto.ParsedCertificate;
-import io.binnacle.apimachinery.crypto.ServerChain;
+import io.binnacle.apimachinery.crypto.ServerCertificateChain;
 import java.io.IOException;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
@@ -26,10 +26,10 @@ import org.bouncycastle.tls.crypto.impl.bc.BcDefaultTlsCredentialedSigner;
 import org.bouncycastle.tls.crypto.impl.bc.BcTlsCrypto;
 import org.bouncycastle.tls.crypto.impl.bc.BcTlsRawKeyCertificate;
 
-/// The cryptography of [FallbackHandshake]. Bouncy Castle sees only the public key that
+/// The cryptography of [BouncyCastleHandshake]. Bouncy Castle sees only the public key that
 /// [ParsedCertificate] has found in a certificate, so the key that signs the handshake is the one
 /// that was verified, and Bouncy Castle's rules for certificates do not apply.
-final class FallbackCrypto extends BcTlsCrypto {
+final class BouncyCastleTlsCrypto extends BcTlsCrypto {
   /// The algorithms that Go accepts for signing a handshake.
   static final List<SignatureAndHashAlgorithm> SIGNATURE_ALGORITHMS =
       algorithms(
@@ -61,7 +61,7 @@ final class FallbackCrypto extends BcTlsCrypto {
   @Override
   public TlsCertificate createCertificate(short type, byte[] encoding) throws IOException {
     try {
-      return new KeyOfCertificate(this, ServerChain.parseCertificate(encoding));
+      return new KeyOfCertificate(this, ServerCertificateChain.parseCertificate(encoding));
     } catch (CertificateException e) {
       throw new TlsFatalAlert(AlertDescription.bad_certificate, e);
     }

@@ -4,16 +4,16 @@ import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 
 /// How long a pod waits after a failed attempt. The delay doubles with each failure.
-public record Backoff(long initialSeconds, long maxSeconds) {
+public record PodBackoff(long initialSeconds, long maxSeconds) {
   /// kube-scheduler's default.
-  public static final Backoff DEFAULT = new Backoff(1, 10);
+  public static final PodBackoff DEFAULT = new PodBackoff(1, 10);
 
   /// Longer delays could overflow an `Instant`.
   private static final long LIMIT_SECONDS = Duration.ofDays(365).toSeconds();
 
   /// Returns the backoff that a `KubeSchedulerConfiguration` sets.
-  public static Backoff of(ObjectValue configuration) {
-    return new Backoff(
+  public static PodBackoff of(ObjectValue configuration) {
+    return new PodBackoff(
         configuration.integer("podInitialBackoffSeconds").orElse(DEFAULT.initialSeconds()),
         configuration.integer("podMaxBackoffSeconds").orElse(DEFAULT.maxSeconds()));
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// One search for the chains from a certificate to trusted CAs, with the rules and errors of Go's
 /// `Certificate.Verify`. Not thread-safe.
-final class ChainSearch {
+final class CertificateChainBuilder {
   /// Limits the work that a server can cause with many certificates of the same name.
   private static final int MAX_SIGNATURE_CHECKS = 100;
 
@@ -24,7 +24,8 @@ final class ChainSearch {
   private final List<List<ParsedCertificate>> found = new ArrayList<>();
   private int signatureChecks;
 
-  private ChainSearch(CertificatePool roots, CertificatePool intermediates, Instant now) {
+  private CertificateChainBuilder(
+      CertificatePool roots, CertificatePool intermediates, Instant now) {
     this.roots = roots;
     this.intermediates = intermediates;
     this.now = now;
@@ -37,7 +38,7 @@ final class ChainSearch {
     if (roots.contains(leaf)) {
       return List.of(List.of(leaf));
     }
-    ChainSearch search = new ChainSearch(roots, intermediates, now);
+    CertificateChainBuilder search = new CertificateChainBuilder(roots, intermediates, now);
     String error = search.extend(List.of(leaf));
     if (search.found.isEmpty()) {
       throw new CertificateException(error);
