@@ -144,7 +144,7 @@ class BootstrapTokenTest {
 
   @Test
   void expiredTokensAreDeleted() {
-    String soon = Instant.now().plusMillis(600).toString();
+    String soon = cluster.now().plusMillis(600).toString();
     var _ =
         cluster.create(
             BootstrapTokenSecret.SECRETS, secretOf("forever", "lasts0", "secret", "true", ""));
@@ -152,7 +152,7 @@ class BootstrapTokenTest {
         cluster.create(
             BootstrapTokenSecret.SECRETS, secretOf("expire", "expire", "secret", "true", soon));
     eventually("the token is deleted", () -> !exists("expire"));
-    assertThat(Instant.now()).isAfter(Instant.parse(soon));
+    assertThat(cluster.now()).isAfter(Instant.parse(soon));
     remains("the other one stays", () -> exists("forever"));
   }
 }

@@ -23,6 +23,10 @@ record ForcedResync(ControllerClient client, ControlledTime time, WriteRecorder 
   private static final GroupVersionResource LEASES =
       new GroupVersionResource("coordination.k8s.io", "v1", "leases");
 
+  /// A test can end while the scheduler's first backoff of one second is running. A restart would
+  /// skip it, and the write of that retry would look like a missed trigger.
+  private static final Duration FIRST_RETRIES = Duration.ofSeconds(2);
+
   /// Hollow nodes keep running: like kubelets, they report their status when they start.
   private static final String HOLLOW_NODES = "binnacle-hollow-nodes";
 
@@ -31,6 +35,7 @@ record ForcedResync(ControllerClient client, ControlledTime time, WriteRecorder 
     if (leases.isEmpty()) {
       return;
     }
+    time.advance(FIRST_RETRIES);
     assertThat(call(() -> time.awaitQuiescence(TIMEOUT))).as("the controllers are idle").isTrue();
     Optional<Long> nextTimer = time.nextDue();
     List<String> writes = recorder.during(() -> restart(leases));

@@ -14,7 +14,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -111,7 +110,7 @@ class JobControllerTest {
                 restartCount: 0
                 state: {terminated: {exitCode: %d, finishedAt: "%s"}}
             """
-                .formatted(phase, exitCode, Instant.now().minusSeconds(700)));
+                .formatted(phase, exitCode, cluster.now().minusSeconds(700)));
   }
 
   private static List<String> reasonsOfEvents(ObjectValue job) {
@@ -194,7 +193,7 @@ class JobControllerTest {
               phase: Failed
               conditions: [{type: Ready, status: "False", lastTransitionTime: "%s"}]
             """
-                .formatted(Instant.now()));
+                .formatted(cluster.now()));
     eventually("the failure counts", () -> status("failed") == 1);
     remains("no pod runs", () -> activePods().isEmpty());
   }

@@ -103,7 +103,12 @@ class VolumesTest {
     scheduling.createPod("high", "1", "priorityClassName: high");
     scheduling.awaitNode("high", "a");
     assertThat(ObjectMeta.isBeingDeleted(scheduling.pod("patient"))).isFalse();
-    eventually("the promise is taken back", () -> nominatedNode("patient").isEmpty());
+    // The pod is tried again after its backoff.
+    scheduling.awaitMessage(
+        "patient",
+        "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption: 0/1"
+            + " nodes are available: 1 No preemption victims found for incoming pod.");
+    assertThat(nominatedNode("patient")).isEmpty();
   }
 
   private static String nominatedNode(String pod) {

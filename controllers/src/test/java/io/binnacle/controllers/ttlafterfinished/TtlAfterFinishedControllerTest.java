@@ -7,7 +7,6 @@ import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +43,7 @@ class TtlAfterFinishedControllerTest {
               template: {spec: {restartPolicy: Never, containers: [{name: main, image: none}]}}
             """
                 .formatted(name, spec));
-    String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+    String now = cluster.now().truncatedTo(ChronoUnit.SECONDS).toString();
     var _ =
         cluster.patch(
             JOBS,
