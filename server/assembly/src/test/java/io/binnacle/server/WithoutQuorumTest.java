@@ -52,7 +52,7 @@ class WithoutQuorumTest {
       for (String path : List.of(MAPS, MAPS + "?resourceVersion=0", MAPS + "?watch=1")) {
         Answer answer = node.get(path);
         assertThat(answer.code()).isEqualTo(503);
-        assertThat(answer.retryAfter()).isEqualTo("1");
+        // Retry-After depends on the time since startup; see StartupErrorsTest.
         assertThat(answer.body().text("reason")).contains("ServiceUnavailable");
       }
 
