@@ -1,10 +1,7 @@
 package io.binnacle.controllers.certificate;
 
 import io.binnacle.apimachinery.address.IpAddress;
-import io.binnacle.apimachinery.crypto.SubjectAltName;
 import io.binnacle.spi.value.ObjectValue;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 
@@ -18,18 +15,6 @@ final class HostNames {
     return IpAddress.parse(name)
         .map(ip -> new IpAddress(ip.isIpv4(), ip.bits(), IpAddress.Form.PLAIN).toString())
         .orElseGet(() -> name.toLowerCase(Locale.ROOT));
-  }
-
-  /// Returns the canonical form of a DNS name or IP address in a certificate request.
-  static String of(SubjectAltName name) {
-    if (name.kind() != SubjectAltName.Kind.IP) {
-      return canonical(name.value().utf8());
-    }
-    try {
-      return canonical(InetAddress.getByAddress(name.value().toArray()).getHostAddress());
-    } catch (UnknownHostException e) {
-      throw new IllegalArgumentException("an IP address must have 4 or 16 bytes", e);
-    }
   }
 
   /// Returns the canonical addresses in the status of a Node.

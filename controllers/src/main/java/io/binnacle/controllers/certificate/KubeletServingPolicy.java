@@ -83,7 +83,7 @@ record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
     List<String> addresses = HostNames.ofNode(node.get());
     Set<String> serverHosts = serverNodes.contains(nodeName) ? Set.of() : cluster.serverHosts();
     for (SubjectAltName name : names) {
-      String host = HostNames.of(name);
+      String host = HostNames.canonical(name.text());
       Optional<String> error =
           addresses.contains(host)
               ? (name.kind() == SubjectAltName.Kind.IP ? ipError(host) : dnsError(host))

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.kubeadm;
 
 import io.binnacle.apimachinery.address.Cidr;
-import io.binnacle.apimachinery.address.GoUrl;
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.apimachinery.address.IpAddress;
-import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.name.ImageRepository;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +25,6 @@ record ClusterConfiguration(
   static final String KUBERNETES_VERSION = "v1.36.3";
   private static final String COREDNS_VERSION = "v1.14.2";
   private static final int DEFAULT_PORT = 6443;
-  private static final int MAX_PORT = 65_535;
 
   /// The fewest host bits with which a range has a tenth address.
   private static final int MIN_HOST_BITS = 4;
@@ -46,33 +45,18 @@ record ClusterConfiguration(
           serviceRanges,
           "must have a tenth address, for the DNS Service");
     }
-    if (!imageRepository.matches("[\\w.:\\[\\]-]+(/[a-z0-9._-]+)*")) {
+    if (!ImageRepository.isValid(imageRepository)) {
       throw invalid("image-repository", imageRepository, "must have the form HOST[:PORT][/PATH]");
     }
     return new ClusterConfiguration(
-        withPort(endpoint)
+        HostAndPort.parse(endpoint.toLowerCase(Locale.ROOT), DEFAULT_PORT)
+            .map(HostAndPort::text)
             .orElseThrow(
                 () ->
                     invalid("control-plane-endpoint", endpoint, "must have the form HOST[:PORT]")),
         podRanges.map(text -> ranges("cluster-cidr", text)).orElse(List.of()),
         services,
         imageRepository);
-  }
-
-  private static Optional<String> withPort(String endpoint) {
-    boolean isBareIpv6 = endpoint.contains(":") && IpAddress.parse(endpoint).isPresent();
-    String authority = isBareIpv6 ? "[" + endpoint + "]" : endpoint;
-    try {
-      GoUrl url = GoUrl.parse("https://" + authority);
-      String host = url.hostname().toLowerCase(Locale.ROOT);
-      int port = url.port().isEmpty() ? DEFAULT_PORT : Integer.parseInt(url.port());
-      boolean isHost = IpAddress.parse(host).isPresent() || NameRules.dnsSubdomain(host).isEmpty();
-      return url.host().equals(authority) && isHost && port > 0 && port <= MAX_PORT
-          ? Optional.of((host.contains(":") ? "[" + host + "]" : host) + ":" + port)
-          : Optional.empty();
-    } catch (GoUrl.Malformed | NumberFormatException malformed) {
-      return Optional.empty();
-    }
   }
 
   private static List<Cidr> ranges(String key, String text) {

@@ -1,4 +1,4 @@
-/// IP addresses and networks as Kubernetes reads and writes them. Pure.
+/// IP addresses, networks and host names as Kubernetes reads and writes them. Pure.
 @NullMarked
 package io.binnacle.apimachinery.address;
 

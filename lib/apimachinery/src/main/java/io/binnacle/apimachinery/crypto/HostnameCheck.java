@@ -2,8 +2,6 @@ package io.binnacle.apimachinery.crypto;
 
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.crypto.SubjectAltName.Kind;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +10,6 @@ import java.util.regex.Pattern;
 /// Checks that a certificate is for a host, as Go's `VerifyHostname`. Pure.
 final class HostnameCheck {
   private static final Pattern LABEL = Pattern.compile("[a-z0-9_][-a-z0-9_]*");
-  private static final BigInteger IPV4_MAPPED = BigInteger.valueOf(0xffff);
 
   /// From this number of names on, errors only count them.
   private static final int TOO_MANY_TO_LIST = 100;
@@ -31,7 +28,7 @@ final class HostnameCheck {
             .map(IpAddress::toString);
     List<String> names =
         certificate.extensions().names(address.isPresent() ? Kind.IP : Kind.DNS).stream()
-            .map(HostnameCheck::text)
+            .map(SubjectAltName::text)
             .toList();
     if (address.isPresent()
         ? names.contains(address.get())
@@ -74,22 +71,5 @@ final class HostnameCheck {
     StringBuilder lower = new StringBuilder(text.length());
     text.chars().forEach(c -> lower.append((char) (c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c)));
     return lower.toString();
-  }
-
-  /// Returns a name as Go prints it.
-  static String text(SubjectAltName name) {
-    byte[] value = name.value().unsafeArray();
-    return name.kind() == Kind.IP
-        ? addressText(value)
-        : new String(value, StandardCharsets.US_ASCII);
-  }
-
-  /// Formats an address of 4 or 16 bytes.
-  static String addressText(byte[] address) {
-    BigInteger bits = new BigInteger(1, address);
-    if (address.length > 4 && bits.shiftRight(Integer.SIZE).equals(IPV4_MAPPED)) {
-      return addressText(Arrays.copyOfRange(address, address.length - 4, address.length));
-    }
-    return new IpAddress(address.length == 4, bits, IpAddress.Form.PLAIN).toString();
   }
 }

@@ -113,7 +113,7 @@ record NameConstraints(List<Subtree> permitted, List<Subtree> excluded, boolean 
       throw new CertificateParsingException(
           "x509: IP constraint contained invalid mask %x".formatted(mask));
     }
-    String text = HostnameCheck.addressText(address) + "/" + prefixLength;
+    String text = SubjectAltName.addressText(address) + "/" + prefixLength;
     return new Network(bytes, new BigInteger(1, address), prefixLength, text);
   }
 
@@ -137,7 +137,7 @@ record NameConstraints(List<Subtree> permitted, List<Subtree> excluded, boolean 
   }
 
   private Optional<String> error(SubjectAltName name) {
-    String text = HostnameCheck.text(name);
+    String text = name.text();
     Optional<String> domain = domainOf(name.kind(), text);
     if (domain.isEmpty()) {
       return Optional.of(
@@ -198,7 +198,7 @@ record NameConstraints(List<Subtree> permitted, List<Subtree> excluded, boolean 
     String base = tree.text().toLowerCase(Locale.ROOT);
     int at = base.lastIndexOf('@');
     if (tree.kind() == Kind.EMAIL && at >= 0) {
-      String mailbox = HostnameCheck.text(name);
+      String mailbox = name.text();
       return mailbox.equalsIgnoreCase(base) && mailbox.startsWith(tree.text().substring(0, at));
     }
     return base.isEmpty()

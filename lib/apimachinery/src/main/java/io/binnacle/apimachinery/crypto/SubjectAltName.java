@@ -1,8 +1,11 @@
 package io.binnacle.apimachinery.crypto;
 
+import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.spi.value.Bytes;
+import java.math.BigInteger;
 import java.security.cert.CertificateParsingException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -11,6 +14,7 @@ import java.util.stream.IntStream;
 /// @param value ASCII text, or the 4 or 16 bytes of an IP address
 public record SubjectAltName(Kind kind, Bytes value) {
   private static final int CONTEXT_SPECIFIC = 0x80;
+  private static final BigInteger IPV4_MAPPED = BigInteger.valueOf(0xffff);
 
   /// The kinds of names that Go reads. It ignores all others.
   public enum Kind {
@@ -38,6 +42,20 @@ public record SubjectAltName(Kind kind, Bytes value) {
     public int tag() {
       return tag;
     }
+  }
+
+  /// Returns the name as Go prints it.
+  public String text() {
+    return kind == Kind.IP ? addressText(value.unsafeArray()) : value.utf8();
+  }
+
+  /// Formats an address of 4 or 16 bytes.
+  static String addressText(byte[] address) {
+    BigInteger bits = new BigInteger(1, address);
+    if (address.length > 4 && bits.shiftRight(Integer.SIZE).equals(IPV4_MAPPED)) {
+      return addressText(Arrays.copyOfRange(address, address.length - 4, address.length));
+    }
+    return new IpAddress(address.length == 4, bits, IpAddress.Form.PLAIN).toString();
   }
 
   /// Reads the value of the extension `subjectAltName`.

@@ -1,6 +1,7 @@
 package io.binnacle.cli.configuration;
 
 import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.address.HostName;
 import io.binnacle.files.PathParser;
 import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;

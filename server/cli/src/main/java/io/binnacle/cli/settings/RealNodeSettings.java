@@ -1,7 +1,8 @@
 package io.binnacle.cli.settings;
 
+import io.binnacle.apimachinery.address.HostAndPort;
+import io.binnacle.apimachinery.name.ImageRepository;
 import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.HostAndPort;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /// Checks `--real-nodes` and its flags, and derives the settings of controllers from them.
 public final class RealNodeSettings {
@@ -39,8 +39,6 @@ public final class RealNodeSettings {
           Setting.ADDONS,
           Setting.IMAGE_REPOSITORY);
   private static final List<String> KNOWN_ADDONS = List.of("kube-proxy", "coredns");
-  private static final Pattern REPOSITORY =
-      Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]*(:\\d{1,5})?(/[a-z0-9][a-z0-9._-]*)*");
 
   private RealNodeSettings() {}
 
@@ -70,7 +68,7 @@ public final class RealNodeSettings {
     var _ = endpoint(configuration);
     var _ = addons(configuration);
     String repository = configuration.text(Setting.IMAGE_REPOSITORY);
-    if (!REPOSITORY.matcher(repository).matches()) {
+    if (!ImageRepository.isValid(repository)) {
       throw error(
           configuration,
           Setting.IMAGE_REPOSITORY,

@@ -1,10 +1,10 @@
-package io.binnacle.cli.configuration;
+package io.binnacle.apimachinery.address;
 
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
 /// Validates and normalizes the host names and IP addresses in settings.
-final class HostName {
+public final class HostName {
   private static final int MAX_LENGTH = 253;
   private static final Pattern NAME =
       Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_-]{0,62}\\.)*[A-Za-z0-9_-]{0,62}");
@@ -15,7 +15,7 @@ final class HostName {
 
   /// Returns the canonical form of an address: `127.0.0.1` for `127.1`, which matches no
   /// certificate, and `::1` for `[::1]`, the notation in URLs.
-  static String normalized(String host) {
+  public static String normalized(String host) {
     if (NUMBERS.matcher(host).matches() && isAddress(host)) {
       return InetAddress.ofLiteral(host).getHostAddress();
     }
@@ -23,14 +23,14 @@ final class HostName {
   }
 
   /// Whether a text is an IP address or a valid host name.
-  static boolean isValid(String host) {
+  public static boolean isValid(String host) {
     boolean numeric = NUMBERS.matcher(host).matches() || host.indexOf(':') >= 0;
     return numeric ? isAddress(host) : host.length() <= MAX_LENGTH && NAME.matcher(host).matches();
   }
 
   /// Whether a certificate can contain a text: an IP address without a zone, or a host name, whose
   /// first label may be `*`.
-  static boolean isValidInCertificate(String host) {
+  public static boolean isValidInCertificate(String host) {
     boolean isWildcard = host.startsWith("*.") && host.length() > 2;
     String name = isWildcard ? host.substring(2) : host;
     return host.indexOf('%') < 0

@@ -1,6 +1,5 @@
-package io.binnacle.cli.configuration;
+package io.binnacle.apimachinery.address;
 
-import io.binnacle.apimachinery.address.IpAddress;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
