@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 
 /// Finds out who has a DNS name or IP address, from informers and the server's own certificate.
 final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
+  private static final ObjectKey SERVER_ADDRESSES =
+      new ObjectKey("kube-system", "binnacle-server-addresses");
 
   private static final Function<ObjectValue, List<String>> HOSTS = AddressOwnerLookup::hostsOf;
 
@@ -78,7 +80,12 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
 
   @Override
   public Set<String> serverHosts() throws SpiException {
-    return Stream.of(configuredServerHosts, endpointHosts(), clusterInfoHosts(), certificateHosts())
+    return Stream.of(
+            configuredServerHosts,
+            endpointHosts(),
+            clusterInfoHosts(),
+            publishedHosts(),
+            certificateHosts())
         .flatMap(List::stream)
         .map(HostNames::canonical)
         .collect(Collectors.toUnmodifiableSet());
@@ -111,6 +118,15 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
               + e.getMessage());
     }
     return hosts;
+  }
+
+  /// Returns the configured names of all servers, including those that are down. Each server writes
+  /// its own at startup.
+  private List<String> publishedHosts() {
+    return configMaps.get(SERVER_ADDRESSES).flatMap(found -> found.object("data")).stream()
+        .flatMap(data -> data.names().stream().flatMap(server -> data.text(server).stream()))
+        .flatMap(String::lines)
+        .toList();
   }
 
   /// Reads the file each time, since the server renews it and requests are rare.

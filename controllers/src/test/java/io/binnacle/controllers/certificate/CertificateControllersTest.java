@@ -10,7 +10,9 @@ import io.binnacle.controllers.certificate.crypto.TestRequest;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -194,9 +196,9 @@ class CertificateControllersTest {
   void kubeletsGetServingCertificatesOnceTheirNodeHasTheAddresses() throws Exception {
     var _ = cluster.create(Nodes.RESOURCE, "metadata: {name: worker}");
     var _ = cluster.create(Nodes.RESOURCE, "metadata: {name: other}");
-    createAsWorker("own-address", "IP=10.0.0.7");
-    createAsWorker("service-address", "IP=10.96.0.1");
-    createAsWorker("other-node", "DNS=other");
+    createAsNode("worker", "own-address", "IP=10.0.0.7");
+    createAsNode("worker", "service-address", "IP=10.96.0.1");
+    createAsNode("worker", "other-node", "DNS=other");
     assertThat(SigningRequests.isSigned(get("own-address"))).isFalse();
 
     var _ =
@@ -222,16 +224,46 @@ class CertificateControllersTest {
                 .anyMatch(event -> event.text("message").orElse("").contains("Service range")));
   }
 
-  private static void createAsWorker(String name, String alternativeName) throws Exception {
-    byte[] request =
-        TestRequest.of("O=system:nodes,CN=system:node:worker", List.of(alternativeName));
+  @Test
+  void kubeletsGetNoCertificateForTheNameOfAServerThatIsDown() throws Exception {
+    var addresses = new ObjectKey("kube-system", "binnacle-server-addresses");
+    var configMaps = GroupVersionResource.core("configmaps");
+    var entry = Patch.merge(TestCluster.parse("data: {down: \"10.0.0.2\\nb.example.com\"}"));
+    ObjectValue published =
+        TestCluster.call(() -> cluster.client().patch(configMaps, addresses, "", entry));
+    assertThat(published.object("data").orElseThrow().names()).as("with this server").hasSize(2);
+    var _ =
+        cluster.create(
+            Nodes.RESOURCE,
+            """
+            metadata: {name: impostor}
+            status:
+              addresses:
+              - {type: InternalIP, address: 10.0.0.2}
+              - {type: InternalIP, address: 10.0.0.8}
+              - {type: InternalDNS, address: b.example.com}
+            """);
+
+    createAsNode("impostor", "server-ip", "IP=10.0.0.2");
+    createAsNode("impostor", "server-name", "DNS=b.example.com");
+    createAsNode("impostor", "node-ip", "IP=10.0.0.8");
+
+    eventually("it is signed", () -> SigningRequests.isSigned(get("node-ip")));
+    assertThat(get("server-ip").items("status", "conditions")).isEmpty();
+    assertThat(get("server-name").items("status", "conditions")).isEmpty();
+  }
+
+  private static void createAsNode(String node, String name, String alternativeName)
+      throws Exception {
+    String user = "system:node:" + node;
+    byte[] request = TestRequest.of("O=system:nodes,CN=" + user, List.of(alternativeName));
     LoopbackClient worker = new LoopbackClient(cluster.client());
     // The cluster has no Node authorizer, so the second group permits the request.
     Headers headers =
         new Headers(
             Map.of(
                 "content-type", List.of("application/json"),
-                "impersonate-user", List.of("system:node:worker"),
+                "impersonate-user", List.of(user),
                 "impersonate-group", List.of("system:nodes", "system:masters")));
     worker.setPipeline(raw -> cluster.handle(raw.withHeaders(headers)));
     var _ =

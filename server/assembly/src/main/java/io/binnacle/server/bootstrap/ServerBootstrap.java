@@ -7,6 +7,7 @@ import io.binnacle.apis.bootstrap.SystemObjectUpkeep;
 import io.binnacle.apis.bootstrap.SystemObjects;
 import io.binnacle.apis.networking.DefaultServiceCidr;
 import io.binnacle.cluster.presence.MasterLeases.Server;
+import io.binnacle.cluster.presence.ServerAddresses;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.ControllerManager;
 import io.binnacle.controllermanager.ServerControllerRunner;
@@ -86,6 +87,10 @@ public final class ServerBootstrap {
       hooks.markFinished(PostStartHook.LEGACY_TOKEN_TRACKING);
       reconciler.reconcile(new BuiltInApiServices(server.builtIn()));
       hooks.markFinished(PostStartHook.LOCAL_REGISTRATION_COMPLETE);
+      if (server.options().controllers().includes(ServerAddresses.READER)) {
+        reconciler.reconcile(
+            new ServerAddresses(storage.identity().node(), server.names().certificateNames()));
+      }
       for (BootstrapObjects wanted : server.extensions().bootstrapObjects()) {
         progress.enter("creating the objects of plugins");
         reconciler.reconcile(wanted);

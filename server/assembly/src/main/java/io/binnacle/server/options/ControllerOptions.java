@@ -2,6 +2,7 @@ package io.binnacle.server.options;
 
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Which controllers a server runs.
 ///
@@ -21,6 +22,12 @@ public record ControllerOptions(
 
   public boolean isEmpty() {
     return enabled.isEmpty() && byDefault.isEmpty();
+  }
+
+  /// Whether the configuration enables a controller, or it runs by default.
+  public boolean includes(String name) {
+    return Stream.concat(enabled.stream(), byDefault.stream())
+        .anyMatch(choice -> choice.name().equals(name));
   }
 
   public static ControllerOptions none() {

@@ -1,5 +1,5 @@
-/// Publishes the running API servers in the cluster: the endpoints of the Service `kubernetes` and
-/// the identity Leases.
+/// Publishes the running API servers in the cluster: the endpoints of the Service `kubernetes`, the
+/// identity Leases, and the servers' addresses.
 @NullMarked
 package io.binnacle.cluster.presence;
 
