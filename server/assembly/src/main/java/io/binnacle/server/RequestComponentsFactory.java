@@ -200,7 +200,8 @@ final class RequestComponentsFactory {
     server.background().start("openapi-cache", openApi::run);
     HealthcheckMetrics sliMetrics = new HealthcheckMetrics();
     HealthReporter health = new HealthReporter(healthChecks(), sliMetrics);
-    Supplier<String> authority = () -> address.get().getAuthority();
+    Supplier<String> authority =
+        () -> server.names().advertisedUrl(address.get().getPort()).getAuthority();
     return List.of(
         HealthAndMetricsRoutes.routes(health, server.metrics(), sliMetrics),
         new PathIndex(server.catalog(), aggregation::remoteApis, health),

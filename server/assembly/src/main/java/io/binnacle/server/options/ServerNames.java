@@ -15,9 +15,11 @@ import java.util.stream.Stream;
 /// The host names and addresses of the server. Immutable.
 public final class ServerNames {
   private final ServerOptions options;
+  private final AdvertisedAddress advertised;
 
   public ServerNames(ServerOptions options) {
     this.options = options;
+    this.advertised = AdvertisedAddress.of(options.bindAddress(), options.advertisedHost());
   }
 
   /// Returns the names and addresses to add to the serving certificate, besides those that every
@@ -91,6 +93,12 @@ public final class ServerNames {
     return url(host(), port);
   }
 
+  /// Returns the URL for documents that pods and other machines read. [#url(int)] has the loopback
+  /// address if the server listens on all interfaces.
+  public URI advertisedUrl(int port) {
+    return url(advertised.host(), port);
+  }
+
   public static URI url(String host, int port) {
     return URI.create("https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port);
   }
@@ -111,6 +119,6 @@ public final class ServerNames {
   }
 
   public AdvertisedAddress advertised() {
-    return AdvertisedAddress.of(options.bindAddress(), options.advertisedHost());
+    return advertised;
   }
 }
