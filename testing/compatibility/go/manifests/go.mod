@@ -20,5 +20,5 @@ require (
 	knative.dev/serving v0.51.0
 	sigs.k8s.io/descheduler v0.36.0
 	sigs.k8s.io/gateway-api v1.6.3
-	sigs.k8s.io/metrics-server v0.9.0
+	sigs.k8s.io/metrics-server v0.8.1
 )
