@@ -200,8 +200,12 @@ final class OutboundConnection implements AutoCloseable {
   }
 
   /// Signals the end of the output to the backend, beneath TLS. Reading remains possible.
-  void shutdownOutput() throws IOException {
-    tcp.shutdownOutput();
+  void shutdownOutput() {
+    try {
+      tcp.shutdownOutput();
+    } catch (IOException _) {
+      // The backend closed first, and TLS ended the output in response. Its last bytes remain.
+    }
   }
 
   /// Closes the socket beneath TLS: closing TLS would wait for a thread that is writing.

@@ -3,6 +3,7 @@ package io.binnacle.transport.outbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.kernel.exchange.ByteTunnel;
 import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -242,18 +243,7 @@ class PersistentProxyTest {
           client.out().write(client.in().read() + 1);
           return false;
         });
-    RawRequest request = request("GET", "");
-    RawRequest upgrading =
-        new RawRequest(
-            "GET",
-            "/x",
-            Query.none(),
-            new Headers(Map.of("connection", List.of("Upgrade"), "upgrade", List.of("echo"))),
-            request.body(),
-            request.remoteAddress(),
-            List.of(),
-            request.client());
-    Response.Upgrade upgraded = (Response.Upgrade) proxy.upgrade(upgrading, List.of(), there());
+    Response.Upgrade upgraded = upgrade();
     assertThat(upgraded.headers()).extracting(header -> header.value()).contains("echo");
     FutureTask<Boolean> input =
         new FutureTask<>(
@@ -266,5 +256,36 @@ class PersistentProxyTest {
     upgraded.tunnel().copyToClient(back);
     assertThat(back.toByteArray()).containsExactly(8);
     assertThat(input.get()).isTrue();
+  }
+
+  @Test
+  void theClientsInputMayEndAfterTheServerHasClosed() throws Exception {
+    server.answerBy(
+        (_, client) -> {
+          client.begin(101, "Connection: Upgrade\r\nUpgrade: echo\r\n");
+          client.out().write(8);
+          return false;
+        });
+    try (ByteTunnel tunnel = upgrade().tunnel()) {
+      ByteArrayOutputStream back = new ByteArrayOutputStream();
+      tunnel.copyToClient(back);
+      tunnel.copyFromClient(InputStream.nullInputStream());
+      assertThat(back.toByteArray()).containsExactly(8);
+    }
+  }
+
+  private Response.Upgrade upgrade() throws Exception {
+    RawRequest request = request("GET", "");
+    RawRequest upgrading =
+        new RawRequest(
+            "GET",
+            "/x",
+            Query.none(),
+            new Headers(Map.of("connection", List.of("Upgrade"), "upgrade", List.of("echo"))),
+            request.body(),
+            request.remoteAddress(),
+            List.of(),
+            request.client());
+    return (Response.Upgrade) proxy.upgrade(upgrading, List.of(), there());
   }
 }
