@@ -41,6 +41,11 @@ var conditionalExemptions = []struct {
 		regexp.MustCompile(`^(StatefulSet web .status|ControllerRevision )`),
 		"StatefulSet", func(text string) bool { return strings.Contains(text, `"deletionTimestamp"`) },
 	},
+	// Binnacle does not check the new owners of a cluster-scoped object that is being deleted.
+	{
+		regexp.MustCompile(`^PriorityClass \S+ Event OwnerRefInvalidNamespace: Binnacle has nothing`),
+		"PriorityClass", func(text string) bool { return strings.Contains(text, `"deletionTimestamp"`) },
+	},
 	// After a failed sync, a budget keeps these fields from whichever moment the last successful sync saw.
 	{
 		regexp.MustCompile(`^PodDisruptionBudget \S+ .status\S*(Healthy|expectedPods|observedGeneration):`),

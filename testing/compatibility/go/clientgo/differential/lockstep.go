@@ -45,6 +45,11 @@ func (o outcome) signature() string {
 	return o.differences[0].signature()
 }
 
+// reference returns the state of the Kubernetes cluster at the difference.
+func (o outcome) reference() snapshot {
+	return o.references[len(o.references)-1]
+}
+
 // concerns reports whether another difference is about the same object as one of the outcome's.
 func (o outcome) concerns(other difference) bool {
 	return slices.ContainsFunc(o.differences, func(d difference) bool { return d.kind == other.kind && d.name == other.name })

@@ -51,6 +51,10 @@ func (s snapshot) ofKind(kindName string) []canonicalObject {
 	return slices.DeleteFunc(slices.Clone(s.objects), func(o canonicalObject) bool { return o.kind != kindName })
 }
 
+func (s snapshot) has(kindName string, matches func(object) bool) bool {
+	return slices.ContainsFunc(s.ofKind(kindName), func(o canonicalObject) bool { return matches(o.actual) })
+}
+
 func eventOf(o object) event {
 	return event{
 		Kind:      get[string](o, "involvedObject", "kind"),

@@ -12,6 +12,8 @@ const (
 	same verdict = "same"
 	// kubernetesVaries means that Kubernetes itself has more than one result: pods tie, or its controllers race.
 	kubernetesVaries verdict = "Kubernetes varies"
+	// documented means that one of the divergences explains the difference.
+	documented verdict = "documented"
 	// rare means that most repetitions did not show the difference: a race in either cluster, or in this program.
 	rare      verdict = "rare"
 	different verdict = "DIFFERENT"
@@ -28,6 +30,9 @@ func (p *pair) judge(s scenario) (verdict, outcome) {
 	last := len(first.references) - 1
 	if isDaemonSetTie(first) {
 		return kubernetesVaries, first
+	}
+	if isDocumented(first) {
+		return documented, first
 	}
 	recurrences := 0
 	for range repeats {
@@ -51,7 +56,7 @@ var placement = regexp.MustCompile(`\$NS-[abc]\b|,"topology.kubernetes.io/zone":
 // isDaemonSetTie reports whether a rollout has only reached other nodes. Repetitions seldom reveal this tie, because
 // Kubernetes takes the nodes in the order of a small Go map, which is mostly the same.
 func isDaemonSetTie(first outcome) bool {
-	reference := first.references[len(first.references)-1]
+	reference := first.reference()
 	withoutPlacement := func(o canonicalObject) string { return placement.ReplaceAllString(o.text, "") }
 	ours, theirs := subtract(first.subject.objects, reference.objects, withoutPlacement)
 	return len(reference.ofKind("DaemonSet")) > 0 && len(ours)+len(theirs) == 0 && first.differences[0].kind == "Pod"

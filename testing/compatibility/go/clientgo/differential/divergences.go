@@ -1,0 +1,60 @@
+package main
+
+import (
+	"slices"
+	"strings"
+)
+
+// divergences recognize the differences in docs/reference/differences.md after which the clusters run other pods. An
+// exemption would not do, because every later step would differ too.
+var divergences = []func(outcome) bool{
+	isRecreateAfterRelabeling,
+	isZoneOfEphemeralVolume,
+	isVictimAmongUnstartedPods,
+}
+
+func isDocumented(first outcome) bool {
+	return slices.ContainsFunc(divergences, func(recognizes func(outcome) bool) bool { return recognizes(first) })
+}
+
+// isRecreateAfterRelabeling: Kubernetes does not notice that the last old pod has left the Deployment, and stalls.
+func isRecreateAfterRelabeling(first outcome) bool {
+	reference := first.reference()
+	return first.differences[0].kind == "Deployment" &&
+		reference.has("Deployment", func(o object) bool {
+			return get[string](o, "spec", "strategy", "type") == "Recreate" && get[any](o, "status", "replicas") == nil
+		}) &&
+		reference.has("Pod", func(o object) bool { return len(get[[]any](o, "metadata", "ownerReferences")) == 0 })
+}
+
+// isZoneOfEphemeralVolume: kube-scheduler ignores the zone label of an ephemeral volume's PersistentVolume.
+func isZoneOfEphemeralVolume(first outcome) bool {
+	d := first.differences[0]
+	return d.kind == "Pod" && first.reference().has("PersistentVolume", func(o object) bool {
+		return get[string](o, "spec", "claimRef", "name") == d.name+"-scratch" &&
+			get[string](o, "metadata", "labels", "topology.kubernetes.io/zone") != ""
+	})
+}
+
+// isVictimAmongUnstartedPods: pods without a start time tie, and each scheduler preempts another one.
+func isVictimAmongUnstartedPods(first outcome) bool {
+	var ours, theirs []int
+	for _, pod := range first.reference().ofKind("Pod") {
+		i := slices.IndexFunc(first.differences, func(d difference) bool {
+			return d.name == pod.alias && strings.HasSuffix(d.path, "[DisruptionTarget]")
+		})
+		if i < 0 {
+			continue
+		}
+		if get[any](pod.actual, "status", "startTime") != nil {
+			return false
+		}
+		priority := int(get[float64](pod.actual, "spec", "priority"))
+		if first.differences[i].subject == absent {
+			theirs = append(theirs, priority)
+		} else {
+			ours = append(ours, priority)
+		}
+	}
+	return len(ours) > 0 && len(theirs) > 0 && slices.Max(ours) == slices.Max(theirs)
+}
