@@ -55,22 +55,14 @@ configure() {
   echo "nameserver $name_server" > /etc/resolv.conf
   printf '127.0.0.1 localhost\n%s %s\n' "$address" "$name" > /etc/hosts
   echo 1 > /proc/sys/net/ipv4/ip_forward
-  mkdir -p /etc/containerd /etc/cni/net.d /etc/kubernetes/manifests
+  mkdir -p /etc/containerd /etc/kubernetes/manifests
   cat > /etc/containerd/config.toml << TOML
 version = 2
 [plugins."io.containerd.grpc.v1.cri"]
 sandbox_image = "$(kubeadm config images list --kubernetes-version "$(kubeadm version --output short)" | grep /pause:)"
 restrict_oom_score_adj = true
 disable_apparmor = true
-cni.conf_template = "/etc/cni/template.json"
 TOML
-  # containerd fills in the Node's pod CIDR, so no pod starts unless the control plane allocates one.
-  cat > /etc/cni/template.json << 'JSON'
-{"cniVersion": "1.0.0", "name": "pods", "plugins": [
-  {"type": "bridge", "bridge": "cni0", "isDefaultGateway": true, "hairpinMode": true,
-   "ipam": {"type": "host-local", "subnet": "{{.PodCIDR}}"}},
-  {"type": "portmap", "capabilities": {"portMappings": true}}]}
-JSON
 }
 
 mount --make-rprivate /

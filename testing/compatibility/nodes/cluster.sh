@@ -11,6 +11,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 # The addresses of examples/load-balancer.
 declare -A ADDRESSES=([a]=10.0.0.1 [b]=10.0.0.2 [c]=10.0.0.3 [node-1]=10.0.0.11 [node-2]=10.0.0.12 [balancer]=10.0.0.100)
 NODES=(node-1 node-2)
+GUIDE=$(dirname "${BASH_SOURCE[0]}")/../../../docs/guides/real-nodes.md
 IMAGES=("$CACHE"/cluster/images/*.tar)
 read -ra BINNACLE_COMMAND <<< "$BINNACLE"
 export TMPDIR=$PWD/tmp KUBECONFIG=$PWD/admin.kubeconfig HOME=$PWD
@@ -92,8 +93,22 @@ use_endpoint() {
   await kubectl get --raw /readyz
 }
 
+pod_cidr() {
+  kubectl get "node/$1" --output 'jsonpath={.spec.podCIDR}'
+}
+
+# set_up_pod_network NODE OTHER_NODE: runs the guide's commands on a node, and gives the servers a route to its pods.
+set_up_pod_network() {
+  local pods commands
+  pods=$(pod_cidr "$1")
+  commands=$(sed --quiet '/^    mkdir -p \/etc\/cni/,/MASQUERADE/s/^    //p' "$GUIDE" |
+    sed "s|OTHER_PODS|$(pod_cidr "$2")|; s|OTHER_IP|${ADDRESSES[$2]}|; s|PODS|$pods|")
+  on_node "$1" sh -e -c "${commands:?not found in $GUIDE}"
+  ip route add "$pods" via "${ADDRESSES[$1]}"
+}
+
 join_nodes() {
-  local name join cidr
+  local name join
   # kube-proxy is privileged, and without this setting it would resize the machine's connection tracking table.
   await kubectl get configmap kube-proxy --namespace kube-system
   [[ $(kubectl get configmap kube-proxy --namespace kube-system --output 'jsonpath={.data.config\.conf}') =~ maxPerCore\"?:\ ?0 ]] ||
@@ -106,12 +121,9 @@ join_nodes() {
     on_node "$name" sh -c "$join --ignore-preflight-errors SystemVerification" > "$name/log/kubeadm.log" 2>&1 ||
       fail "kubeadm join failed on $name: $(cat "$name/log/kubeadm.log")"
   done
-  # What a network plugin does.
-  for name in "${NODES[@]}"; do
-    kubectl wait "node/$name" --for 'jsonpath={.spec.podCIDR}' --timeout 1m
-    cidr=$(kubectl get "node/$name" --output 'jsonpath={.spec.podCIDR}')
-    ip route add "$cidr" via "${ADDRESSES[$name]}"
-  done
+  kubectl wait "${NODES[@]/#/node/}" --for 'jsonpath={.spec.podCIDR}' --timeout 1m
+  set_up_pod_network node-1 node-2
+  set_up_pod_network node-2 node-1
   kubectl wait nodes --all --for condition=Ready --timeout 5m
   kubectl rollout status --namespace kube-system daemonset/kube-proxy --timeout 5m
   kubectl rollout status --namespace kube-system deployment/coredns --timeout 5m

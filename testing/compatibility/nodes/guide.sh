@@ -9,6 +9,8 @@ expect "only the real nodes exist" "node-1 node-2" "$(fields nodes .metadata.nam
 expect "each node has a pod CIDR" "10.244.0.0/24 10.244.1.0/24" "$(fields nodes .spec.podCIDR)"
 expect "the Service kubernetes has the default route's address" "${ADDRESSES[a]}" \
   "$(fields endpointslices '.endpoints[*].addresses[*]')"
+expect "OIDC discovery has an address that pods can reach" "https://${ADDRESSES[a]}:6443/openid/v1/jwks" \
+  "$(kubectl get --raw /.well-known/openid-configuration | grep --only-matching 'https://[^"]*/jwks')"
 for node in "${NODES[@]}"; do
   await serves_signed_certificate "$node"
 done

@@ -3,9 +3,10 @@
 #
 # Usage: prepare.sh CACHE cluster
 #        prepare.sh CACHE specs KUBERNETES_SOURCES
+#        prepare.sh CACHE operators
 #
-# "cluster" builds what every cluster needs. "specs" then adds stand-ins for the images of the Conformance specs. The Go
-# programs must be on the PATH.
+# "cluster" builds what every cluster needs. "specs" then adds stand-ins for the images of the Conformance specs, and
+# "operators" adds the images for operators.sh. The Go programs must be on the PATH.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 cache=$(realpath --canonicalize-missing "$1") group=$2
@@ -160,9 +161,19 @@ prepare_specs() {
   image $TEST_IMAGES/nonewprivs:1.4 '"Cmd": ["nnp"]'
 }
 
+prepare_operators() {
+  local program
+  for program in "${programs[@]}"; do
+    from "$cache/cluster/busybox" "$program"
+    add "$program"
+    image "registry.test/$program:1" "\"Entrypoint\": [\"$program\"], \"User\": \"65532\""
+  done
+}
+
 case $group in
   cluster) programs=(kubeadm kube-proxy coredns) ;;
   specs) programs=(agnhost coredns etcd sample-apiserver nonewprivs) ;;
+  operators) programs=(cert-manager-{controller,webhook,cainjector} metrics-server operator) ;;
   *) echo "unknown group of images: $group" >&2; exit 2 ;;
 esac
 out=$cache/$group

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 
@@ -10,105 +9,14 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/conversion"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/webhook"
-	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+
+	"compatibility/newest/harbor"
 )
-
-const harbor = "harbor.example.com"
-
-// Boat is a custom kind as its version v1 has it, in which it is stored.
-type Boat struct {
-	metav1.TypeMeta   `json:",inline"`
-	metav1.ObjectMeta `json:"metadata,omitempty"`
-	Spec              BoatSpec `json:"spec,omitempty"`
-}
-
-type BoatSpec struct {
-	Name string `json:"name,omitempty"`
-	Crew int64  `json:"crew,omitempty"`
-}
-
-// OldBoat is the same kind in its version v1beta1, which calls the name a title.
-type OldBoat struct {
-	metav1.TypeMeta   `json:",inline"`
-	metav1.ObjectMeta `json:"metadata,omitempty"`
-	Spec              OldBoatSpec `json:"spec,omitempty"`
-}
-
-type OldBoatSpec struct {
-	Title string `json:"title,omitempty"`
-	Crew  int64  `json:"crew,omitempty"`
-}
-
-func (b *Boat) DeepCopyObject() runtime.Object {
-	return &Boat{TypeMeta: b.TypeMeta, ObjectMeta: *b.ObjectMeta.DeepCopy(), Spec: b.Spec}
-}
-
-func (b *OldBoat) DeepCopyObject() runtime.Object {
-	return &OldBoat{TypeMeta: b.TypeMeta, ObjectMeta: *b.ObjectMeta.DeepCopy(), Spec: b.Spec}
-}
-
-func (b *Boat) Hub() {}
-
-func (b *OldBoat) ConvertTo(hub conversion.Hub) error {
-	boat := hub.(*Boat)
-	boat.ObjectMeta = b.ObjectMeta
-	boat.Spec = BoatSpec{Name: b.Spec.Title, Crew: b.Spec.Crew}
-	return nil
-}
-
-func (b *OldBoat) ConvertFrom(hub conversion.Hub) error {
-	boat := hub.(*Boat)
-	b.ObjectMeta = boat.ObjectMeta
-	b.Spec = OldBoatSpec{Title: boat.Spec.Name, Crew: boat.Spec.Crew}
-	return nil
-}
-
-// harborMaster gives boats a crew, and refuses those without a name and the deletion of manned ones.
-type harborMaster struct{}
-
-func (harborMaster) Default(_ context.Context, boat *Boat) error {
-	if boat.Spec.Crew == 0 {
-		boat.Spec.Crew = 2
-	}
-	return nil
-}
-
-func (harborMaster) ValidateCreate(_ context.Context, boat *Boat) (admission.Warnings, error) {
-	if boat.Spec.Name == "" {
-		return nil, errors.New("a boat needs a name")
-	}
-	return nil, nil
-}
-
-func (m harborMaster) ValidateUpdate(ctx context.Context, _, boat *Boat) (admission.Warnings, error) {
-	return m.ValidateCreate(ctx, boat)
-}
-
-func (harborMaster) ValidateDelete(_ context.Context, boat *Boat) (admission.Warnings, error) {
-	if boat.Spec.Crew > 0 {
-		return nil, errors.New("the crew is on board")
-	}
-	return nil, nil
-}
-
-func boatScheme() *runtime.Scheme {
-	boats := runtime.NewScheme()
-	v1 := schema.GroupVersion{Group: harbor, Version: "v1"}
-	v1beta1 := schema.GroupVersion{Group: harbor, Version: "v1beta1"}
-	boats.AddKnownTypeWithName(v1.WithKind("Boat"), &Boat{})
-	boats.AddKnownTypeWithName(v1beta1.WithKind("Boat"), &OldBoat{})
-	metav1.AddToGroupVersion(boats, v1)
-	metav1.AddToGroupVersion(boats, v1beta1)
-	return boats
-}
 
 func boatDefinition() *apiextensionsv1.CustomResourceDefinition {
 	version := func(name, title string, storage bool) apiextensionsv1.CustomResourceDefinitionVersion {
@@ -121,9 +29,9 @@ func boatDefinition() *apiextensionsv1.CustomResourceDefinition {
 			}}}
 	}
 	return &apiextensionsv1.CustomResourceDefinition{
-		ObjectMeta: metav1.ObjectMeta{Name: "boats." + harbor},
+		ObjectMeta: metav1.ObjectMeta{Name: "boats." + harbor.Group},
 		Spec: apiextensionsv1.CustomResourceDefinitionSpec{
-			Group: harbor, Scope: apiextensionsv1.NamespaceScoped,
+			Group: harbor.Group, Scope: apiextensionsv1.NamespaceScoped,
 			Names: apiextensionsv1.CustomResourceDefinitionNames{
 				Plural: "boats", Singular: "boat", Kind: "Boat", ListKind: "BoatList"},
 			Versions: []apiextensionsv1.CustomResourceDefinitionVersion{
@@ -141,20 +49,20 @@ func boatWebhooks() envtest.WebhookInstallOptions {
 	}
 	rules := []admissionv1.RuleWithOperations{{
 		Operations: []admissionv1.OperationType{admissionv1.OperationAll},
-		Rule:       admissionv1.Rule{APIGroups: []string{harbor}, APIVersions: []string{"v1"}, Resources: []string{"boats"}},
+		Rule:       admissionv1.Rule{APIGroups: []string{harbor.Group}, APIVersions: []string{"v1"}, Resources: []string{"boats"}},
 	}}
 	return envtest.WebhookInstallOptions{
 		MutatingWebhooks: []*admissionv1.MutatingWebhookConfiguration{{
 			ObjectMeta: metav1.ObjectMeta{Name: "harbor"},
 			Webhooks: []admissionv1.MutatingWebhook{{
-				Name: "default." + harbor, ClientConfig: at("default"), Rules: rules, SideEffects: &none,
+				Name: "default." + harbor.Group, ClientConfig: at("default"), Rules: rules, SideEffects: &none,
 				AdmissionReviewVersions: []string{"v1"},
 			}},
 		}},
 		ValidatingWebhooks: []*admissionv1.ValidatingWebhookConfiguration{{
 			ObjectMeta: metav1.ObjectMeta{Name: "harbor"},
 			Webhooks: []admissionv1.ValidatingWebhook{{
-				Name: "validate." + harbor, ClientConfig: at("validate"), Rules: rules, SideEffects: &none,
+				Name: "validate." + harbor.Group, ClientConfig: at("validate"), Rules: rules, SideEffects: &none,
 				AdmissionReviewVersions: []string{"v1"},
 			}},
 		}},
@@ -163,7 +71,7 @@ func boatWebhooks() envtest.WebhookInstallOptions {
 
 // webhooks has a webhook server default, validate and convert a custom kind.
 func webhooks(ctx context.Context, e environment) (result error) {
-	boats := boatScheme()
+	boats := harbor.Scheme()
 	install := boatWebhooks()
 	if err := install.PrepWithoutInstalling(); err != nil {
 		return err
@@ -177,9 +85,9 @@ func webhooks(ctx context.Context, e environment) (result error) {
 			Host: install.LocalServingHost, Port: install.LocalServingPort, CertDir: install.LocalServingCertDir})
 	}
 	register := func(manager manager.Manager) error {
-		return ctrl.NewWebhookManagedBy(manager, &Boat{}).
-			WithDefaulter(harborMaster{}).WithDefaulterCustomPath("/default").
-			WithValidator(harborMaster{}).WithValidatorCustomPath("/validate").
+		return ctrl.NewWebhookManagedBy(manager, &harbor.Boat{}).
+			WithDefaulter(harbor.Master{}).WithDefaulterCustomPath("/default").
+			WithValidator(harbor.Master{}).WithValidatorCustomPath("/validate").
 			Complete()
 	}
 	return e.manage(ctx, serve, register, func(ctx context.Context, manager manager.Manager) (result error) {
@@ -216,22 +124,22 @@ func (e environment) sail(ctx context.Context, boats client.Client) error {
 	meta := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: e.namespace, Name: name} }
 	// The configurations are in force a moment after they were created.
 	if err := eventually(ctx, func() error {
-		err := boats.Create(ctx, &Boat{ObjectMeta: meta("nameless")}, client.DryRunAll)
+		err := boats.Create(ctx, &harbor.Boat{ObjectMeta: meta("nameless")}, client.DryRunAll)
 		return refused(err, "a boat needs a name")
 	}); err != nil {
 		return err
 	}
-	old := &OldBoat{ObjectMeta: meta("ann"), Spec: OldBoatSpec{Title: "Ann"}}
+	old := &harbor.OldBoat{ObjectMeta: meta("ann"), Spec: harbor.OldBoatSpec{Title: "Ann"}}
 	if err := boats.Create(ctx, old); err != nil {
 		return err
 	}
-	boat := &Boat{}
+	boat := &harbor.Boat{}
 	if err := boats.Get(ctx, e.key("ann"), boat); err != nil {
 		return err
 	}
 	if err := first(
-		expect(old.Spec == OldBoatSpec{Title: "Ann", Crew: 2}, "created: %+v", old.Spec),
-		expect(boat.Spec == BoatSpec{Name: "Ann", Crew: 2}, "stored: %+v", boat.Spec),
+		expect(old.Spec == harbor.OldBoatSpec{Title: "Ann", Crew: 2}, "created: %+v", old.Spec),
+		expect(boat.Spec == harbor.BoatSpec{Name: "Ann", Crew: 2}, "stored: %+v", boat.Spec),
 		refused(boats.Delete(ctx, old), "the crew is on board"),
 	); err != nil {
 		return err
@@ -240,13 +148,13 @@ func (e environment) sail(ctx context.Context, boats client.Client) error {
 	if err := refused(boats.Update(ctx, boat), "a boat needs a name"); err != nil {
 		return err
 	}
-	boat.Spec = BoatSpec{Name: "Bea", Crew: -1}
+	boat.Spec = harbor.BoatSpec{Name: "Bea", Crew: -1}
 	return first(boats.Update(ctx, boat), boats.Delete(ctx, boat))
 }
 
 // refused is an error unless the validating webhook was the one that refused, and said why.
 func refused(err error, why string) error {
-	if apierrors.IsForbidden(err) && strings.Contains(err.Error(), "\"validate."+harbor+"\" denied the request: "+why) {
+	if apierrors.IsForbidden(err) && strings.Contains(err.Error(), "\"validate."+harbor.Group+"\" denied the request: "+why) {
 		return nil
 	}
 	return fmt.Errorf("not refused by the webhook because %s: %v", why, err)

@@ -87,6 +87,23 @@ public final class GoProgram {
       new GoProgram(
           "sample-apiserver", "controlplane", "k8s.io/sample-apiserver", "k8s.io/client-go");
 
+  /// Programs that run in pods on real nodes.
+  static final GoProgram CERT_MANAGER_CONTROLLER = ofCertManager("controller");
+
+  static final GoProgram CERT_MANAGER_WEBHOOK = ofCertManager("webhook");
+
+  static final GoProgram CERT_MANAGER_CA_INJECTOR = ofCertManager("cainjector");
+
+  static final GoProgram METRICS_SERVER =
+      new GoProgram(
+          "metrics-server",
+          "metrics-server",
+          "sigs.k8s.io/metrics-server/cmd/metrics-server",
+          "k8s.io/client-go");
+
+  static final GoProgram OPERATOR =
+      new GoProgram("operator", "newest", "./operator", "k8s.io/client-go");
+
   /// What envtest starts unless it is told otherwise.
   static final GoProgram API_SERVER = ofControlPlane("kube-apiserver");
 
@@ -179,6 +196,11 @@ public final class GoProgram {
     return new GoProgram(name, "controlplane", sources, "k8s.io/client-go");
   }
 
+  private static GoProgram ofCertManager(String name) {
+    String sources = "github.com/cert-manager/cert-manager/cmd/" + name;
+    return new GoProgram("cert-manager-" + name, "cert-manager", sources, NO_LIBRARY);
+  }
+
   private static GoProgram ofEtcd(String name, String sources) {
     return new GoProgram(name, "etcd", sources, NO_LIBRARY);
   }
@@ -215,8 +237,17 @@ public final class GoProgram {
 
   /// The folder with the program's sources. Test suites are run there, beside their data.
   Path sourceFolder() throws Exception {
+    return listed("{{.Dir}}");
+  }
+
+  /// The root folder of the Go module that has the program's sources.
+  Path sourceRoot() throws Exception {
+    return listed("{{.Module.Dir}}");
+  }
+
+  private Path listed(String template) throws Exception {
     GO.require();
-    List<String> command = List.of("go", "list", "-f", "{{.Dir}}", sources);
+    List<String> command = List.of("go", "list", "-f", template, sources);
     ProcessResult ended = ProcessResult.of(command, moduleFolder(), Map.of(), "", BUILT_WITHIN);
     assertThat(ended.status()).as("%s: %s", command, ended.err()).isZero();
     return Path.of(ended.out().strip());

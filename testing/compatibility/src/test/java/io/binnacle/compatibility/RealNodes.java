@@ -35,6 +35,15 @@ final class RealNodes {
           GoProgram.SAMPLE_API_SERVER,
           GoProgram.ETCD);
 
+  private static final List<GoProgram> FOR_OPERATORS =
+      List.of(
+          GoProgram.HELM,
+          GoProgram.CERT_MANAGER_CONTROLLER,
+          GoProgram.CERT_MANAGER_WEBHOOK,
+          GoProgram.CERT_MANAGER_CA_INJECTOR,
+          GoProgram.METRICS_SERVER,
+          GoProgram.OPERATOR);
+
   private final Path directory;
   private final String path;
 
@@ -49,18 +58,28 @@ final class RealNodes {
   ///
   /// @param directory an empty directory for the state and logs of one cluster
   static RealNodes prepare(Path directory) throws Exception {
-    RealNodes nodes = new RealNodes(directory, FOR_CLUSTERS);
-    nodes.runHelper("prepare.sh", CACHE.toString(), "cluster");
-    return nodes;
+    return prepareWith(List.of(), directory);
   }
 
   /// Like [#prepare], and also builds the Conformance specs and their images.
   static RealNodes prepareForSpecs(Path directory) throws Exception {
+    RealNodes nodes = prepareWith(FOR_SPECS, directory);
+    nodes.runHelper(
+        "prepare.sh", CACHE.toString(), "specs", GoProgram.AGNHOST.sourceRoot().toString());
+    return nodes;
+  }
+
+  /// Like [#prepare], and also builds Helm and the images for `operators.sh`.
+  static RealNodes prepareForOperators(Path directory) throws Exception {
+    RealNodes nodes = prepareWith(FOR_OPERATORS, directory);
+    nodes.runHelper("prepare.sh", CACHE.toString(), "operators");
+    return nodes;
+  }
+
+  private static RealNodes prepareWith(List<GoProgram> programs, Path directory) throws Exception {
     RealNodes nodes =
-        new RealNodes(directory, Stream.concat(FOR_CLUSTERS.stream(), FOR_SPECS.stream()).toList());
-    Path kubernetes = GoProgram.AGNHOST.sourceFolder().resolve("../../..").normalize();
+        new RealNodes(directory, Stream.concat(FOR_CLUSTERS.stream(), programs.stream()).toList());
     nodes.runHelper("prepare.sh", CACHE.toString(), "cluster");
-    nodes.runHelper("prepare.sh", CACHE.toString(), "specs", kubernetes.toString());
     return nodes;
   }
 

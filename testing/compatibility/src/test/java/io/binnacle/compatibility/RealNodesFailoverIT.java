@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Real nodes and their pods survive the loss of the leader and a rolling restart. The checks are
-/// in `nodes/failover.sh`.
+/// Real nodes and their pods survive the loss of the leader, a rolling restart and a CA rotation.
+/// The checks are in `nodes/failover.sh`.
 @Tag(Tier.LONG)
 @Tag(Suite.REAL_NODES)
 class RealNodesFailoverIT {
