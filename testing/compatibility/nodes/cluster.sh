@@ -121,6 +121,10 @@ join_nodes() {
     on_node "$name" sh -c "$join --ignore-preflight-errors SystemVerification" > "$name/log/kubeadm.log" 2>&1 ||
       fail "kubeadm join failed on $name: $(cat "$name/log/kubeadm.log")"
   done
+  # kubeadm join may return before the kubelet has registered its Node.
+  for name in "${NODES[@]}"; do
+    kubectl wait "node/$name" --for create --timeout 1m
+  done
   kubectl wait "${NODES[@]/#/node/}" --for 'jsonpath={.spec.podCIDR}' --timeout 1m
   set_up_pod_network node-1 node-2
   set_up_pod_network node-2 node-1
