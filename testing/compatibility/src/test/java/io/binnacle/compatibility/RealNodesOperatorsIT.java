@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/// cert-manager, an operator with webhooks, and metrics-server run in pods on real nodes. The checks
-/// are in `nodes/operators.sh`.
+/// cert-manager, an operator with webhooks, and metrics-server run in pods on real nodes. The
+/// checks are in `nodes/operators.sh`.
 @Tag(Tier.LONG)
 @Tag(Suite.REAL_NODES)
 class RealNodesOperatorsIT {
