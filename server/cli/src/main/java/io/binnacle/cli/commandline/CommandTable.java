@@ -8,7 +8,6 @@ import io.binnacle.cli.command.server.DevCommand;
 import io.binnacle.cli.command.server.PluginsCommand;
 import io.binnacle.cli.command.server.ServerCommand;
 import io.binnacle.cli.command.server.ServerStarter;
-import io.binnacle.cli.envtest.assets.EnvtestAssetsCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -33,7 +32,8 @@ final class CommandTable {
     all.addAll(DataCommandTable.backups());
     all.addAll(DataCommandTable.moves());
     all.add(config());
-    all.addAll(tools());
+    all.add(plugins());
+    all.addAll(EnvtestCommandTable.commands());
     all.add(
         CommandDefinition.withoutSettings(
                 "version",
@@ -79,25 +79,17 @@ final class CommandTable {
                     + " --ca-hash HASH"));
   }
 
-  private static List<CommandDefinition> tools() {
-    return List.of(
-        command(
-                "plugins",
-                "List the plugins and their extensions. Shows each plugin's version and source,"
-                    + " which extensions are active, and which plugins failed to load.",
-                CommandSettings.PLUGINS,
-                (configuration, _, environment) -> PluginsCommand.run(configuration, environment))
-            .withExample("List the plugins", "binnacle plugins")
-            .withExample(
-                "Load plugins from another directory",
-                "binnacle plugins --plugins-dir /opt/binnacle/plugins"),
-        command(
-                "envtest-assets",
-                "Create a KUBEBUILDER_ASSETS directory that makes envtest run Binnacle.",
-                CommandSettings.NONE,
-                EnvtestAssetsCommand::run,
-                EnvtestAssetsCommand.FOLDER)
-            .withExample("Write the assets to bin/envtest", "binnacle envtest-assets bin/envtest"));
+  private static CommandDefinition plugins() {
+    return command(
+            "plugins",
+            "List the plugins and their extensions. Shows each plugin's version and source,"
+                + " which extensions are active, and which plugins failed to load.",
+            CommandSettings.PLUGINS,
+            (configuration, _, environment) -> PluginsCommand.run(configuration, environment))
+        .withExample("List the plugins", "binnacle plugins")
+        .withExample(
+            "Load plugins from another directory",
+            "binnacle plugins --plugins-dir /opt/binnacle/plugins");
   }
 
   private static CommandDefinition config() {
