@@ -15,6 +15,8 @@ import java.util.Map;
 /// @param port the kubelet port; 0 picks free ports
 /// @param yieldToRealNodes whether `hollow-0`, `hollow-1` and so on stop running pods when a real
 ///   kubelet registers; true for the default node of `dev`
+/// @param requireReferences whether Pods wait for the ConfigMaps, Secrets and keys that they refer
+///   to, and run the commands that the simulated shell knows; true in new `dev` clusters
 public record HollowNodesSettings(
     @Default("0") int count,
     Map<String, String> labels,
@@ -23,7 +25,8 @@ public record HollowNodesSettings(
     @Default("10.128.0.0/9") String podCidr,
     @Default("127.0.0.1") String address,
     @Default("0") int port,
-    @Default("false") boolean yieldToRealNodes) {
+    @Default("false") boolean yieldToRealNodes,
+    @Default("false") boolean requireReferences) {
   public HollowNodesSettings {
     labels = Map.copyOf(labels);
     zones = List.copyOf(zones);
