@@ -88,7 +88,9 @@ final class Rollout {
           "unexpected deployment strategy type: " + spec.strategy());
     }
     ObjectValue updated = new RolloutStatus(replicaSets, now).withCountsAndConditions(deployment);
-    if (RolloutStatus.isComplete(updated)) {
+    // Without replicas, the status is complete while old pods terminate. Recreate finds those pods
+    // through their ReplicaSets.
+    if (RolloutStatus.isComplete(updated) && (spec.isRollingUpdate() || !hasOldPods())) {
       control.deleteOldReplicaSets(replicaSets.old());
     }
     control.writeStatus(updated);

@@ -222,6 +222,19 @@ class DeploymentControllerTest {
   }
 
   @Test
+  void recreateKeepsAnOldReplicaSetWhileItsPodTerminates() {
+    var _ = create("v1", 1, "strategy: {type: Recreate}\nrevisionHistoryLimit: 0");
+    awaitRollout("v1", 1);
+    String pod = ObjectMeta.name(cluster.list(Pods.RESOURCE).getFirst());
+    var _ = cluster.patch(Pods.RESOURCE, pod, "", "metadata: {finalizers: [example.com/wait]}");
+    var _ = cluster.patch(DEPLOYMENTS, "web", "", "spec: {replicas: 0}");
+    setImage("v2");
+    remains("the old ReplicaSet", () -> replicaSet("v1").isPresent());
+    var _ = cluster.patch(Pods.RESOURCE, pod, "", "metadata: {finalizers: null}");
+    eventually("the old ReplicaSet is deleted", () -> replicaSet("v1").isEmpty());
+  }
+
+  @Test
   void keepsAsManyOldReplicaSetsAsTheHistoryMayHave() {
     var _ = create("v1", 1, "revisionHistoryLimit: 1");
     for (String image : List.of("v1", "v2", "v3")) {
