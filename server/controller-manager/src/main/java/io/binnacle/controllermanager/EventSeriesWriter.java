@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 
@@ -38,13 +37,15 @@ final class EventSeriesWriter {
   private static final String ELLIPSIS = " ...";
 
   private final String server;
+  private final EventNames names;
   private final Map<ActionEvent, Series> recent = new LruMap<>(MAX_REMEMBERED);
 
   private record Series(ObjectKey key, int count, Instant observed, Instant written) {}
 
   /// @param server identifies this server in `reportingInstance`
-  EventSeriesWriter(String server) {
+  EventSeriesWriter(String server, EventNames names) {
     this.server = server;
+    this.names = names;
   }
 
   void write(ControllerClient client, ActionEvent event, Instant time) throws ApiFailure {
@@ -66,9 +67,7 @@ final class EventSeriesWriter {
                 .text("metadata", "namespace")
                 .filter(namespace -> !namespace.isEmpty())
                 .orElse("default"),
-            EventWriter.nameOf(
-                event.regarding().text("metadata", "name").orElse(""),
-                ChronoUnit.NANOS.between(Instant.EPOCH, time)));
+            names.next(event.regarding().text("metadata", "name").orElse(""), time));
     var _ = client.create(EVENTS, key.namespace(), objectOf(event, key, time));
     recent.put(identity, new Series(key, 1, time, time));
   }

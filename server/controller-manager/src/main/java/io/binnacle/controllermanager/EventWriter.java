@@ -1,7 +1,6 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.apimachinery.cache.LruMap;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.controllermanager.EventRecorder.Occurrence;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.SpiException;
@@ -20,7 +19,6 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.UUID;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
@@ -63,6 +61,7 @@ final class EventWriter {
   private final Map<SimilarEvents, SimilarCount> similar = new LruMap<>(MAX_REMEMBERED);
   private final Map<EventSubject, Budget> budgets = new LruMap<>(MAX_REMEMBERED);
 
+  private final EventNames names = new EventNames();
   private final EventSeriesWriter series;
 
   private record QueuedWrite(String component, String reason, Write write) {}
@@ -94,7 +93,7 @@ final class EventWriter {
 
   /// @param server identifies this server in Events
   EventWriter(ServerTime time, String server) {
-    this.series = new EventSeriesWriter(server);
+    this.series = new EventSeriesWriter(server, names);
     this.clock = time.clock();
     this.added = time.idleCondition(lock);
   }
@@ -256,14 +255,7 @@ final class EventWriter {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  /// Returns a unique name. It begins with the object's name unless that makes it invalid, for
-  /// example too long.
-  static String nameOf(String regarding, long nanos) {
-    String name = regarding + "." + Long.toHexString(nanos);
-    return NameRules.dnsSubdomain(name).isEmpty() ? name : UUID.randomUUID().toString();
-  }
-
-  private static ObjectValue eventOf(PendingEvent event, EventSubject subject, String message) {
+  private ObjectValue eventOf(PendingEvent event, EventSubject subject, String message) {
     Occurrence occurrence = event.occurrence();
     ObjectValue regarding = occurrence.regarding();
     ObjectValue.Builder reference = ObjectValue.builder().put("kind", subject.kind());
@@ -275,14 +267,13 @@ final class EventWriter {
         .put("uid", subject.uid())
         .put("apiVersion", regarding.text("apiVersion").orElse(""))
         .put("resourceVersion", metadata(regarding, "resourceVersion"));
-    long nanos = ChronoUnit.NANOS.between(Instant.EPOCH, event.time());
     return ObjectValue.builder()
         .put("kind", "Event")
         .put("apiVersion", "v1")
         .put(
             "metadata",
             ObjectValue.builder()
-                .put("name", nameOf(subject.key().name(), nanos))
+                .put("name", names.next(subject.key().name(), event.time()))
                 .put("namespace", eventNamespace(subject))
                 .build())
         .put("involvedObject", reference.build())

@@ -15,7 +15,7 @@ class EventSeriesWriterTest {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   private final WrittenObjects client = new WrittenObjects();
-  private final EventSeriesWriter writer = new EventSeriesWriter("here");
+  private final EventSeriesWriter writer = new EventSeriesWriter("here", new EventNames());
 
   private void write(String note, int second) throws SpiException {
     ObjectValue metadata =
