@@ -75,12 +75,7 @@ public enum Setting {
       "NAME",
       "Name of this member; required. Use lowercase letters, digits and dashes."),
   PEER_PORT(
-      Topic.CLUSTER,
-      Prominence.COMMON,
-      Kind.PORT,
-      "2380",
-      "PORT",
-      "Port for traffic between members. Must not be 0."),
+      Topic.CLUSTER, Kind.PORT, "2380", "PORT", "Port for traffic between members. Must not be 0."),
   INIT(
       Topic.CLUSTER,
       Prominence.COMMON,
@@ -122,9 +117,18 @@ public enum Setting {
       Kind.BOOLEAN,
       "false",
       "",
-      "Delete all data at shutdown. Uses a temporary directory unless --data-dir is set, and"
-          + " rejects a directory that contains anything else. Not allowed with the server"
-          + " command."),
+      "Delete all data at shutdown; disables controllers, scheduler and nodes. To"
+          + " run Pods, add --controllers='*' --scheduler --nodes=1. Uses a temporary directory"
+          + " unless --data-dir is set, and rejects a directory that contains anything else. Not"
+          + " allowed with the server command."),
+  MANIFESTS(
+      Topic.GENERAL,
+      Prominence.COMMON,
+      Kind.REPEATED,
+      "",
+      "PATH",
+      "Apply a YAML or JSON file or directory at startup. Accepts the output of"
+          + " kubectl get -o yaml. A restart applies only the manifests that are new or changed."),
   PLUGINS_DIR(
       Topic.GENERAL,
       Kind.PATH,
