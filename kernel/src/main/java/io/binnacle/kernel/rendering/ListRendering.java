@@ -153,7 +153,7 @@ public final class ListRendering {
     }
   }
 
-  private static GroupVersionKind listKind(GroupVersionKind kind) {
+  static GroupVersionKind listKind(GroupVersionKind kind) {
     return new GroupVersionKind(kind.group(), kind.version(), kind.kind() + "List");
   }
 

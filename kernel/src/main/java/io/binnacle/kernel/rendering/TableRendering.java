@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.table.IncludeObject;
 import io.binnacle.apimachinery.table.TablePrinter;
+import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.negotiation.OutputFormat;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.QueryParameters;
@@ -66,9 +67,13 @@ public final class TableRendering {
     return includeObject(target) == IncludeObject.METADATA;
   }
 
-  /// Parses the parameter `includeObject`: how much of its object each row contains.
   private static IncludeObject includeObject(RequestTarget target) {
-    String requested = QueryParameters.text(target.request().query(), "includeObject");
+    return includeObject(target.request().query());
+  }
+
+  /// Parses the parameter `includeObject`: how much of its object each row contains.
+  static IncludeObject includeObject(Query query) {
+    String requested = QueryParameters.text(query, "includeObject");
     return switch (requested) {
       case "Object" -> IncludeObject.OBJECT;
       case "None" -> IncludeObject.NONE;
@@ -130,10 +135,22 @@ public final class TableRendering {
     boolean scale = !target.view().isWholeObject();
     TablePrinter printer =
         scale ? target.resource().scalePrinter() : target.resource().tablePrinter();
+    List<ObjectValue> shown = objects.stream().map(each -> shown(target, include, each)).toList();
+    return print(printer, format, metadata, columns, shown, include);
+  }
+
+  /// @param columns whether to include the column definitions
+  ObjectValue print(
+      TablePrinter printer,
+      OutputFormat format,
+      ObjectValue metadata,
+      boolean columns,
+      List<ObjectValue> objects,
+      IncludeObject include) {
     Instant now = clock.instant();
     List<ObjectValue> rows = new ArrayList<>(objects.size());
     for (ObjectValue object : objects) {
-      ObjectValue row = printer.row(shown(target, include, object), include, now);
+      ObjectValue row = printer.row(object, include, now);
       // PartialObjectMetadata has the apiVersion of the Table.
       rows.add(
           include == IncludeObject.METADATA

@@ -23,8 +23,13 @@ public interface AggregatedApiFinder {
 
   /// A request that its user is authorized to make.
   ///
+  /// @param info what the request was authorized for
   /// @param user the user, after impersonation
   /// @param deadline when the response must have ended; empty for long-running requests
   record AuthorizedCall(
-      RawRequest raw, UserInfo user, String auditId, Optional<Deadline> deadline) {}
+      RawRequest raw,
+      RequestInfo info,
+      UserInfo user,
+      String auditId,
+      Optional<Deadline> deadline) {}
 }

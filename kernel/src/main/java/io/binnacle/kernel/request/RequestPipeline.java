@@ -403,6 +403,7 @@ public final class RequestPipeline {
   private static AuthorizedCall callOf(AuthorizedRequest request, String auditId) {
     return new AuthorizedCall(
         request.raw(),
+        request.info(),
         request.user(),
         auditId,
         isLongRunning(request.info())

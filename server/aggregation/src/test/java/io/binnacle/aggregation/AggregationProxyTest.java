@@ -13,6 +13,7 @@ import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
+import io.binnacle.kernel.request.RequestInfo.PathInfo;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.spi.ObjectReader;
@@ -130,7 +131,9 @@ class AggregationProxyTest {
     return proxy
         .find(parts[0])
         .orElseThrow()
-        .answer(new AuthorizedCall(request, user, "audit-1", deadline));
+        .answer(
+            new AuthorizedCall(
+                request, new PathInfo("get", request.path()), user, "audit-1", deadline));
   }
 
   private static String text(Response response) throws InterruptedException {

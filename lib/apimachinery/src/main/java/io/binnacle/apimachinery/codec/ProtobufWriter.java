@@ -11,6 +11,7 @@ import io.binnacle.apimachinery.schema.ScalarSchema;
 import io.binnacle.apimachinery.schema.ScalarType;
 import io.binnacle.apimachinery.schema.Schema;
 import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -18,6 +19,7 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -251,8 +253,14 @@ public final class ProtobufWriter {
         out.writeVarint(1, moment.getEpochSecond());
         out.writeMessageHead(number, before);
       }
-      // No built-in kind has a duration.
-      case DURATION -> throw new IllegalArgumentException("durations are not supported: " + value);
+      case DURATION -> {
+        if (!(GoDuration.parse(text(value)) instanceof GoDuration.Valid(Duration duration))) {
+          throw new IllegalArgumentException("not a duration: " + value);
+        }
+        int before = out.size();
+        out.writeVarint(1, duration.toNanos());
+        out.writeMessageHead(number, before);
+      }
     }
   }
 
