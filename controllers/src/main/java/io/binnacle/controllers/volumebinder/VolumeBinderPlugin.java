@@ -1,12 +1,14 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.controllers.manifest.OptionalControllerFactory;
 import io.binnacle.controllers.meta.ConfiguredControllerFactory;
+import io.binnacle.controllers.meta.KubeControllerFactory.NoSettings;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
 import java.util.List;
 
-/// Offers the controller that binds claims to volumes.
+/// Offers the controller that binds claims to volumes, and the one for a default StorageClass.
 public final class VolumeBinderPlugin implements Plugin {
 
   /// @param enableDynamicProvisioning whether to provision volumes for PVCs that have no matching
@@ -25,6 +27,10 @@ public final class VolumeBinderPlugin implements Plugin {
             List.of("persistentvolume-binder"),
             "persistent-volume-binder",
             Settings.class,
-            VolumeBinder::new));
+            VolumeBinder::new),
+        new OptionalControllerFactory<>(
+            "default-storage-class-controller",
+            NoSettings.class,
+            (_, _) -> new DefaultStorageClassController()));
   }
 }

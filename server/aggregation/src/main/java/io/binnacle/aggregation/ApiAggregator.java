@@ -1,5 +1,6 @@
 package io.binnacle.aggregation;
 
+import io.binnacle.aggregation.hollowmetrics.HollowMetricsApi;
 import io.binnacle.apis.core.namespace.RemoteObjectDeleter;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.discovery.RemoteApis;
@@ -30,12 +31,15 @@ public final class ApiAggregator implements AggregatedApiFinder {
   private final RemoteApiCatalog remoteApis;
   private final ServerConnections connections;
   private final AggregationProxy proxy;
+  private final FallbackMetricsApi metricsApi;
 
   /// Starts to watch the APIServices as soon as the store can be read.
   ///
   /// @param identity the certificate by which other servers recognize this one
   /// @param services finds the addresses of other servers
   /// @param certificates is told of defects of their certificates
+  /// @param servesHollowMetrics whether to serve `metrics.k8s.io` for hollow nodes while no
+  ///   APIService claims it; called only when the store can be read
   public ApiAggregator(
       Supplier<ResourceCatalog> catalog,
       ControllerClient client,
@@ -43,6 +47,7 @@ public final class ApiAggregator implements AggregatedApiFinder {
       ServiceResolver services,
       CertificateObserver certificates,
       AggregationMetrics metrics,
+      BooleanSupplier servesHollowMetrics,
       ServerTime time)
       throws SpiException {
     this.catalog = catalog;
@@ -50,7 +55,12 @@ public final class ApiAggregator implements AggregatedApiFinder {
     this.metrics = metrics;
     this.time = time;
     this.apiServices = new ApiServiceInformer();
-    this.remoteApis = new RemoteApiCatalog(apiServices);
+    this.metricsApi =
+        new FallbackMetricsApi(
+            apiServices,
+            servesHollowMetrics,
+            new HollowMetricsApi(client, catalog.get().schemas(), time.clock()));
+    this.remoteApis = new RemoteApiCatalog(apiServices, metricsApi::discovered);
     this.connections = new ServerConnections(identity, services, certificates);
     this.proxy =
         new AggregationProxy(apiServices, connections, group -> catalog.get().isBuiltIn(group));
@@ -71,7 +81,7 @@ public final class ApiAggregator implements AggregatedApiFinder {
 
   @Override
   public Optional<ApiServer> find(String path) {
-    return proxy.find(path);
+    return proxy.find(path).or(() -> metricsApi.find(path));
   }
 
   /// Returns the discovery and OpenAPI documents of the aggregated APIs.

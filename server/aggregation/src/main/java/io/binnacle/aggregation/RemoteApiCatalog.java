@@ -9,8 +9,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Keeps the discovery and OpenAPI documents of all aggregated APIs. Thread-safe.
 final class RemoteApiCatalog implements Supplier<RemoteApis> {
@@ -20,10 +22,13 @@ final class RemoteApiCatalog implements Supplier<RemoteApis> {
           .thenComparing(RemoteApiService::name);
 
   private final ApiServiceInformer apiServices;
+  private final Supplier<Optional<RemoteVersion>> fallback;
   private final Map<String, ApiDocuments> documents = new ConcurrentHashMap<>();
   private volatile RemoteApis current = RemoteApis.NONE;
 
-  RemoteApiCatalog(ApiServiceInformer apiServices) {
+  /// @param fallback returns an API without an APIService; called after each change of APIServices
+  RemoteApiCatalog(ApiServiceInformer apiServices, Supplier<Optional<RemoteVersion>> fallback) {
+    this.fallback = fallback;
     this.apiServices = apiServices;
     apiServices.onChange(this::update);
   }
@@ -55,9 +60,9 @@ final class RemoteApiCatalog implements Supplier<RemoteApis> {
     List<RemoteApiService> remote = new ArrayList<>(apiServices.remote().values());
     remote.sort(ORDER);
     documents.keySet().retainAll(remote.stream().map(RemoteApiService::name).toList());
-    RemoteApis updated =
-        new RemoteApis(
-            current.generation(), remote.stream().map(this::version).toList(), localPriorities());
+    List<RemoteVersion> versions =
+        Stream.concat(remote.stream().map(this::version), fallback.get().stream()).toList();
+    RemoteApis updated = new RemoteApis(current.generation(), versions, localPriorities());
     if (!updated.equals(current)) {
       current =
           new RemoteApis(updated.generation() + 1, updated.versions(), updated.localPriorities());

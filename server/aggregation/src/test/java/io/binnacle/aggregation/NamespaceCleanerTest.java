@@ -41,7 +41,7 @@ class NamespaceCleanerTest {
 
   private final ApiServiceInformer apiServices = new ApiServiceInformer();
   private final ObjectReader.Observer observer = apiServices.observer();
-  private final RemoteApiCatalog catalog = new RemoteApiCatalog(apiServices);
+  private final RemoteApiCatalog catalog = new RemoteApiCatalog(apiServices, Optional::empty);
   private final Set<String> toys = new ConcurrentSkipListSet<>(List.of("a", "b"));
   @TempDir private Path directory;
   private TestApiServer server;

@@ -32,6 +32,7 @@ import io.binnacle.server.context.ServerContext;
 import io.binnacle.server.health.HealthAndMetricsRoutes;
 import io.binnacle.server.health.ServerHealthChecks;
 import io.binnacle.server.lifecycle.PostStartHook;
+import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.request.CachedCollectionSizes;
 import io.binnacle.server.request.MemoryAwareDispatcher;
@@ -129,6 +130,7 @@ final class RequestComponentsFactory {
             switch (clusterDefault) {
               case CONTROLLERS -> storage.runsDefaultControllers();
               case NODE_AUTHORIZATION -> nodes.isEnabled();
+              case SIMULATION -> storage.simulatesByDefault();
             };
     AdmissionChain admission =
         new AdmissionChain(
@@ -146,6 +148,9 @@ final class RequestComponentsFactory {
             new EndpointServiceResolver(server.client(), server.random()),
             CertificateDefectReporter.ofAggregatedApis(server.metrics().kubernetesMeters()),
             server.featureMetrics().aggregation(),
+            () ->
+                storage.controllers().stream()
+                    .anyMatch(choice -> choice.name().equals(ControllerOptions.HOLLOW_METRICS)),
             server.time());
     RequestPipeline pipeline =
         new RequestPipeline(

@@ -1,9 +1,8 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.pod.SimulatedUsage;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.model.Quantity;
-import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,13 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Simulates the resource usage of containers: the values of the annotations
-/// `binnacle.io/cpu-usage` and `binnacle.io/memory-usage`, or else a tenth of their requests.
-/// Thread-safe.
+/// Samples the [SimulatedUsage] of containers and accumulates their CPU time. Thread-safe.
 public final class ContainerUsage {
-  private static final BigDecimal TENTH = new BigDecimal("0.1");
-  private static final BigDecimal MIN_CPU = new BigDecimal("0.001");
-  private static final BigDecimal MIN_MEMORY = BigDecimal.valueOf(10 << 20);
 
   private final Clock clock;
 
@@ -51,15 +45,12 @@ public final class ContainerUsage {
 
   private Sample sample(Container container, Instant start) {
     Instant now = clock.instant();
-    double cpu = amount(container, "cpu", MIN_CPU).doubleValue();
+    SimulatedUsage usage =
+        SimulatedUsage.ofContainer(container.pod(), container.spec(), container.isMain());
+    double cpu = usage.cpu().doubleValue();
     String id =
         ObjectMeta.uid(container.pod()) + "/" + container.name() + "/" + start.getEpochSecond();
-    return new Sample(
-        now,
-        start,
-        cpu,
-        cpuSeconds(id, start, now, cpu),
-        amount(container, "memory", MIN_MEMORY).longValue());
+    return new Sample(now, start, cpu, cpuSeconds(id, start, now, cpu), usage.memory().longValue());
   }
 
   /// Returns the processor time that a container or a node has used since its start. It never
@@ -77,21 +68,6 @@ public final class ContainerUsage {
 
   private static double seconds(Instant from, Instant until) {
     return Math.max(0, Duration.between(from, until).toNanos() / 1e9);
-  }
-
-  private static BigDecimal amount(Container container, String resource, BigDecimal minimum) {
-    return container
-        .annotation(resource + "-usage")
-        .flatMap(Quantity::parse)
-        .map(Quantity::amount)
-        .orElseGet(
-            () ->
-                container
-                    .spec()
-                    .text("resources", "requests", resource)
-                    .flatMap(Quantity::parse)
-                    .map(request -> request.amount().multiply(TENTH))
-                    .orElse(minimum));
   }
 
   /// Forgets containers whose usage was not requested in the last hour.

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.pod.SimulatedUsage;
 import io.binnacle.controllers.hollownode.kubelet.ContainerUsage.Sample;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
@@ -15,12 +16,6 @@ import java.util.Map;
 /// Reports the resource usage of a node and its pods in the two formats of kubelets: Prometheus
 /// metrics and `/stats/summary`.
 final class NodeStatistics {
-  /// The processors that the system of a node uses.
-  private static final double SYSTEM_CPU = 0.05;
-
-  /// The bytes that the system of a node uses.
-  private static final long SYSTEM_MEMORY = 256L << 20;
-
   private final ObjectValue node;
   private final int nodesAtPort;
   private final ContainerUsage usage;
@@ -53,8 +48,8 @@ final class NodeStatistics {
 
   private Sample sumOfNode() {
     Instant start = ObjectMeta.created(node).orElse(now);
-    double cpu = SYSTEM_CPU;
-    long memory = SYSTEM_MEMORY;
+    double cpu = SimulatedUsage.IDLE_NODE.cpu().doubleValue();
+    long memory = SimulatedUsage.IDLE_NODE.memory().longValue();
     for (Map<String, Sample> containers : pods.values()) {
       cpu += sumOfPod(containers).cpu() / nodesAtPort;
       memory += sumOfPod(containers).memory() / nodesAtPort;

@@ -53,10 +53,8 @@ final class ControllerManagerFactory {
       ControllerDependencies dependencies,
       String identity)
       throws SpiException {
-    List<ExtensionChoice> choices = new ArrayList<>(options.enabled());
-    if (storage.runsDefaultControllers()) {
-      choices.addAll(options.byDefault());
-    } else if (!options.byDefault().isEmpty()) {
+    List<ExtensionChoice> choices = storage.controllers();
+    if (!storage.runsDefaultControllers() && !options.byDefault().isEmpty()) {
       LOG.atWarn()
           .log(
               "the data was written by a release without controllers, so controllers are disabled;"

@@ -1,7 +1,10 @@
 package io.binnacle.server.options;
 
 import io.binnacle.kernel.plugin.ExtensionChoice;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Which controllers a server runs.
@@ -10,14 +13,29 @@ import java.util.stream.Stream;
 /// @param byDefault the controllers that run by default, but not on a store that a release without
 ///   controllers created: they would unexpectedly create and delete objects there
 /// @param admissionByDefault the admission plugins that come with the controllers in `byDefault`
+/// @param simulation the controllers of a cluster with the default `SIMULATION`, which replace
+///   those of the same name; empty if this server neither records nor follows that default
 public record ControllerOptions(
     List<ExtensionChoice> enabled,
     List<ExtensionChoice> byDefault,
-    List<ExtensionChoice> admissionByDefault) {
+    List<ExtensionChoice> admissionByDefault,
+    Optional<List<ExtensionChoice>> simulation) {
+  /// The controller with which the server serves `metrics.k8s.io` for hollow nodes.
+  public static final String HOLLOW_METRICS = "hollow-metrics-controller";
+
   public ControllerOptions {
     enabled = List.copyOf(enabled);
     byDefault = List.copyOf(byDefault);
     admissionByDefault = List.copyOf(admissionByDefault);
+    simulation = simulation.map(List::copyOf);
+  }
+
+  /// Options that do not depend on the default `SIMULATION`.
+  public ControllerOptions(
+      List<ExtensionChoice> enabled,
+      List<ExtensionChoice> byDefault,
+      List<ExtensionChoice> admissionByDefault) {
+    this(enabled, byDefault, admissionByDefault, Optional.empty());
   }
 
   public boolean isEmpty() {
@@ -28,6 +46,21 @@ public record ControllerOptions(
   public boolean includes(String name) {
     return Stream.concat(enabled.stream(), byDefault.stream())
         .anyMatch(choice -> choice.name().equals(name));
+  }
+
+  /// Returns the controllers that run in a cluster.
+  ///
+  /// @param runsDefaults whether the cluster has the default `CONTROLLERS`
+  /// @param simulates whether the cluster has the default `SIMULATION`
+  public List<ExtensionChoice> inCluster(boolean runsDefaults, boolean simulates) {
+    Map<String, ExtensionChoice> choices = new LinkedHashMap<>();
+    Stream.of(
+            enabled,
+            runsDefaults ? byDefault : List.<ExtensionChoice>of(),
+            simulation.filter(_ -> simulates).orElse(List.of()))
+        .flatMap(List::stream)
+        .forEach(choice -> choices.put(choice.name(), choice));
+    return List.copyOf(choices.values());
   }
 
   public static ControllerOptions none() {

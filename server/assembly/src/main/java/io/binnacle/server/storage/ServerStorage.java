@@ -31,6 +31,7 @@ import io.binnacle.kernel.health.HealthCheck;
 import io.binnacle.kernel.health.HealthEndpoint;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.request.PathHandler;
@@ -75,6 +76,7 @@ public final class ServerStorage implements AutoCloseable {
   private final StorageHealthChecks health;
   private final StartupErrors startupErrors;
   private volatile boolean runsDefaultControllers = true;
+  private volatile boolean simulatesByDefault;
   private volatile OperationDispatcher operations;
   private volatile @Nullable ObjectStore objectStore;
   private volatile @Nullable ServedDefinitions servedDefinitions;
@@ -135,6 +137,10 @@ public final class ServerStorage implements AutoCloseable {
       runsDefaultControllers =
           StoreRetries.whileUnavailable(
               () -> ClusterDefault.CONTROLLERS.enableIfNew(storage.store()));
+      simulatesByDefault =
+          server.options().controllers().simulation().isPresent()
+              && StoreRetries.whileUnavailable(
+                  () -> ClusterDefault.SIMULATION.enableIfNew(storage.store()));
       components.nodeAuthorization().followCluster(storage.store());
     }
     ObjectStore store = startObjectStore(current.storageForObjects());
@@ -149,6 +155,16 @@ public final class ServerStorage implements AutoCloseable {
   /// Whether the default controllers run on this store.
   public boolean runsDefaultControllers() {
     return runsDefaultControllers;
+  }
+
+  /// Whether this server follows the cluster's default [ClusterDefault#SIMULATION].
+  public boolean simulatesByDefault() {
+    return simulatesByDefault;
+  }
+
+  /// The controllers that run on this store, once it is open.
+  public List<ExtensionChoice> controllers() {
+    return server.options().controllers().inCluster(runsDefaultControllers, simulatesByDefault);
   }
 
   private ServedDefinitions serveDefinitions(ObjectStore store)

@@ -17,12 +17,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Selects the controllers, the scheduler and the hollow nodes from the configuration.
 final class ControllerSettings {
   private static final String SCHEDULER = "scheduler";
   private static final String HOLLOW_NODES = "hollow-nodes";
+
+  /// The controllers that `*` also selects in a new `dev` cluster with hollow nodes.
+  private static final Set<String> WITH_HOLLOW_NODES =
+      Set.of("default-storage-class-controller", ControllerOptions.HOLLOW_METRICS);
+
   private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
   private static final String SERVICE_ACCOUNT_ADMISSION = "service-account";
 
@@ -65,7 +72,7 @@ final class ControllerSettings {
   static ControllerOptions of(Configuration configuration, PluginRegistry plugins)
       throws ConfigurationException, PluginException {
     ControllerSettings selection = new ControllerSettings(configuration, plugins);
-    for (String name : selection.selectedControllers()) {
+    for (String name : selection.selectedControllers(selection::isOnByDefault)) {
       selection.add(Setting.CONTROLLERS, name, selection.derivedSettings(name));
     }
     if (!configuration.text(Setting.SCHEDULER).equals("false")) {
@@ -76,18 +83,46 @@ final class ControllerSettings {
       selection.add(Setting.NODES, HOLLOW_NODES, selection.hollowNodeSettings(nodes));
     }
     return new ControllerOptions(
-        selection.enabled, selection.byDefault, selection.admissionByDefault());
+        selection.enabled,
+        selection.byDefault,
+        selection.admissionByDefault(),
+        selection.simulation(nodes));
+  }
+
+  /// Returns the controllers that differ in a new `dev` cluster; empty for other servers.
+  private Optional<List<ExtensionChoice>> simulation(int nodes)
+      throws ConfigurationException, PluginException {
+    if (configuration.isTrue(Setting.EPHEMERAL)
+        || hasRealNodes()
+        || ServerSettings.isClusterNode(configuration)) {
+      return Optional.empty();
+    }
+    List<ExtensionChoice> choices = new ArrayList<>();
+    if (nodes > 0 && plugins.names(ExtensionPoint.CONTROLLERS).contains(HOLLOW_NODES)) {
+      ObjectValue settings = hollowNodeSettings(nodes).with("require-references", Value.of(true));
+      choices.add(choice(Setting.NODES, HOLLOW_NODES, settings));
+      for (String name : selectedControllers(_ -> true)) {
+        if (WITH_HOLLOW_NODES.contains(name)) {
+          choices.add(choice(Setting.CONTROLLERS, name, ObjectValue.empty()));
+        }
+      }
+    }
+    return Optional.of(choices);
+  }
+
+  /// @param derivedSettings apply unless the controller's section has the same keys
+  private ExtensionChoice choice(Setting setting, String name, ObjectValue derivedSettings) {
+    ObjectValue section =
+        configuration.section(ExtensionPoint.CONTROLLERS, name).orElse(ObjectValue.empty());
+    return new ExtensionChoice(
+        name,
+        ObjectValue.builder().putAll(derivedSettings).putAll(section).build(),
+        ExtensionPoint.CONTROLLERS.key() + "." + name,
+        configuration.sourceOf(setting));
   }
 
   private void add(Setting setting, String name, ObjectValue derivedSettings) {
-    ObjectValue section =
-        configuration.section(ExtensionPoint.CONTROLLERS, name).orElse(ObjectValue.empty());
-    ExtensionChoice choice =
-        new ExtensionChoice(
-            name,
-            ObjectValue.builder().putAll(derivedSettings).putAll(section).build(),
-            ExtensionPoint.CONTROLLERS.key() + "." + name,
-            configuration.sourceOf(setting));
+    ExtensionChoice choice = choice(setting, name, derivedSettings);
     if (configuration.isSet(setting) || hasRealNodes()) {
       enabled.add(choice);
     } else if (!configuration.isTrue(Setting.EPHEMERAL)
@@ -130,7 +165,8 @@ final class ControllerSettings {
 
   /// Returns the names that `--controllers` selects, as kube-controller-manager reads it: `*` for
   /// all that are on by default, `NAME` for one, `-NAME` for all but one.
-  private List<String> selectedControllers() throws ConfigurationException, PluginException {
+  private List<String> selectedControllers(Predicate<ControllerFactory<?>> isOnByDefault)
+      throws ConfigurationException, PluginException {
     Map<String, String> names = new HashMap<>();
     List<String> available = new ArrayList<>();
     Set<String> onByDefault = new HashSet<>();
@@ -145,7 +181,7 @@ final class ControllerSettings {
       if (plugins.factory(ExtensionPoint.CONTROLLERS, choice)
           instanceof ControllerFactory<?> factory) {
         factory.aliases().forEach(alias -> names.putIfAbsent(alias, name));
-        if (isOnByDefault(factory)) {
+        if (isOnByDefault.test(factory)) {
           onByDefault.add(name);
         }
       }

@@ -10,6 +10,7 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class ControllerSettingsTest {
+  private static final String STORAGE = "default-storage-class-controller";
+  private static final String METRICS = "hollow-metrics-controller";
   private static final PluginRegistry PLUGINS =
       PluginRegistry.load(ControllerSettingsTest.class.getClassLoader(), Optional.empty());
 
@@ -50,6 +53,48 @@ class ControllerSettingsTest {
 
     assertThat(byDefault.section().flag("yield-to-real-nodes")).isTrue();
     assertThat(requested.section().flag("yield-to-real-nodes")).isFalse();
+  }
+
+  private static List<ExtensionChoice> inNewCluster(Map<Setting, String> flags)
+      throws SpiException {
+    return select(flags).inCluster(/* runsDefaults= */ true, /* simulates= */ true);
+  }
+
+  private static List<ObjectValue> hollowNodes(List<ExtensionChoice> choices) {
+    return choices.stream()
+        .filter(choice -> choice.name().equals("hollow-nodes"))
+        .map(ExtensionChoice::section)
+        .toList();
+  }
+
+  @Test
+  void onlyANewDevClusterSimulatesStorageMetricsAndReferences() throws Exception {
+    List<ExtensionChoice> fresh = inNewCluster(Map.of(Setting.NODES, "3"));
+    List<ExtensionChoice> existing =
+        select(Map.of(Setting.NODES, "3"))
+            .inCluster(/* runsDefaults= */ true, /* simulates= */ false);
+
+    assertThat(names(fresh)).contains(STORAGE, METRICS);
+    assertThat(hollowNodes(fresh)).singleElement().matches(it -> it.flag("require-references"));
+    assertThat(names(existing)).doesNotContain(STORAGE, METRICS);
+    assertThat(hollowNodes(existing)).singleElement().matches(it -> !it.has("require-references"));
+    assertThat(select(Map.of(Setting.EPHEMERAL, "true", Setting.NODES, "1")).simulation())
+        .isEmpty();
+    assertThat(select(Map.of(Setting.NAME, "a", Setting.NODES, "1")).simulation()).isEmpty();
+    assertThat(names(inNewCluster(Map.of(Setting.NODES, "0")))).doesNotContain(STORAGE, METRICS);
+  }
+
+  @Test
+  void storageAndMetricsAreSelectedLikeOtherControllers() throws Exception {
+    assertThat(names(inNewCluster(Map.of(Setting.CONTROLLERS, "*,-" + METRICS))))
+        .contains(STORAGE)
+        .doesNotContain(METRICS);
+    assertThat(names(inNewCluster(Map.of(Setting.CONTROLLERS, "replicaset"))))
+        .doesNotContain(STORAGE, METRICS);
+    assertThat(names(inNewCluster(Map.of(Setting.CONTROLLERS, "*," + METRICS))))
+        .containsOnlyOnce(METRICS);
+    assertThat(names(inNewCluster(Map.of(Setting.EPHEMERAL, "true", Setting.CONTROLLERS, STORAGE))))
+        .containsExactly(STORAGE);
   }
 
   @Test

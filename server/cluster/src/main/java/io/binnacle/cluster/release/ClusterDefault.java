@@ -20,7 +20,11 @@ public enum ClusterDefault {
   CONTROLLERS("/binnacle/controllers-by-default"),
 
   /// The Node authorizer and the admission plugin NodeRestriction are enabled.
-  NODE_AUTHORIZATION("/binnacle/node-authorization-by-default");
+  NODE_AUTHORIZATION("/binnacle/node-authorization-by-default"),
+
+  /// Hollow nodes come with a default StorageClass and the Metrics API, and their pods wait for
+  /// missing ConfigMaps and Secrets. Only `dev` records this default.
+  SIMULATION("/binnacle/simulation-by-default");
 
   private static final Bytes ENABLED = Bytes.utf8("true");
 

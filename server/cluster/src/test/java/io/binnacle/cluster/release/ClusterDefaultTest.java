@@ -24,7 +24,8 @@ class ClusterDefaultTest {
   @ParameterizedTest
   @CsvSource({
     "CONTROLLERS, /binnacle/controllers-by-default",
-    "NODE_AUTHORIZATION, /binnacle/node-authorization-by-default"
+    "NODE_AUTHORIZATION, /binnacle/node-authorization-by-default",
+    "SIMULATION, /binnacle/simulation-by-default"
   })
   void anExistingClusterHasOnlyTheDefaultsThatItRecorded(ClusterDefault setting, String key)
       throws Exception {
