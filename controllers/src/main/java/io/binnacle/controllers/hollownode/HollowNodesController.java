@@ -15,6 +15,7 @@ import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
 
 /// Simulates the kubelets of all hollow nodes: maintains the Nodes, their Leases and the status of
 /// their pods.
-final class HollowNodesController implements Controller, BootstrapObjects, Lifecycle {
+final class HollowNodesController implements Controller, BootstrapObjects, KubeletHost, Lifecycle {
   private final HollowNodesSettings settings;
   private final Informer nodes;
   private final RealNodes realNodes;
@@ -73,6 +74,11 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
   @Override
   public void close() {
     ports.ifPresent(KubeletPorts::close);
+  }
+
+  @Override
+  public boolean servesKubeletAt(String host, int port) {
+    return ports.filter(open -> open.includes(host, port)).isPresent();
   }
 
   @Override

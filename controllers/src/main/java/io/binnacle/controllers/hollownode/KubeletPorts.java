@@ -20,6 +20,7 @@ final class KubeletPorts implements AutoCloseable {
   private final String address;
   private final HttpsServer server;
   private final List<Integer> ports;
+  private volatile boolean isOpen = true;
 
   private KubeletPorts(String address, HttpsServer server) {
     this.address = address;
@@ -44,8 +45,13 @@ final class KubeletPorts implements AutoCloseable {
     return new KubeletAddress(address, ports.get(Math.floorMod(number, ports.size())));
   }
 
+  boolean includes(String host, int port) {
+    return isOpen && host.equals(address) && ports.contains(port);
+  }
+
   @Override
   public void close() {
+    isOpen = false;
     server.close();
   }
 }

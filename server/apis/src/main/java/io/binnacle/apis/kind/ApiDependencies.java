@@ -62,7 +62,7 @@ public record ApiDependencies(
   }
 
   public ProxyBackends proxyBackends() {
-    return new ProxyBackends(connectSteps(), kubelets(), random);
+    return new ProxyBackends(connectSteps(), kubelets(), proxySettings.ownKubelets(), random);
   }
 
   public ClusterLookups lookups() {

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
@@ -23,8 +24,10 @@ import java.util.random.RandomGenerator;
 /// Finds the backend of a request that is proxied to a node, a pod or a service. The request's path
 /// names it by `NAME`, `NAME:PORT` or `SCHEME:NAME:PORT`. Thread-safe.
 ///
+/// @param ownKubelets the kubelets in this process, which are allowed at any address
 /// @param random chooses among the endpoints of a service
-public record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomGenerator random) {
+public record ProxyBackends(
+    ConnectSteps steps, KubeletLocator kubelets, KubeletHost ownKubelets, RandomGenerator random) {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
 
@@ -55,11 +58,13 @@ public record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomG
   public Destination node(RequestTarget target) {
     BackendName backend = parseName(target, "node");
     Destination kubelet = kubelets.locate(target, backend.name());
-    requireAllowed(kubelet.host());
-    if (backend.port().isEmpty() || backend.port().equals(Integer.toString(kubelet.port()))) {
-      return kubelet;
+    boolean isForKubelet =
+        backend.port().isEmpty() || backend.port().equals(Integer.toString(kubelet.port()));
+    // Users can write any address and port into a Node, so the Node cannot prove that it is hollow.
+    if (!isForKubelet || !ownKubelets.servesKubeletAt(kubelet.host(), kubelet.port())) {
+      requireAllowed(kubelet.host());
     }
-    return workloadAt(backend, kubelet.host(), backend.port());
+    return isForKubelet ? kubelet : workloadAt(backend, kubelet.host(), backend.port());
   }
 
   /// A port of a pod, by default the first that it declares.

@@ -1,5 +1,6 @@
 package io.binnacle.apis.proxy;
 
+import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.transport.outbound.Proxy;
 import java.util.List;
 
@@ -7,7 +8,9 @@ import java.util.List;
 ///
 /// @param addressTypes the address types of nodes, the preferred one first
 /// @param authorizer checks the permission to create, which connecting to pods needs
-public record ProxySettings(Proxy proxy, List<String> addressTypes, ConnectAuthorizer authorizer) {
+/// @param ownKubelets the kubelets in this process, which the proxy reaches even on loopback
+public record ProxySettings(
+    Proxy proxy, List<String> addressTypes, ConnectAuthorizer authorizer, KubeletHost ownKubelets) {
   /// kube-apiserver's default order.
   public static final List<String> USUAL_ADDRESS_TYPES =
       List.of("Hostname", "InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP");

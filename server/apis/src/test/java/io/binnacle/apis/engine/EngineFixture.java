@@ -89,7 +89,8 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
                 new ProxySettings(
                     new Proxy(new OutboundClient(TestBackendTls.create())),
                     ProxySettings.USUAL_ADDRESS_TYPES,
-                    _ -> Optional.empty()),
+                    _ -> Optional.empty(),
+                    (_, _) -> false),
                 Optional::empty,
                 clock,
                 random));

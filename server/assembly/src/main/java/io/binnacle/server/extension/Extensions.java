@@ -26,6 +26,7 @@ import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leadership;
@@ -43,7 +44,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -73,6 +76,9 @@ public final class Extensions implements AutoCloseable {
   /// The CAs of client certificates that only some extensions accept.
   private final List<Supplier<List<X509Certificate>>> otherAuthorities =
       new CopyOnWriteArrayList<>();
+
+  /// The newest instance of each controller that serves a kubelet API, by name.
+  private final Map<String, KubeletHost> kubeletHosts = new ConcurrentHashMap<>();
 
   private final String serverId;
   private Optional<PeerNetwork> peers = Optional.empty();
@@ -135,10 +141,20 @@ public final class Extensions implements AutoCloseable {
   /// Creates a controller without starting it. The controller manager starts and closes it.
   public Controller createController(ExtensionChoice choice, ControllerServices services)
       throws SpiException {
-    return plugins.create(
-        ExtensionPoint.CONTROLLERS,
-        choice,
-        context(ExtensionPoint.CONTROLLERS, choice, Optional.of(services)));
+    Controller controller =
+        plugins.create(
+            ExtensionPoint.CONTROLLERS,
+            choice,
+            context(ExtensionPoint.CONTROLLERS, choice, Optional.of(services)));
+    if (controller instanceof KubeletHost host) {
+      kubeletHosts.put(choice.name(), host);
+    }
+    return controller;
+  }
+
+  /// Whether a controller of this server listens at an address as a kubelet. Thread-safe.
+  public boolean servesKubeletAt(String host, int port) {
+    return kubeletHosts.values().stream().anyMatch(each -> each.servesKubeletAt(host, port));
   }
 
   /// Lets the factory of a controller check its configuration.

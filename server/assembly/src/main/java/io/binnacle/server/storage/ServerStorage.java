@@ -259,7 +259,8 @@ public final class ServerStorage implements AutoCloseable {
                 new Proxy(new OutboundClient(components.keys().outboundTls())),
                 options.kubelets().addressTypes(),
                 request ->
-                    DispatcherAdapters.connectionRefusal(components.authorization(), request)),
+                    DispatcherAdapters.connectionRefusal(components.authorization(), request),
+                server.extensions()::servesKubeletAt),
             this::quorumFailure,
             server.clock(),
             server.random()));

@@ -1,0 +1,23 @@
+package io.binnacle.spi.controller;
+
+/// Implemented by a [Controller] that serves the kubelet API of simulated nodes in the server's
+/// process.
+///
+/// `nodes/NAME/proxy` rejects loopback addresses, since a user who can edit a Node could otherwise
+/// reach any port of the server's host. The server makes an exception for the addresses of this
+/// interface. Implementations must be thread-safe and must not block.
+///
+/// ```java
+/// public boolean servesKubeletAt(String host, int port) {
+///   return isListening && host.equals("127.0.0.1") && port == socket.getLocalPort();
+/// }
+/// ```
+///
+/// @since 1.3
+public interface KubeletHost {
+  /// Whether the controller listens at an address now. The result must be false after it has closed
+  /// the port, which another program may then use.
+  ///
+  /// @param host the address in a Node's status, which users control; not resolved
+  boolean servesKubeletAt(String host, int port);
+}
