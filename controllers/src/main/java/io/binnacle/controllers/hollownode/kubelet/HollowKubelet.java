@@ -86,7 +86,11 @@ public final class HollowKubelet implements RequestHandler {
         nodes.stream().flatMap(node -> cluster.podsOn(ObjectMeta.name(node)).stream()).toList();
     switch (path) {
       case "/pods", "/pods/" -> exchange.respond(200, JSON, JsonWriter.text(podList(pods)));
-      case "/metrics/resource" -> exchange.respond(200, METRICS, statistics(nodes, pods).metrics());
+      case "/metrics" -> exchange.respond(200, METRICS, statistics(nodes, pods).kubeletMetrics());
+      case "/metrics/cadvisor" ->
+          exchange.respond(200, METRICS, statistics(nodes, pods).cadvisorMetrics());
+      case "/metrics/resource" ->
+          exchange.respond(200, METRICS, statistics(nodes, pods).resourceMetrics());
       case "/stats/summary" ->
           exchange.respond(200, JSON, JsonWriter.text(statistics(nodes, pods).summary()));
       default -> exchange.respond(404, PLAIN, "404 page not found\n");

@@ -1,14 +1,19 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import static io.binnacle.controllers.hollownode.kubelet.MetricFamily.counter;
+import static io.binnacle.controllers.hollownode.kubelet.MetricFamily.gauge;
+
 import io.binnacle.apimachinery.pod.SimulatedUsage;
 import io.binnacle.controllers.hollownode.kubelet.ContainerUsage.Sample;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,105 +65,146 @@ final class NodeStatistics {
   }
 
   /// Returns the text of `/metrics/resource`.
-  String metrics() {
-    Family cpuOfContainers =
-        new Family(
+  String resourceMetrics() {
+    MetricFamily cpuOfContainers =
+        counter(
             "container_cpu_usage_seconds_total",
-            "Cumulative cpu time consumed by the container in core-seconds",
-            "counter");
-    Family memoryOfContainers =
-        new Family(
+            "[STABLE] Cumulative cpu time consumed by the container in core-seconds");
+    MetricFamily memoryOfContainers =
+        gauge(
             "container_memory_working_set_bytes",
-            "Current working set of the container in bytes",
-            "gauge");
-    Family starts =
-        new Family(
+            "[STABLE] Current working set of the container in bytes");
+    MetricFamily starts =
+        gauge(
             "container_start_time_seconds",
-            "Start time of the container since unix epoch in seconds",
-            "gauge");
-    Family cpuOfPods =
-        new Family(
+            "[STABLE] Start time of the container since unix epoch in seconds");
+    MetricFamily cpuOfPods =
+        counter(
             "pod_cpu_usage_seconds_total",
-            "Cumulative cpu time consumed by the pod in core-seconds",
-            "counter");
-    Family memoryOfPods =
-        new Family(
-            "pod_memory_working_set_bytes", "Current working set of the pod in bytes", "gauge");
+            "[STABLE] Cumulative cpu time consumed by the pod in core-seconds");
+    MetricFamily memoryOfPods =
+        gauge("pod_memory_working_set_bytes", "[STABLE] Current working set of the pod in bytes");
     pods.forEach(
         (pod, containers) -> {
-          String labels =
-              "namespace=\"%s\",pod=\"%s\""
-                  .formatted(ObjectMeta.namespace(pod), ObjectMeta.name(pod));
           containers.forEach(
               (name, sample) -> {
-                String all = "container=\"" + name + "\"," + labels;
-                cpuOfContainers.add(all, sample.cpuSeconds(), now);
-                memoryOfContainers.add(all, sample.memory(), now);
-                starts.add(all, sample.start().getEpochSecond());
+                Map<String, String> labels = labels(pod, Map.of("container", name));
+                cpuOfContainers.add(labels, sample.cpuSeconds(), now);
+                memoryOfContainers.add(labels, sample.memory(), now);
+                starts.add(labels, sample.start().getEpochSecond());
               });
           Sample sum = sumOfPod(containers);
-          cpuOfPods.add(labels, sum.cpuSeconds(), now);
-          memoryOfPods.add(labels, sum.memory(), now);
+          cpuOfPods.add(labels(pod, Map.of()), sum.cpuSeconds(), now);
+          memoryOfPods.add(labels(pod, Map.of()), sum.memory(), now);
         });
     Sample sum = sumOfNode();
-    Family cpu =
-        new Family(
-            "node_cpu_usage_seconds_total",
-            "Cumulative cpu time consumed by the node in core-seconds",
-            "counter");
-    cpu.add("", sum.cpuSeconds(), now);
-    Family memory =
-        new Family(
-            "node_memory_working_set_bytes", "Current working set of the node in bytes", "gauge");
-    memory.add("", sum.memory(), now);
-    Family errors =
-        new Family(
-            "resource_scrape_error",
-            "1 if there was an error while getting container metrics, 0 otherwise",
-            "gauge");
-    errors.add("", 0);
-    return String.join(
-        "",
-        List.of(
-            cpuOfContainers.text(),
-            memoryOfContainers.text(),
-            starts.text(),
-            cpu.text(),
-            memory.text(),
-            cpuOfPods.text(),
-            memoryOfPods.text(),
-            errors.text()));
+    return MetricFamily.text(
+        cpuOfContainers,
+        memoryOfContainers,
+        starts,
+        counter(
+                "node_cpu_usage_seconds_total",
+                "[STABLE] Cumulative cpu time consumed by the node in core-seconds")
+            .add(Map.of(), sum.cpuSeconds(), now),
+        gauge("node_memory_working_set_bytes", "[STABLE] Current working set of the node in bytes")
+            .add(Map.of(), sum.memory(), now),
+        cpuOfPods,
+        memoryOfPods,
+        gauge(
+                "resource_scrape_error",
+                "[STABLE] 1 if there was an error while getting container metrics, 0 otherwise")
+            .add(Map.of(), 0));
   }
 
-  /// The samples of one metric in the text format of Prometheus.
-  private static final class Family {
-    private final String name;
-    private final StringBuilder text = new StringBuilder();
+  private static Map<String, String> labels(ObjectValue pod, Map<String, String> more) {
+    Map<String, String> labels = new HashMap<>(more);
+    labels.put("namespace", ObjectMeta.namespace(pod));
+    labels.put("pod", ObjectMeta.name(pod));
+    return labels;
+  }
 
-    Family(String name, String help, String type) {
-      this.name = name;
-      text.append("# HELP %s [STABLE] %s\n# TYPE %s %s\n".formatted(name, help, name, type));
-    }
+  /// Returns the text of `/metrics/cadvisor`: CPU and memory of the containers and the machine.
+  String cadvisorMetrics() {
+    MetricFamily cpu =
+        counter("container_cpu_usage_seconds_total", "Cumulative cpu time consumed in seconds.");
+    MetricFamily rss = gauge("container_memory_rss", "Size of RSS in bytes.");
+    MetricFamily memory =
+        gauge(
+            "container_memory_usage_bytes",
+            "Current memory usage in bytes, including all memory regardless of when it was"
+                + " accessed");
+    MetricFamily workingSet =
+        gauge("container_memory_working_set_bytes", "Current working set in bytes.");
+    cgroups()
+        .forEach(
+            (labels, sample) -> {
+              Map<String, String> ofAllCores = new HashMap<>(labels);
+              ofAllCores.put("cpu", "total");
+              cpu.add(ofAllCores, sample.cpuSeconds(), now);
+              rss.add(labels, sample.memory(), now);
+              memory.add(labels, sample.memory(), now);
+              workingSet.add(labels, sample.memory(), now);
+            });
+    return MetricFamily.text(
+        cpu,
+        rss,
+        memory,
+        workingSet,
+        gauge("machine_cpu_cores", "Number of logical CPU cores.").add(Map.of(), capacity("cpu")),
+        gauge("machine_memory_bytes", "Amount of memory installed on the machine.")
+            .add(Map.of(), capacity("memory")));
+  }
 
-    void add(String labels, Number value, Instant time) {
-      append(labels, value).append(' ').append(time.toEpochMilli()).append('\n');
-    }
+  /// Returns the usage of the root cgroup and of each container, by cAdvisor's labels.
+  private Map<Map<String, String>, Sample> cgroups() {
+    Map<Map<String, String>, Sample> cgroups = new LinkedHashMap<>();
+    cgroups.put(Map.of("id", "/"), sumOfNode());
+    pods.forEach(
+        (pod, samples) -> {
+          for (Container container : Container.of(pod)) {
+            Sample sample = samples.get(container.name());
+            if (sample != null) {
+              cgroups.put(cgroupLabels(container), sample);
+            }
+          }
+        });
+    return cgroups;
+  }
 
-    void add(String labels, Number value) {
-      append(labels, value).append('\n');
-    }
+  private static Map<String, String> cgroupLabels(Container container) {
+    String id = container.id().orElse("").replaceFirst(".*://", "");
+    return labels(
+        container.pod(),
+        Map.of(
+            "container",
+            container.name(),
+            "id",
+            "/kubepods/pod" + ObjectMeta.uid(container.pod()) + "/" + id,
+            "image",
+            container.spec().text("image").orElse(""),
+            "name",
+            id));
+  }
 
-    private StringBuilder append(String labels, Number value) {
-      text.append(name);
-      if (!labels.isEmpty()) {
-        text.append('{').append(labels).append('}');
-      }
-      return text.append(' ').append(value);
-    }
+  private double capacity(String resource) {
+    return node.text("status", "capacity", resource)
+        .flatMap(Quantity::parse)
+        .orElse(Quantity.ZERO)
+        .amount()
+        .doubleValue();
+  }
 
-    String text() {
-      return text.toString();
-    }
+  /// Returns the text of `/metrics`: those of a kubelet's own metrics that a hollow node has.
+  String kubeletMetrics() {
+    return MetricFamily.text(
+        gauge("kubelet_node_name", "[ALPHA] The node's name. The count is always 1.")
+            .add(Map.of("node", ObjectMeta.name(node)), 1),
+        gauge("kubelet_running_containers", "[ALPHA] Number of containers currently running")
+            .add(
+                Map.of("container_state", "running"),
+                pods.values().stream().mapToInt(Map::size).sum()),
+        gauge("kubelet_running_pods", "[ALPHA] Number of pods that have a running pod sandbox")
+            .add(Map.of(), pods.size()));
   }
 
   /// Returns the object of `/stats/summary`.
