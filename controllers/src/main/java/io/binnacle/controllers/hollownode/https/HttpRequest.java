@@ -3,6 +3,7 @@ package io.binnacle.controllers.hollownode.https;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.EndPoint.SslSessionData;
 import org.eclipse.jetty.server.Request;
@@ -47,6 +48,18 @@ public final class HttpRequest {
   public Optional<String> header(String name) {
     List<String> values = headers.getValuesList(name);
     return values.isEmpty() ? Optional.empty() : Optional.of(String.join(",", values));
+  }
+
+  /// Returns the first supported WebSocket protocol that the client offers; empty if there is none,
+  /// or the request is not for a WebSocket.
+  public Optional<String> webSocketProtocol(List<String> supported) {
+    List<String> offered =
+        Stream.of(header("sec-websocket-protocol").orElse("").split(","))
+            .map(String::strip)
+            .toList();
+    return header("upgrade")
+        .filter("websocket"::equalsIgnoreCase)
+        .flatMap(_ -> supported.stream().filter(offered::contains).findFirst());
   }
 
   /// Returns the values of a parameter of the query.

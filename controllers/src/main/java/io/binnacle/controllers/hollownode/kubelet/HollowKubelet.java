@@ -17,8 +17,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/// Serves the API of the kubelets of all hollow nodes: logs, `exec`, `attach`, pods and metrics.
-/// Thread-safe.
+/// Serves the API of the kubelets of all hollow nodes: logs, `exec`, `attach`, `portForward`, pods
+/// and metrics. Thread-safe.
 public final class HollowKubelet implements RequestHandler {
   private static final String PLAIN = "text/plain; charset=utf-8";
   private static final String JSON = "application/json";
@@ -41,8 +41,11 @@ public final class HollowKubelet implements RequestHandler {
     HttpRequest request = exchange.request();
     List<String> path = List.of(request.path().substring(1).split("/", -1));
     List<ObjectValue> nodes = cluster.nodesAt(exchange.port());
+    boolean isPortForward = path.size() >= 3 && path.getFirst().equals("portForward");
     Optional<ObjectValue> pod =
-        path.size() >= 4 ? cluster.pod(new ObjectKey(path.get(1), path.get(2))) : Optional.empty();
+        isPortForward || path.size() >= 4
+            ? cluster.pod(new ObjectKey(path.get(1), path.get(2)))
+            : Optional.empty();
     try {
       Optional<UserInfo> user = access.authenticate(request);
       if (user.isEmpty()) {
@@ -59,7 +62,9 @@ public final class HollowKubelet implements RequestHandler {
       exchange.respond(500, PLAIN, "Authorization error: " + e.getMessage());
       return;
     }
-    if (path.size() >= 4) {
+    if (isPortForward) {
+      forwardPorts(exchange, pod);
+    } else if (path.size() >= 4) {
       answerAboutContainer(exchange, path, pod);
     } else {
       answerAboutNodes(exchange, nodes);
@@ -109,6 +114,15 @@ public final class HollowKubelet implements RequestHandler {
         .put("metadata", ObjectValue.empty())
         .put("items", new ListValue(List.<Value>copyOf(pods)))
         .build();
+  }
+
+  private static void forwardPorts(HttpExchange exchange, Optional<ObjectValue> pod)
+      throws IOException {
+    if (pod.isEmpty()) {
+      exchange.respond(404, PLAIN, "pod does not exist");
+    } else {
+      new PortForwardRequest(exchange).serve(pod.get());
+    }
   }
 
   /// Answers `/OPERATION/NAMESPACE/POD/CONTAINER`; the uid of the pod may come before the

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Serves `/exec` and `/attach`: runs a simulated command in a container, with its standard streams
 /// in a WebSocket.
@@ -25,14 +24,8 @@ record StreamRequest(HttpExchange exchange, Supplier<Optional<Container>> curren
 
   void serve(Container container, boolean isAttachment) throws IOException {
     HttpRequest request = exchange.request();
-    List<String> offered =
-        Stream.of(request.header("sec-websocket-protocol").orElse("").split(","))
-            .map(String::strip)
-            .toList();
-    Optional<String> protocol = PROTOCOLS.stream().filter(offered::contains).findFirst();
-    boolean isWebSocket =
-        request.header("upgrade").filter("websocket"::equalsIgnoreCase).isPresent();
-    if (!isWebSocket || protocol.isEmpty()) {
+    Optional<String> protocol = request.webSocketProtocol(PROTOCOLS);
+    if (protocol.isEmpty()) {
       exchange.respond(
           400, "text/plain", "hollow nodes support only the WebSocket protocols " + PROTOCOLS);
       return;
