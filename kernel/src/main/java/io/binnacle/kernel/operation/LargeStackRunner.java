@@ -2,6 +2,7 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.kernel.exchange.AuditAnnotations;
+import io.binnacle.kernel.exchange.Restoration;
 import io.binnacle.kernel.trace.RequestTrace;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -15,7 +16,8 @@ public final class LargeStackRunner {
   public static <T> T run(Supplier<T> work) {
     RequestTrace trace = RequestTrace.current();
     BiConsumer<String, String> annotations = AuditAnnotations.current();
+    Supplier<T> scoped = Restoration.isActive() ? () -> Restoration.during(work) : work;
     return LargeStackThread.run(
-        () -> AuditAnnotations.during(annotations, () -> trace.during(work)));
+        () -> AuditAnnotations.during(annotations, () -> trace.during(scoped)));
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.write;
 
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.exchange.Restoration;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
 import io.binnacle.kernel.operation.Metadata;
@@ -26,6 +27,15 @@ public final class CreateOperation implements Operation {
   public Response execute(RequestTarget target) {
     OutputFormat format = Negotiation.outputOfWrite(target);
     CreateRequest create = CreateRequest.read(target, decoder);
+    if (Restoration.isActive()) {
+      ObjectValue exported = create.objectInNamespace(target);
+      WriteResult restored =
+          writer.restore(
+              target.withName(Metadata.name(exported)),
+              create.options(),
+              create.submitted().withObject(exported));
+      return rendering.writeResult(target, target.view(), format, restored);
+    }
     ObjectValue object = Metadata.withoutSystemFields(create.submitted().object());
     object = Metadata.inNamespace(object, target.key().namespace());
     object = Metadata.withDistinctOwners(object, target.warnings());

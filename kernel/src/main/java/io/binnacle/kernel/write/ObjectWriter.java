@@ -63,6 +63,26 @@ public final class ObjectWriter {
         });
   }
 
+  /// Creates an object as another cluster has stored it. That cluster has admitted and prepared the
+  /// object; doing so again would reset its status and repeat changes.
+  WriteResult restore(RequestTarget target, WriteOptions options, SubmittedObject submitted) {
+    WriteRequest write = steps.writeRequest(target, options, submitted, ObjectValue.empty());
+    ObjectValue object =
+        Metadata.withoutSelfLink(steps.withDefaults(write))
+            .withoutAt("metadata", "resourceVersion");
+    return retryWhileTaken(
+        target,
+        /* generatesName= */ false,
+        () -> {
+          ObjectValue allocated =
+              target
+                  .resource()
+                  .normalize(target.strategy().allocate(object, Optional.empty(), write.context()));
+          steps.validateRestored(write, allocated);
+          return commit(write, steps.afterStorageRoundTrip(write, allocated));
+        });
+  }
+
   /// Tries a creation again with another generated name, or other allocations, when another object
   /// got them first.
   ///

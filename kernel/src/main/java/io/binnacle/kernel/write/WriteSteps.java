@@ -4,6 +4,8 @@ import io.binnacle.apimachinery.apply.FieldManager;
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.metadata.ObjectMetaRules;
+import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.kernel.catalog.ObjectUpdate;
@@ -22,6 +24,7 @@ import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -204,6 +207,29 @@ public final class WriteSteps {
     throwIfAny(target, resource.validateNameAfterOtherRules(object));
     target.warnings().addAll(target.strategy().warnings(object, context));
     target.warnings().addAll(resource.createWarnings(object));
+  }
+
+  /// Validates an object that another cluster has stored. It may have values that only an update
+  /// can set, or that were valid when they were set, so it passes if an update could keep it.
+  void validateRestored(WriteRequest write, ObjectValue object) {
+    RequestTarget target = write.target();
+    ServedResource resource = write.resource();
+    WriteContext context = write.context();
+    if (resource
+        .validateCreate(object, object, target.strategy().validate(object, context))
+        .isEmpty()) {
+      return;
+    }
+    throwIfAny(
+        target,
+        ObjectMetaRules.errorsOnCreate(
+            ObjectNameRule.PATH_SEGMENT, target.definition().namespaced(), object));
+    ObjectValue stored = object.withAt(Value.of("1"), "metadata", "resourceVersion");
+    throwIfAny(
+        target,
+        resource.validateUpdate(
+            new ObjectUpdate("", stored, stored, stored, stored),
+            target.updateStrategy().validate(stored, stored, context)));
   }
 
   /// Validates a changed object, and warns of what is valid but questionable.

@@ -128,6 +128,7 @@ final class StoreStartup {
     bootstrap.startKernelControllers();
     newlyEnforced.log(server.client());
     server.objects().awaitSynced();
+    ManifestStartup.run(server, store, awaitListening());
     Optional<ControllerManager> created = bootstrap.createControllerManager();
     if (created.isEmpty()) {
       return;

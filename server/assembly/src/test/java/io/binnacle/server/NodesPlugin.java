@@ -7,6 +7,7 @@ import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.manifests.StartupManifests;
 import io.binnacle.server.options.CertificateOptions;
 import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.server.options.EncryptionOptions;
@@ -117,7 +118,8 @@ public final class NodesPlugin implements Plugin {
         audit,
         Optional.empty(),
         etcd,
-        NodeAuthorizationOptions.NONE);
+        NodeAuthorizationOptions.NONE,
+        StartupManifests.NONE);
   }
 
   static PluginRegistry registry(Path scratch) throws IOException {

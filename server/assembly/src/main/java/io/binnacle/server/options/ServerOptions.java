@@ -5,6 +5,7 @@ import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.audit.AuditOptions;
 import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.server.manifests.StartupManifests;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.PeerSettings;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
 /// @param tracingFile the file with a `TracingConfiguration`; empty if nothing is traced
 /// @param etcd the options of the endpoint for etcd's clients; empty if it is off
 /// @param nodeAuthorization the extensions that depend on the cluster's default
+/// @param manifests the objects to load at startup
 public record ServerOptions(
     Path dataDirectory,
     boolean ephemeral,
@@ -67,7 +69,8 @@ public record ServerOptions(
     AuditOptions audit,
     Optional<Path> tracingFile,
     Optional<EtcdEndpointOptions> etcd,
-    NodeAuthorizationOptions nodeAuthorization) {
+    NodeAuthorizationOptions nodeAuthorization,
+    StartupManifests manifests) {
   public ServerOptions {
     certificateNames = List.copyOf(certificateNames);
     authenticators = List.copyOf(authenticators);
@@ -121,7 +124,8 @@ public record ServerOptions(
         AuditOptions.NONE,
         Optional.empty(),
         Optional.empty(),
-        NodeAuthorizationOptions.NONE);
+        NodeAuthorizationOptions.NONE,
+        StartupManifests.NONE);
   }
 
   /// Returns the ranges of the cluster IPs of Services, the primary one first.

@@ -3,6 +3,7 @@ package io.binnacle.cli.settings;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.manifests.StartupManifests;
 import io.binnacle.server.options.AdvertisedAddress;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.SpiException;
@@ -29,6 +30,18 @@ public final class ServerSettings {
       EnabledExtensions extensions,
       PluginRegistry plugins)
       throws SpiException {
+    return of(configuration, data, peers, extensions, plugins, manifests(configuration));
+  }
+
+  /// Does the same with manifests that have been read already.
+  public static ServerOptions of(
+      Configuration configuration,
+      Path data,
+      Optional<PeerSettings> peers,
+      EnabledExtensions extensions,
+      PluginRegistry plugins,
+      StartupManifests manifests)
+      throws SpiException {
     return new ServerOptions(
         data,
         configuration.isTrue(Setting.EPHEMERAL),
@@ -46,14 +59,20 @@ public final class ServerSettings {
         extensions.authorizers(),
         AuthorizerSettings.file(configuration),
         extensions.admission(),
-        ControllerSettings.of(configuration, plugins),
+        ExportedNodes.replaceDefaultNode(ControllerSettings.of(configuration, plugins), manifests),
         FlowControlSettings.of(configuration),
         MaintenanceSettings.of(configuration),
         EncryptionSettings.of(configuration),
         AuditSettings.of(configuration),
         configuration.path(Setting.TRACING_CONFIG_FILE),
         EtcdSettings.of(configuration),
-        AuthorizerSettings.nodeAuthorization(configuration, peers.isPresent()));
+        AuthorizerSettings.nodeAuthorization(configuration, peers.isPresent()),
+        manifests);
+  }
+
+  /// Reads and checks the files of `--manifests`.
+  public static StartupManifests manifests(Configuration configuration) throws SpiException {
+    return StartupManifests.read(configuration.paths(Setting.MANIFESTS));
   }
 
   public static AdvertisedAddress advertisedAddress(Configuration configuration) {

@@ -1,5 +1,6 @@
 package io.binnacle.cluster.migration;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
@@ -7,6 +8,7 @@ import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.kind.ClusterLookups;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -21,18 +23,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /// Validates stored objects by the rules for new ones, without those about other objects or about
 /// who writes. Confined to one thread.
-final class ImportValidation {
+public final class ImportValidation {
   private final Instant now;
   private final Map<GroupVersionResource, Strategy> strategies = new HashMap<>();
 
   /// By the name of the definition and the version.
   private final Map<List<String>, StructuralSchema> schemas = new HashMap<>();
 
-  ImportValidation(Instant now, RandomGenerator random) {
+  public ImportValidation(Instant now, RandomGenerator random) {
     this.now = now;
     ClusterLookups lookups = ClusterLookups.permissive(random);
     for (KindDefinition kind : BuiltInApis.kinds()) {
@@ -43,24 +47,46 @@ final class ImportValidation {
   List<FieldError> ofBuiltIn(ServedResource resource, ObjectValue stored) {
     // A Pod gets these only after its creation.
     ObjectValue object = stored.withoutAt("spec", "ephemeralContainers");
-    WriteContext context =
-        new WriteContext(
-            new UserInfo("", "", List.of(), Map.of()),
-            "create",
-            new ObjectKey(
-                object.text("metadata", "namespace").orElse(""),
-                object.text("metadata", "name").orElse("")),
-            now,
-            /* dryRun= */ true,
-            _ -> {},
-            ObjectValue.empty());
-    Strategy strategy = Objects.requireNonNull(strategies.get(resource.definition().address()));
     List<FieldError> errors =
-        resource.validateCreate(object, object, strategy.validate(object, context));
+        resource.validateCreate(
+            object, object, strategy(resource).validate(object, context(object)));
     return errors.isEmpty() ? resource.validateNameAfterOtherRules(object) : errors;
   }
 
-  List<FieldError> ofCustom(ObjectValue definition, ObjectValue object) {
+  /// Validates an object that no server has prepared yet.
+  public List<FieldError> ofNewBuiltIn(ServedResource resource, ObjectValue decoded) {
+    Strategy strategy = strategy(resource);
+    ObjectValue object =
+        Metadata.withUid(
+            strategy.normalize(resource.withDefaults(decoded)), new UUID(0, 0), now.toString());
+    try {
+      object = resource.withoutDisabledFields(object, Optional.empty());
+      object = strategy.prepareForCreate(object, context(object));
+    } catch (ApiException dependsOnTheCluster) {
+      // For example, a Service with an IP family that only some clusters have.
+      return List.of();
+    }
+    return ofBuiltIn(resource, resource.normalize(resource.withDefaults(object)));
+  }
+
+  private Strategy strategy(ServedResource resource) {
+    return Objects.requireNonNull(strategies.get(resource.definition().address()));
+  }
+
+  private WriteContext context(ObjectValue object) {
+    return new WriteContext(
+        new UserInfo("", "", List.of(), Map.of()),
+        "create",
+        new ObjectKey(
+            object.text("metadata", "namespace").orElse(""),
+            object.text("metadata", "name").orElse("")),
+        now,
+        /* dryRun= */ true,
+        _ -> {},
+        ObjectValue.empty());
+  }
+
+  public List<FieldError> ofCustom(ObjectValue definition, ObjectValue object) {
     String apiVersion = object.text("apiVersion").orElse("");
     String group = definition.text("spec", "group").orElse("");
     boolean isNamespaced = !definition.text("spec", "scope").orElse("").equals("Cluster");

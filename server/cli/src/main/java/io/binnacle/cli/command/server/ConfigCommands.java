@@ -100,6 +100,7 @@ public final class ConfigCommands {
                   : Optional.empty(),
               extensions,
               plugins);
+      options.manifests().warnings().forEach(environment::warn);
       StartCheck.run(options, plugins).forEach(note -> environment.out().println("note: " + note));
       environment.out().println("the configuration is valid");
       return ExitStatus.CLEAN;

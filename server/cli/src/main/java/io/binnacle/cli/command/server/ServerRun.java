@@ -20,6 +20,7 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginProblem;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.manifests.StartupManifests;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -88,7 +89,9 @@ final class ServerRun {
       BindAddressCheck.run(configuration);
       AdvertisedAddressCheck.run(configuration).ifPresent(environment::warn);
       peers.check(extensions.storage(), plugins);
-      return serve(configuration, environment, plugins, extensions, peers, shutdown);
+      StartupManifests manifests = ServerSettings.manifests(configuration);
+      manifests.warnings().forEach(environment::warn);
+      return serve(configuration, environment, plugins, extensions, peers, manifests, shutdown);
     } finally {
       shutdown.reportStopped();
     }
@@ -100,6 +103,7 @@ final class ServerRun {
       PluginRegistry plugins,
       EnabledExtensions extensions,
       PeerSettingsProvider peers,
+      StartupManifests manifests,
       Shutdown shutdown)
       throws SpiException {
     boolean ephemeral = configuration.isTrue(Setting.EPHEMERAL);
@@ -115,7 +119,8 @@ final class ServerRun {
               directory.path(),
               peers.peerSettings(directory.path()),
               extensions,
-              plugins);
+              plugins,
+              manifests);
       RunningServer server = starter.start(options, plugins);
       shutdown.setStopAction(server::stop);
       if (!server.awaitReady()) {

@@ -1,0 +1,62 @@
+package io.binnacle.server.manifests;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// The objects of `--manifests`, checked as far as that is possible without a cluster. Immutable.
+public final class StartupManifests {
+  public static final StartupManifests NONE = new StartupManifests(List.of(), List.of());
+
+  private final List<ManifestObject> objects;
+  private final List<String> warnings;
+
+  private StartupManifests(List<ManifestObject> objects, List<String> warnings) {
+    this.objects = List.copyOf(objects);
+    this.warnings = List.copyOf(warnings);
+  }
+
+  /// Reads and checks files and directories.
+  ///
+  /// @throws ManifestException for the first mistake
+  public static StartupManifests read(List<Path> paths) throws ManifestException {
+    if (paths.isEmpty()) {
+      return NONE;
+    }
+    List<String> warnings = new ArrayList<>();
+    List<ManifestObject> written = new ArrayList<>();
+    for (Path path : paths) {
+      List<ManifestObject> found = ManifestFiles.read(path);
+      if (found.isEmpty()) {
+        warnings.add(path + ": contains no objects");
+      }
+      written.addAll(found);
+    }
+    // The sort is stable: objects for which the order does not matter keep that of the files.
+    List<ManifestObject> objects =
+        ClusterDump.adapt(written, warnings::add).stream()
+            .sorted(Comparator.comparing(LoadStage::of))
+            .toList();
+    ManifestCheck.run(objects);
+    return new StartupManifests(objects, warnings);
+  }
+
+  /// The objects in the order in which they are loaded.
+  List<ManifestObject> objects() {
+    return objects;
+  }
+
+  /// What is left out or changed, and why.
+  public List<String> warnings() {
+    return warnings;
+  }
+
+  /// The names of the Nodes that come from another cluster.
+  public List<String> exportedNodes() {
+    return objects.stream()
+        .filter(object -> object.isExported() && object.is("Node"))
+        .map(ManifestObject::name)
+        .toList();
+  }
+}
