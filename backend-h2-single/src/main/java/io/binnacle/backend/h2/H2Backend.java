@@ -36,6 +36,7 @@ final class H2Backend implements StorageBackend {
   private final H2Maintenance maintenance;
   private final HistoryCompaction compaction;
   private final AtomicReference<Optional<Engine>> running = new AtomicReference<>(Optional.empty());
+  private volatile boolean isClosed;
 
   /// Creates a backend whose store is not open yet.
   ///
@@ -64,6 +65,7 @@ final class H2Backend implements StorageBackend {
 
   @Override
   public void close() {
+    isClosed = true;
     compaction.close();
     Optional<Engine> engine = running.getAndSet(Optional.empty());
     try {
@@ -79,6 +81,7 @@ final class H2Backend implements StorageBackend {
 
   /// Closes the files without finishing pending work, as if the process had been killed.
   void abandon() throws IOException {
+    isClosed = true;
     compaction.close();
     Optional<Engine> engine = running.getAndSet(Optional.empty());
     if (engine.isPresent()) {
@@ -110,7 +113,7 @@ final class H2Backend implements StorageBackend {
   public StorageHealth health() {
     Optional<Engine> engine = running.get();
     if (engine.isEmpty()) {
-      return StorageHealth.down("the store is closed");
+      return StorageHealth.down(isClosed ? "the store is closed" : "the store is starting");
     }
     Optional<StorageException> stopCause = engine.get().writer().stopCause();
     if (stopCause.isPresent()) {

@@ -40,6 +40,8 @@ final class RaftBackend implements StorageBackend {
   /// History may take an eighth of the heap.
   private static final int HISTORY_PART_OF_HEAP = 8;
 
+  private static final String STARTING = "the store is starting";
+
   private final Path directory;
   private final Duration hashInterval;
   private final LogLimits limits;
@@ -53,6 +55,7 @@ final class RaftBackend implements StorageBackend {
   private final HistoryCompaction compaction;
   private final AtomicReference<Optional<RaftMember>> running =
       new AtomicReference<>(Optional.empty());
+  private volatile boolean isClosed;
   private volatile Optional<Release> release = Optional.empty();
 
   /// Creates a backend whose store is not open yet.
@@ -141,6 +144,7 @@ final class RaftBackend implements StorageBackend {
 
   @Override
   public void close() {
+    isClosed = true;
     compaction.close();
     Optional<RaftMember> member = running.getAndSet(Optional.empty());
     try {
@@ -183,15 +187,16 @@ final class RaftBackend implements StorageBackend {
   public StorageHealth health() {
     Optional<RaftMember> runningMember = running.get();
     if (runningMember.isEmpty()) {
-      return StorageHealth.down("the store is closed");
+      return StorageHealth.down(isClosed ? "the store is closed" : STARTING);
     }
     RaftMember member = runningMember.get();
     if (member.failure().isPresent()) {
       return StorageHealth.down(member.failure().get());
     }
     if (member.leader().isEmpty()) {
-      return StorageHealth.down(
-          member.snapshotProgress().orElse("there is no leader with a quorum"));
+      // A member without peers lacks a leader only until it has elected itself.
+      String reason = network.isEmpty() ? STARTING : "there is no leader with a quorum";
+      return StorageHealth.down(member.snapshotProgress().orElse(reason));
     }
     boolean caughtUp = member.hasCaughtUp();
     boolean readable = caughtUp;

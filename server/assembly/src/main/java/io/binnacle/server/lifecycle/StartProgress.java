@@ -11,6 +11,9 @@ public final class StartProgress implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StartProgress.class);
   private static final long LOG_EVERY_SECONDS = 5;
 
+  /// A busy machine can take this long although nothing is wrong.
+  private static final long WARN_AFTER_SECONDS = 30;
+
   private final Supplier<Optional<String>> storeError;
   private final Thread thread;
   private volatile String stage;
@@ -30,9 +33,9 @@ public final class StartProgress implements AutoCloseable {
 
   private void logUntilReady() {
     try {
-      while (true) {
+      for (long waited = LOG_EVERY_SECONDS; ; waited += LOG_EVERY_SECONDS) {
         TimeUnit.SECONDS.sleep(LOG_EVERY_SECONDS);
-        LOG.atWarn()
+        (waited < WARN_AFTER_SECONDS ? LOG.atInfo() : LOG.atWarn())
             .addKeyValue("stage", stage)
             .addKeyValue("store", storeError.get().orElse("ok"))
             .log("the server is not ready yet");
