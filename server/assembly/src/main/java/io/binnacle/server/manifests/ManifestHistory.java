@@ -70,7 +70,7 @@ final class ManifestHistory {
     }
   }
 
-  private static Bytes key(ManifestObject object) {
+  static Bytes key(ManifestObject object) {
     String identity;
     if (object.isExported()) {
       identity = Metadata.uid(object.value());
@@ -82,7 +82,7 @@ final class ManifestHistory {
   }
 
   /// An exported object is loaded once, even if a later export shows it in another state.
-  private static Bytes content(ManifestObject object) {
+  static Bytes content(ManifestObject object) {
     return Bytes.utf8(
         object.isExported() ? "exported" : Sha256.hex(JsonWriter.write(object.value())));
   }
