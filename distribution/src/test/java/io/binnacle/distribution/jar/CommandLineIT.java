@@ -72,6 +72,7 @@ class CommandLineIT {
       assertThat(ended.errorLine()).contains("--secure-port").contains(port);
       assertThat(ended.err().lines()).hasSize(1);
       assertThat(ended.status()).isEqualTo(1);
+      assertThat(folder.resolve("binnacle-data")).doesNotExist();
     }
   }
 

@@ -75,6 +75,30 @@ class DevModeIT {
   }
 
   @Test
+  void printsHowToConnectAndWhatIsDisabledOnStandardError() throws Exception {
+    Path directory = Files.createDirectory(folder.resolve("it's here")).toRealPath();
+    try (JarProcess server = JarProcess.ready(directory, "--ephemeral", "--scheduler")) {
+      assertThat(server.stop()).isZero();
+      assertThat(server.complaints().lines())
+          .containsSubsequence(
+              "export KUBECONFIG='"
+                  + directory.getParent()
+                  + "/it'\\''s here/data/admin.kubeconfig'",
+              "disabled: controllers, nodes; to run Pods, start with --controllers='*' --nodes=1");
+    }
+  }
+
+  @Test
+  void aJsonLogStaysJson() throws Exception {
+    try (JarProcess server = JarProcess.ready(folder, "--ephemeral", "--logging-format=json")) {
+      assertThat(server.stop()).isZero();
+      assertThat(server.complaints().lines())
+          .anyMatch(line -> line.contains("export KUBECONFIG="))
+          .allMatch(line -> line.startsWith("{"));
+    }
+  }
+
+  @Test
   void aSecondStartKeepsEverything() throws Exception {
     String uid;
     try (JarProcess server = JarProcess.ready(folder);

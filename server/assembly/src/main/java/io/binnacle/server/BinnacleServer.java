@@ -166,6 +166,12 @@ public final class BinnacleServer implements NodeServer {
     return keys.pki().adminKubeconfig(address().toString(), context.names().ownCertificateName());
   }
 
+  /// Whether the controllers that no setting selects run: not in a cluster that a release without
+  /// controllers created.
+  public boolean runsDefaultControllers() {
+    return store.storage().runsDefaultControllers();
+  }
+
   @Override
   public URI address() {
     return parts.listener().address();

@@ -76,6 +76,11 @@ public final class DevCommand implements Command {
     public void check(ExtensionChoice storage, PluginRegistry plugins) {}
 
     @Override
+    public boolean listensForPeers() {
+      return false;
+    }
+
+    @Override
     public Optional<PeerSettings> peerSettings(Path dataDirectory) {
       return Optional.empty();
     }

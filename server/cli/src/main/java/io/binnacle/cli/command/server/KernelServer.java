@@ -1,6 +1,7 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.cli.command.server.ServerStarter.RunningServer;
+import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.NodeServer;
 import io.binnacle.server.lifecycle.StartException;
 import java.net.URI;
@@ -27,6 +28,11 @@ public record KernelServer(NodeServer server, Runnable whenReady) implements Run
   @Override
   public Map<String, URI> endpointAddresses() {
     return server.endpointAddresses();
+  }
+
+  @Override
+  public boolean runsDefaultControllers() {
+    return server instanceof BinnacleServer withApi && withApi.runsDefaultControllers();
   }
 
   @Override

@@ -58,6 +58,12 @@ public final class ServerCommand implements Command {
     }
 
     @Override
+    public boolean listensForPeers() {
+      // Other stores have no traffic between members.
+      return configuration.text(Setting.STORE).equals(Setting.STORE.defaultValue());
+    }
+
+    @Override
     public Optional<PeerSettings> peerSettings(Path dataDirectory) throws SpiException {
       PeerSettings settings = ServerCommand.peerSettings(configuration);
       Entrance entrance = beginOrJoinCluster(configuration, dataDirectory, settings);

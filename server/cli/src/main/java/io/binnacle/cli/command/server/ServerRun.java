@@ -12,6 +12,7 @@ import io.binnacle.cli.settings.AuthenticatorSettings;
 import io.binnacle.cli.settings.BindAddressCheck;
 import io.binnacle.cli.settings.EnabledExtensions;
 import io.binnacle.cli.settings.EtcdSettings;
+import io.binnacle.cli.settings.FreePortCheck;
 import io.binnacle.cli.settings.PluginFolder;
 import io.binnacle.cli.settings.RealNodeSettings;
 import io.binnacle.cli.settings.ServerSettings;
@@ -53,6 +54,9 @@ final class ServerRun {
     /// @throws SpiException when the store is unsuitable
     void check(ExtensionChoice storage, PluginRegistry plugins) throws SpiException;
 
+    /// Whether the server needs its peer port.
+    boolean listensForPeers();
+
     /// Called after the data directory has been locked.
     ///
     /// @return empty for a single server
@@ -90,7 +94,10 @@ final class ServerRun {
       AdvertisedAddressCheck.run(configuration).ifPresent(environment::warn);
       peers.check(extensions.storage(), plugins);
       StartupManifests manifests = ServerSettings.manifests(configuration);
-      manifests.warnings().forEach(environment::warn);
+      for (String warning : manifests.warnings()) {
+        LOG.atWarn().addKeyValue("warning", warning).log("manifests read with a warning");
+      }
+      FreePortCheck.run(configuration, peers.listensForPeers());
       return serve(configuration, environment, plugins, extensions, peers, manifests, shutdown);
     } finally {
       shutdown.reportStopped();
@@ -128,6 +135,9 @@ final class ServerRun {
       }
       environment.out().println(String.join(System.lineSeparator(), readyLines(server, options)));
       environment.out().flush();
+      if (options.peers().isEmpty() && !options.isStoreOnly()) {
+        ReadyNotes.print(configuration, environment, options, server.runsDefaultControllers());
+      }
       return server.awaitStop() ? ExitStatus.CLEAN : ExitStatus.FAILURE;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

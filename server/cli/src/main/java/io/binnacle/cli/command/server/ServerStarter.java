@@ -29,6 +29,11 @@ public interface ServerStarter {
       return Map.of();
     }
 
+    /// Whether a ready server runs the controllers that no setting selects.
+    default boolean runsDefaultControllers() {
+      return true;
+    }
+
     /// Waits until the server stops.
     ///
     /// @return whether it was stopped, as opposed to failed
