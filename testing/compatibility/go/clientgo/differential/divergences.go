@@ -11,6 +11,7 @@ var divergences = []func(outcome) bool{
 	isRecreateAfterRelabeling,
 	isZoneOfEphemeralVolume,
 	isVictimAmongUnstartedPods,
+	isLateDependentOfForegroundDeletion,
 }
 
 func isDocumented(first outcome) bool {
@@ -57,4 +58,12 @@ func isVictimAmongUnstartedPods(first outcome) bool {
 		}
 	}
 	return len(ours) > 0 && len(theirs) > 0 && slices.Max(ours) == slices.Max(theirs)
+}
+
+// isLateDependentOfForegroundDeletion: Kubernetes deletes only the dependents that an owner had when its deletion started.
+func isLateDependentOfForegroundDeletion(first outcome) bool {
+	kind, name := get[string](first.cause, "with", "owner", "kind"), get[string](first.cause, "with", "owner", "name")
+	return first.cause["do"] == "own" && slices.ContainsFunc(first.reference().ofKind(kind), func(o canonicalObject) bool {
+		return o.alias == name && slices.Contains(get[[]any](o.actual, "metadata", "finalizers"), any("foregroundDeletion"))
+	})
 }
