@@ -60,7 +60,7 @@ public final class Launcher {
   }
 
   /** Returns whether the arguments contain a character that Java could not decode. */
-  static boolean haveUndecodableCharacters(String... arguments) {
+  public static boolean haveUndecodableCharacters(String... arguments) {
     return String.join("", arguments).indexOf('\uFFFD') >= 0;
   }
 

@@ -99,6 +99,9 @@ public final class ServerJvm {
 
   /** Returns whether the arguments of the program start a server. */
   public static boolean isServer(String... arguments) {
+    if (hostsEnvtest(arguments)) {
+      return true;
+    }
     List<String> argumentList = Arrays.asList(arguments);
     for (String other : Arrays.asList("-h", "--help", "--help-all", "-V", "--version")) {
       if (argumentList.contains(other)) {
@@ -109,6 +112,13 @@ public final class ServerJvm {
         || arguments[0].startsWith("-")
         || arguments[0].equals("dev")
         || arguments[0].equals("server");
+  }
+
+  /** Returns whether the arguments are those of {@code binnacle envtest} with a command to run. */
+  private static boolean hostsEnvtest(String... arguments) {
+    return arguments.length > 1
+        && arguments[0].equals("envtest")
+        && (!arguments[1].startsWith("-") || Arrays.asList(arguments).contains("--"));
   }
 
   /** Returns whether this class may add options to those of the user. */
@@ -193,7 +203,8 @@ public final class ServerJvm {
   /** Returns whether the arguments start a server that keeps no data, as tests do. */
   public boolean isShortLived(String... arguments) {
     List<String> argumentList = Arrays.asList(arguments);
-    return argumentList.contains("--ephemeral")
+    return hostsEnvtest(arguments)
+        || argumentList.contains("--ephemeral")
         || argumentList.contains("--ephemeral=true")
         || ("true".equalsIgnoreCase(environment.get("BINNACLE_EPHEMERAL"))
             && !argumentList.contains("--ephemeral=false"));

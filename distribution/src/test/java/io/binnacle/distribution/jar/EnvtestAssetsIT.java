@@ -1,28 +1,24 @@
 package io.binnacle.distribution.jar;
 
+import static io.binnacle.distribution.jar.EnvtestRequests.SECONDS;
+import static io.binnacle.distribution.jar.EnvtestRequests.TOKEN;
+import static io.binnacle.distribution.jar.EnvtestRequests.eventually;
+import static io.binnacle.distribution.jar.EnvtestRequests.request;
+import static io.binnacle.distribution.jar.EnvtestRequests.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.discovery.ServerVersion;
-import io.binnacle.testing.Polling;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,11 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The folder for envtest, whose programs are started and polled as envtest does it.
 @Tag(Tier.FULL)
 class EnvtestAssetsIT {
-  /// Three JVMs start in turn, on machines that may be busy.
-  private static final long SECONDS = 240;
-
-  private static final String TOKEN = "secret";
-
   @TempDir private static Path directory;
 
   private final List<ProcessHandle> started = new ArrayList<>();
@@ -186,55 +177,5 @@ class EnvtestAssetsIT {
     Process process = builder.start();
     started.add(process.toHandle());
     return process;
-  }
-
-  private static void eventually(Polling.Condition condition) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
-    while (!condition.holds()) {
-      assertThat(System.nanoTime() - end).as("nanoseconds since the deadline").isNegative();
-      LockSupport.parkNanos(100_000_000);
-    }
-  }
-
-  /// Returns the status of a GET request; -1 when nobody answers.
-  private static int status(String url) throws Exception {
-    try {
-      return request("GET", url, "");
-    } catch (IOException e) {
-      return -1;
-    }
-  }
-
-  private static int request(String method, String url, String body) throws Exception {
-    HttpURLConnection connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
-    if (connection instanceof HttpsURLConnection secure) {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, new TrustManager[] {new TrustsAll()}, new SecureRandom());
-      secure.setSSLSocketFactory(context.getSocketFactory());
-      secure.setRequestProperty("Authorization", "Bearer " + TOKEN);
-    }
-    connection.setRequestMethod(method);
-    if (!body.isEmpty()) {
-      connection.setRequestProperty("Content-Type", "application/json");
-      connection.setDoOutput(true);
-      connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
-    }
-    int status = connection.getResponseCode();
-    connection.disconnect();
-    return status;
-  }
-
-  /// As envtest, which does not verify the certificate when it polls.
-  private static final class TrustsAll implements X509TrustManager {
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return new X509Certificate[0];
-    }
   }
 }

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /// @param explicitFlags the names of the flags that the command line contains, even if their values
 ///   equal the defaults
 public record Arguments(Map<String, String> values, Set<String> explicitFlags) {
+  /// Joins the words of [Parameter#remainingWords]. No word of a command line can contain it.
+  public static final String WORD_SEPARATOR = "\0";
+
   public Arguments {
     values = Map.copyOf(values);
     explicitFlags = Set.copyOf(explicitFlags);
@@ -34,6 +37,11 @@ public record Arguments(Map<String, String> values, Set<String> explicitFlags) {
         .map(String::strip)
         .filter(value -> !value.isEmpty())
         .toList();
+  }
+
+  /// Returns the words of [Parameter#remainingWords].
+  public List<String> words(String name) {
+    return List.of(get(name).split(WORD_SEPARATOR, -1));
   }
 
   /// Returns the value of a parameter as a path.

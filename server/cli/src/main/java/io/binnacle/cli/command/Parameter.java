@@ -40,6 +40,17 @@ public record Parameter(
     return new Parameter(name, noLabel, description, NO_DEFAULT, /* repeatable= */ false);
   }
 
+  /// Returns the last parameter of a command that runs another program. It takes all remaining
+  /// words as they are, even those that look like flags. [Arguments#words] returns them.
+  public static Parameter remainingWords(String name, String description) {
+    String noLabel = "";
+    return new Parameter(name, noLabel, description, NO_DEFAULT, /* repeatable= */ true);
+  }
+
+  public boolean takesRemainingWords() {
+    return repeatable && !isFlag();
+  }
+
   public Parameter withShortName(String other) {
     return new Parameter(name, label, description, defaultValue, repeatable, Optional.of(other));
   }

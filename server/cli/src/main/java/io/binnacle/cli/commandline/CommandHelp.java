@@ -23,7 +23,11 @@ record CommandHelp(String path, CommandDefinition definition) {
               .filter(parameter -> !parameter.isFlag())
               .map(parameter -> " " + parameter.name())
               .collect(Collectors.joining());
-      forms.add(path + arguments + (definition.listedSettings().isPresent() ? " [FLAGS]" : ""));
+      String flags = definition.listedSettings().isPresent() ? " [FLAGS]" : "";
+      forms.add(
+          definition.parameters().stream().anyMatch(Parameter::takesRemainingWords)
+              ? path + flags + " --" + arguments + " [ARG...]"
+              : path + arguments + flags);
     }
     if (!definition.subcommands().isEmpty()) {
       forms.add(path + (isRoot() ? " [COMMAND]" : " COMMAND") + " [FLAGS]");

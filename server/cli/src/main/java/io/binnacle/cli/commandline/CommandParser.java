@@ -94,7 +94,18 @@ final class CommandParser {
         each.remove();
       }
     }
-    return new CommandLine(root).setUnmatchedOptionsArePositionalParams(false);
+    return new CommandLine(root)
+        .setUnmatchedOptionsArePositionalParams(false)
+        .setExpandAtFiles(!runsAnotherProgram(words));
+  }
+
+  /// Whether the words end with those of another program, for which `@FILE` is its own argument.
+  private boolean runsAnotherProgram(List<String> words) {
+    return !words.isEmpty()
+        && definitions.values().stream()
+            .filter(definition -> definition.name().equals(words.getFirst()))
+            .flatMap(definition -> definition.parameters().stream())
+            .anyMatch(Parameter::takesRemainingWords);
   }
 
   /// Returns a parser in which all commands have all their flags.
@@ -140,6 +151,9 @@ final class CommandParser {
         if (parsed.hasMatchedOption(parameter.name())) {
           explicitFlags.add(parameter.name());
         }
+      } else if (parameter.takesRemainingWords()) {
+        List<String> words = parsed.matchedPositionalValue(position++, List.<String>of());
+        values.put(parameter.name(), String.join(Arguments.WORD_SEPARATOR, words));
       } else {
         values.put(parameter.name(), positionalArgument(parsed, position++));
       }

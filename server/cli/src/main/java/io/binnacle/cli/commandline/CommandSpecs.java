@@ -57,6 +57,19 @@ final class CommandSpecs {
       return;
     }
     int position = spec.positionalParameters().size();
+    if (parameter.takesRemainingWords()) {
+      spec.parser().stopAtPositional(true);
+      spec.addPositional(
+          PositionalParamSpec.builder()
+              .index(position + "..*")
+              .type(List.class)
+              .auxiliaryTypes(String.class)
+              .arity("1..*")
+              .required(true)
+              .paramLabel(parameter.name())
+              .build());
+      return;
+    }
     spec.addPositional(
         PositionalParamSpec.builder()
             .index(Integer.toString(position))

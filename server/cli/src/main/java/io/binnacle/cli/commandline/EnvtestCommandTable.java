@@ -3,6 +3,7 @@ package io.binnacle.cli.commandline;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 
 import io.binnacle.cli.envtest.assets.EnvtestAssetsCommand;
+import io.binnacle.cli.envtest.run.EnvtestCommand;
 import java.util.List;
 
 /// The commands for the tests of Go operators.
@@ -11,6 +12,13 @@ final class EnvtestCommandTable {
 
   static List<CommandDefinition> commands() {
     return List.of(
+        command(
+                "envtest",
+                "Run Go tests with one process hosting all of their envtest control planes.",
+                CommandSettings.NONE,
+                EnvtestCommand::run,
+                EnvtestCommand.COMMAND)
+            .withExample("Run the tests of an operator", "binnacle envtest -- go test ./..."),
         command(
                 "envtest-assets",
                 "Create a KUBEBUILDER_ASSETS directory that makes envtest run Binnacle.",

@@ -33,7 +33,7 @@ record HelpEntry(String name, String value, String defaultValue, String descript
         String.join(", ", parameter.names()),
         parameter.label(),
         parameter.defaultValue(),
-        parameter.description() + (parameter.repeatable() ? REPEATABLE : ""));
+        parameter.description() + (parameter.repeatable() && parameter.isFlag() ? REPEATABLE : ""));
   }
 
   static HelpEntry of(String name, String description) {

@@ -7,7 +7,7 @@ import io.binnacle.cli.envtest.flags.KnownFlags;
 import io.binnacle.cli.envtest.flags.ParsedFlags;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
-import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 /// The main class of the program `kube-apiserver` in the folder for envtest. It passes its flags to
 /// the process [Etcd], which runs the API server, and ends when that server has stopped.
 public final class ApiServer {
-  private static final int FAILURE = 1;
   private static final long STOP_SECONDS = 15;
 
   private ApiServer() {}
@@ -27,20 +26,19 @@ public final class ApiServer {
     try {
       translation =
           ApiServerFlags.translate(
-              ParsedFlags.parse(KnownFlags.ofApiServer(), List.of(arguments)), System.getenv());
+              ParsedFlags.parse(KnownFlags.ofApiServer(), List.of(arguments)),
+              System.getenv(),
+              Path.of("").toAbsolutePath());
     } catch (SpiException e) {
-      System.err.println("Error: " + e.getMessage());
-      System.exit(FAILURE);
+      System.exit(ProgramErrors.ofApiServerFlags(e));
       return;
     }
-    translation.warnings().forEach(ApiServer::warn);
+    translation.warnings().forEach(ProgramErrors::warn);
     Optional<EtcdConnection> etcd;
     try {
       etcd = EtcdConnection.open(translation.etcd());
     } catch (IOException e) {
-      System.err.println(
-          "Error: --etcd-servers: no etcd at " + translation.etcd() + ": " + e.getMessage());
-      System.exit(FAILURE);
+      System.exit(ProgramErrors.ofMissingEtcd(translation.etcd(), e));
       return;
     }
     if (etcd.isPresent()) {
@@ -55,9 +53,7 @@ public final class ApiServer {
     try (etcd) {
       return etcd.run(flags, System.err);
     } catch (IOException e) {
-      System.err.println(
-          "Error: the etcd process is no longer running the server; check etcd's output");
-      return FAILURE;
+      return ProgramErrors.ofStoppedEtcd();
     } finally {
       ended.countDown();
     }
@@ -72,7 +68,7 @@ public final class ApiServer {
     try {
       etcd.stop();
       boolean clean = ended.await(STOP_SECONDS, TimeUnit.SECONDS);
-      Runtime.getRuntime().halt(clean ? 0 : FAILURE);
+      Runtime.getRuntime().halt(clean ? 0 : ProgramErrors.FAILURE);
     } catch (IOException gone) {
       Runtime.getRuntime().halt(0);
     } catch (InterruptedException e) {
@@ -82,18 +78,10 @@ public final class ApiServer {
 
   /// Runs the server in this process, for tests that use another etcd than this folder's.
   private static void runInThisProcess(Translation translation) {
-    URI etcd = translation.etcd();
-    warn(
-        etcd
-            + " is not the etcd from this assets directory: the objects are kept in this process"
-            + " instead");
+    ProgramErrors.warnOfOtherEtcd(translation.etcd());
     ParentProcessMonitor.start();
     List<String> flags = new ArrayList<>(List.of("dev", "--ephemeral"));
     flags.addAll(translation.arguments());
     Main.main(flags.toArray(String[]::new));
-  }
-
-  private static void warn(String message) {
-    System.err.println("binnacle: warning: " + message);
   }
 }

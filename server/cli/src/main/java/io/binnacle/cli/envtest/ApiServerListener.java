@@ -7,12 +7,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import org.jspecify.annotations.Nullable;
 
 /// Listens on a Unix domain socket for processes `kube-apiserver`, and runs an API server for each.
 /// The socket is in a directory that only this user can enter, since the flags that it receives
@@ -52,65 +48,38 @@ final class ApiServerListener implements AutoCloseable {
   }
 
   /// Runs a server for each process that connects, until the socket is closed.
-  void serve(ServerOutput output, Path jarFolder) throws IOException {
+  void serve(Path jarFolder) throws IOException {
     try (SharedMemoryStore objects = new SharedMemoryStore()) {
       while (true) {
         SocketChannel client = channel.accept();
-        Path data = Files.createTempDirectory(directory, "data");
         Thread.ofPlatform()
             .daemon()
             .name("kube-apiserver")
-            .start(() -> run(new ServerConnection(client, jarFolder, data), output, objects));
+            .start(() -> run(new ServerConnection(client, jarFolder), objects));
       }
     } catch (ClosedChannelException closed) {
       // The shutdown hook has closed the socket.
     }
   }
 
-  private static void run(
-      ServerConnection connection, ServerOutput output, SharedMemoryStore objects) {
-    output.add(connection);
+  private static void run(ServerConnection connection, SharedMemoryStore objects) {
     try {
       connection.run(objects);
     } catch (IOException gone) {
       // The process was killed.
-    } finally {
-      output.remove(connection);
     }
   }
 
-  /// Closes the socket and removes its directory with the files of all servers. After a signal, the
-  /// shutdown hook and the main thread both call this.
+  /// Closes the socket and removes its directory. After a signal, the shutdown hook and the main
+  /// thread both call this.
   @Override
   public synchronized void close() {
     try {
       channel.close();
-      if (Files.exists(directory)) {
-        Files.walkFileTree(directory, new Removal());
-      }
+      Files.deleteIfExists(path);
+      Files.deleteIfExists(directory);
     } catch (IOException e) {
       System.err.println("etcd: cannot remove " + directory + ": " + e.getMessage());
-    }
-  }
-
-  private static final class Removal extends SimpleFileVisitor<Path> {
-    /// Ignores files that are gone, since a server that stops removes its own.
-    @Override
-    public FileVisitResult visitFileFailed(Path file, IOException failure) {
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-      Files.deleteIfExists(file);
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure)
-        throws IOException {
-      Files.deleteIfExists(folder);
-      return FileVisitResult.CONTINUE;
     }
   }
 }

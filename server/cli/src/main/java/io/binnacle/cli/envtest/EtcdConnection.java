@@ -4,20 +4,15 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.Socket;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /// The connection of `kube-apiserver` to the process `etcd`, in which its server runs.
 final class EtcdConnection implements AutoCloseable {
-  private static final int TIMEOUT_MILLIS = 10_000;
-
   private final SocketChannel channel;
   private final DataOutputStream out;
 
@@ -31,29 +26,11 @@ final class EtcdConnection implements AutoCloseable {
   /// @return empty when another etcd answers at the address
   /// @throws IOException when nothing answers there
   static Optional<EtcdConnection> open(URI etcd) throws IOException {
-    Optional<Path> socket = findSocket(etcd);
+    Optional<String> socket = HealthPort.findLocation(etcd, HealthPort.SOCKET_PATH);
     return socket.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new EtcdConnection(SocketChannel.open(UnixDomainSocketAddress.of(socket.get()))));
-  }
-
-  private static Optional<Path> findSocket(URI etcd) throws IOException {
-    String host = etcd.getHost().replaceAll("[\\[\\]]", "");
-    try (Socket socket = new Socket(host, etcd.getPort())) {
-      socket.setSoTimeout(TIMEOUT_MILLIS);
-      String request =
-          "GET "
-              + HealthPort.SOCKET_PATH
-              + " HTTP/1.1\r\nHost: "
-              + etcd.getAuthority()
-              + "\r\nConnection: close\r\n\r\n";
-      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-      String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return response.startsWith("HTTP/1.1 200 ")
-          ? Optional.of(Path.of(response.substring(response.indexOf("\r\n\r\n") + 4)))
-          : Optional.empty();
-    }
   }
 
   /// Has `etcd` run a server, and returns when it has stopped.

@@ -9,27 +9,35 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/// Answers `GET /health` on etcd's client addresses, and tells `kube-apiserver` the path of the
-/// Unix domain socket of [ApiServerListener]. It does not speak etcd's own protocol.
+/// Answers `GET /health` on etcd's client addresses, and tells `kube-apiserver` where the objects
+/// are. It does not speak etcd's own protocol.
 final class HealthPort implements AutoCloseable {
+  /// Returns the path of the Unix domain socket of an [ApiServerListener].
   static final String SOCKET_PATH = "/binnacle/socket";
+
+  /// Returns the name of a store in a [SharedHost].
+  static final String STORE_PATH = "/binnacle/store";
 
   private static final int TIMEOUT_MILLIS = 10_000;
   private static final String HTTP2_PREFACE = "PRI * HTTP/2.0";
 
   private final List<ServerSocket> serverSockets;
-  private final Path socketFile;
+  private final String path;
+  private final String location;
 
-  private HealthPort(List<ServerSocket> serverSockets, Path socketFile) {
+  private HealthPort(List<ServerSocket> serverSockets, String path, String location) {
     this.serverSockets = List.copyOf(serverSockets);
-    this.socketFile = socketFile;
+    this.path = path;
+    this.location = location;
   }
 
-  static HealthPort open(List<URI> urls, Path socketFile) throws IOException {
+  /// @param path [#SOCKET_PATH] or [#STORE_PATH]
+  /// @param location the response at that path
+  static HealthPort open(List<URI> urls, String path, String location) throws IOException {
     List<ServerSocket> serverSockets = new ArrayList<>();
     for (URI url : urls) {
       ServerSocket server = new ServerSocket();
@@ -38,10 +46,33 @@ final class HealthPort implements AutoCloseable {
       try {
         server.bind(new InetSocketAddress(InetAddress.getByName(host), url.getPort()));
       } catch (IOException e) {
+        closeAll(serverSockets);
         throw new IOException("cannot listen on " + url + ": " + e.getMessage(), e);
       }
     }
-    return new HealthPort(serverSockets, socketFile);
+    return new HealthPort(serverSockets, path, location);
+  }
+
+  /// Requests the location that [#open] was given.
+  ///
+  /// @return empty when another etcd responds at the address
+  /// @throws IOException when nothing responds there
+  static Optional<String> findLocation(URI etcd, String path) throws IOException {
+    String host = etcd.getHost().replaceAll("[\\[\\]]", "");
+    try (Socket socket = new Socket(host, etcd.getPort())) {
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      String request =
+          "GET "
+              + path
+              + " HTTP/1.1\r\nHost: "
+              + etcd.getAuthority()
+              + "\r\nConnection: close\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return response.startsWith("HTTP/1.1 200 ")
+          ? Optional.of(response.substring(response.indexOf("\r\n\r\n") + 4))
+          : Optional.empty();
+    }
   }
 
   void start() {
@@ -92,7 +123,8 @@ final class HealthPort implements AutoCloseable {
     return switch (requestLine.replaceFirst(" HTTP/1\\.[01]$", "")) {
       case "GET /health", "GET /readyz", "GET /livez" ->
           response("200 OK", "application/json", "{\"health\":\"true\",\"reason\":\"\"}");
-      case "GET " + SOCKET_PATH -> response("200 OK", "text/plain", socketFile.toString());
+      case String line when line.equals("GET " + path) ->
+          response("200 OK", "text/plain", location);
       default -> response("404 Not Found", "text/plain", "404 page not found\n");
     };
   }
@@ -110,6 +142,10 @@ final class HealthPort implements AutoCloseable {
 
   @Override
   public void close() {
+    closeAll(serverSockets);
+  }
+
+  private static void closeAll(List<ServerSocket> serverSockets) {
     for (ServerSocket server : serverSockets) {
       try {
         server.close();

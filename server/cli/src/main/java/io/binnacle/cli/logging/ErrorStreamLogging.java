@@ -39,6 +39,8 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
 
   private static final LibraryHeapErrors HEAP_ERRORS = new LibraryHeapErrors(RATIS);
 
+  private static final ThreadLogLevels THREAD_LEVELS = new ThreadLogLevels();
+
   /// The property of the context that tells whether [#setLevel] was called.
   private static final String LEVEL_CHOSEN_PROPERTY = "binnacle.level-chosen";
 
@@ -54,6 +56,7 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
     appender.setTarget("System.err");
     appender.setEncoder(encoder);
     appender.addFilter(HEAP_ERRORS);
+    appender.addFilter(THREAD_LEVELS);
     appender.start();
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.WARN);
@@ -79,13 +82,23 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
     }
   }
 
-  /// Sets the log level of all servers in the process. Libraries stay at `warn` unless the level is
-  /// `debug` or `trace`; Jetty does so then too.
-  public static void setLevel(String name) {
+  /// Sets the log level of all servers in the process, unless [#separateLevel] was called.
+  /// Libraries stay at `warn` unless the level is `debug` or `trace`; Jetty does so then too.
+  public static synchronized void setLevel(String name) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.putProperty(LEVEL_CHOSEN_PROPERTY, name);
-      setLevel(context, Level.toLevel(name, Level.INFO));
+      Level level = Level.toLevel(name, Level.INFO);
+      Level ofProcess = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getLevel();
+      if (!THREAD_LEVELS.setIfSeparate(level) || !level.isGreaterOrEqual(ofProcess)) {
+        setLevel(context, level);
+      }
     }
+  }
+
+  /// Gives this thread, and the threads that it starts from now on, a log level of their own, which
+  /// is `warn` until one of them calls [#setLevel].
+  public static void separateLevel() {
+    THREAD_LEVELS.separate(Level.WARN);
   }
 
   /// Sets the log level unless [#setLevel] was called.

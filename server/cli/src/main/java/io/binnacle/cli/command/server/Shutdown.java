@@ -1,8 +1,7 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.cli.process.ExitStatus;
-import io.binnacle.launcher.Launcher;
-import java.util.Optional;
+import io.binnacle.cli.process.LauncherMonitor;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -23,7 +22,7 @@ final class Shutdown {
   static Shutdown onSignal() {
     Shutdown shutdown = new Shutdown();
     Runtime.getRuntime().addShutdownHook(new Thread(shutdown::runHook, "shutdown"));
-    watchLauncher();
+    LauncherMonitor.start();
     return shutdown;
   }
 
@@ -55,26 +54,5 @@ final class Shutdown {
       Thread.currentThread().interrupt();
     }
     Runtime.getRuntime().halt(ExitStatus.FAILURE);
-  }
-
-  /// Ends the process when the launcher has ended. Process IDs are reused, so the launcher must
-  /// also be this process's parent.
-  private static void watchLauncher() {
-    String pid = System.getProperty(Launcher.PARENT_PID_PROPERTY);
-    if (pid == null) {
-      return;
-    }
-    Optional<ProcessHandle> launcher =
-        ProcessHandle.current().parent().filter(parent -> Long.toString(parent.pid()).equals(pid));
-    if (launcher.isEmpty()) {
-      System.exit(ExitStatus.CLEAN);
-    }
-    Thread.ofVirtual()
-        .name("launcher-watch")
-        .start(
-            () -> {
-              launcher.get().onExit().join();
-              System.exit(ExitStatus.CLEAN);
-            });
   }
 }

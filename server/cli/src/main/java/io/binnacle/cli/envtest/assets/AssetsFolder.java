@@ -1,6 +1,7 @@
 package io.binnacle.cli.envtest.assets;
 
 import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.envtest.flags.KnownFlags;
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.launcher.AotCache;
@@ -16,18 +17,48 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the folder that `KUBEBUILDER_ASSETS` names: `kube-apiserver` and `etcd` as scripts that
-/// start this jar, and a link to `kubectl`.
-///
-/// @param java the `java` command
-/// @param jar the jar with this class
-public record AssetsFolder(Path java, Path jar) {
+/// Writes the folder that `KUBEBUILDER_ASSETS` names: `kube-apiserver` and `etcd` as scripts, and a
+/// link to `kubectl`.
+public final class AssetsFolder {
   // Names instead of class literals: these programs depend on the command line, which uses this
   // class.
   private static final String ETCD_CLASS = "io.binnacle.cli.envtest.Etcd";
   private static final String API_SERVER_CLASS = "io.binnacle.cli.envtest.ApiServer";
+
+  /// Returns the part of a program's script that follows `--help` and `--version`.
+  private final UnaryOperator<String> body;
+
+  private AssetsFolder(UnaryOperator<String> body) {
+    this.body = body;
+  }
+
+  /// Returns a folder whose scripts each start a JVM.
+  ///
+  /// @param java the `java` command
+  /// @param jar the jar with this class
+  public static AssetsFolder startingJava(Path java, Path jar) {
+    return new AssetsFolder(program -> javaScript(program, java, jar));
+  }
+
+  /// Returns a folder whose scripts pass their work to a running `binnacle envtest`.
+  ///
+  /// @param requests the directory in which that process takes requests
+  public static AssetsFolder callingHost(Path requests) {
+    String variables =
+        Stream.of(Setting.values())
+            .map(setting -> "${NAME+\"NAME=$NAME\"}".replace("NAME", setting.variable()))
+            .collect(Collectors.joining(" \\\n  "));
+    return new AssetsFolder(
+        program ->
+            JarResource.text(AssetsFolder.class, "call-host.sh")
+                .replace("@PROGRAM@", program)
+                .replace("@VARIABLES@", variables)
+                .replace("@REQUESTS@", quoted(requests)));
+  }
 
   /// @param searchPath the value of `PATH`, where `kubectl` is searched for
   /// @return the `kubectl` that the folder links to; empty if there is none
@@ -43,12 +74,9 @@ public record AssetsFolder(Path java, Path jar) {
     if (!Files.isSymbolicLink(link)) {
       requireReplaceable(link);
     }
-    writeProgram(folder, "etcd", ETCD_CLASS, new TreeSet<>(KnownFlags.ofEtcd().byName().keySet()));
+    writeProgram(folder, "etcd", new TreeSet<>(KnownFlags.ofEtcd().byName().keySet()));
     writeProgram(
-        folder,
-        "kube-apiserver",
-        API_SERVER_CLASS,
-        new TreeSet<>(KnownFlags.ofApiServer().byName().keySet()));
+        folder, "kube-apiserver", new TreeSet<>(KnownFlags.ofApiServer().byName().keySet()));
     Optional<Path> kubectl = findKubectl(searchPath, link);
     if (kubectl.isPresent()) {
       Files.deleteIfExists(link);
@@ -64,20 +92,15 @@ public record AssetsFolder(Path java, Path jar) {
     }
   }
 
-  private void writeProgram(Path folder, String name, String mainClass, Iterable<String> flags)
-      throws IOException {
+  private void writeProgram(Path folder, String name, Iterable<String> flags) throws IOException {
     List<String> help = new ArrayList<>(List.of("Usage: " + name + " [FLAGS]", "", "Flags:"));
     flags.forEach(flag -> help.add("  --" + flag));
     String script =
         JarResource.text(AssetsFolder.class, "program.sh")
-            .replace("@PROGRAM@", name)
-            .replace("@HELP@", String.join("\n", help))
-            .replace("@VERSION@", ServerVersion.KUBERNETES)
-            .replace("@CLASS@", mainClass)
-            .replace("@CACHE_OPTIONS@", String.join(" ", AotCache.PORTABLE_OPTIONS))
-            .replace("@CACHE@", mainClass.equals(ETCD_CLASS) ? quoted(cache()) : "''")
-            .replace("@JAR@", quoted(jar))
-            .replace("@JAVA@", quoted(java));
+                .replace("@PROGRAM@", name)
+                .replace("@HELP@", String.join("\n", help))
+                .replace("@VERSION@", ServerVersion.KUBERNETES)
+            + body.apply(name);
     // Replaces the file at once, since a test may be starting the old one.
     Path draft = Files.createTempFile(folder, name, ".new");
     Files.writeString(draft, script);
@@ -85,8 +108,19 @@ public record AssetsFolder(Path java, Path jar) {
     Files.move(draft, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
   }
 
+  private static String javaScript(String program, Path java, Path jar) {
+    boolean isEtcd = program.equals("etcd");
+    return JarResource.text(AssetsFolder.class, "start-java.sh")
+        .replace("@PROGRAM@", program)
+        .replace("@CLASS@", isEtcd ? ETCD_CLASS : API_SERVER_CLASS)
+        .replace("@CACHE_OPTIONS@", String.join(" ", AotCache.PORTABLE_OPTIONS))
+        .replace("@CACHE@", isEtcd ? quoted(cache(java, jar)) : "''")
+        .replace("@JAR@", quoted(jar))
+        .replace("@JAVA@", quoted(java));
+  }
+
   /// Returns the path of the AOT cache for the JVM, which may not exist yet.
-  private Path cache() {
+  private static Path cache(Path java, Path jar) {
     File javaHome = java.toAbsolutePath().resolve("../..").normalize().toFile();
     return new ServerJvm(List.of(), System.getenv())
         .cache(jar.toFile(), javaHome, Runtime.getRuntime().maxMemory(), "--ephemeral")

@@ -28,7 +28,7 @@ public final class EnvtestAssetsCommand {
     Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
     try {
       Optional<Path> kubectl =
-          new AssetsFolder(java, jar)
+          AssetsFolder.startingJava(java, jar)
               .write(folder, environment.variables().getOrDefault("PATH", ""));
       if (kubectl.isEmpty()) {
         environment.warn(

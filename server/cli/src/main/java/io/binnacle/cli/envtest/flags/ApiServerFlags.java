@@ -55,10 +55,12 @@ public final class ApiServerFlags {
 
   private final ParsedFlags flags;
   private final Map<String, String> variables;
+  private final Path workingDirectory;
   private final List<String> arguments = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
-  private ApiServerFlags(ParsedFlags flags, Map<String, String> variables) {
+  private ApiServerFlags(ParsedFlags flags, Map<String, String> variables, Path workingDirectory) {
+    this.workingDirectory = workingDirectory;
     this.flags = flags;
     this.variables = variables;
   }
@@ -75,10 +77,11 @@ public final class ApiServerFlags {
 
   /// @param variables the environment variables; those of Binnacle take precedence over
   ///   kube-apiserver's defaults
+  /// @param workingDirectory the absolute directory to which paths in the flags are relative
   /// @throws SpiException with kube-apiserver's words when a flag is unknown or has a wrong value
-  public static Translation translate(ParsedFlags flags, Map<String, String> variables)
-      throws SpiException {
-    return new ApiServerFlags(flags, variables).translate();
+  public static Translation translate(
+      ParsedFlags flags, Map<String, String> variables, Path workingDirectory) throws SpiException {
+    return new ApiServerFlags(flags, variables, workingDirectory).translate();
   }
 
   private Translation translate() throws SpiException {
@@ -136,19 +139,31 @@ public final class ApiServerFlags {
   /// given.
   private void add(String name, String value) {
     if (!value.isEmpty()) {
-      arguments.add("--" + name + "=" + (FILES.contains(name) ? absolute(value) : value));
+      arguments.add("--" + name + "=" + withAbsolutePaths(name, value));
     }
   }
 
+  private String withAbsolutePaths(String name, String value) {
+    if (!name.equals("tls-sni-cert-key")) {
+      return FILES.contains(name) ? absolute(value) : value;
+    }
+    // CERTIFICATE,KEY[:NAMES]
+    String files = value.split(":", 2)[0];
+    return Stream.of(files.split(",", -1))
+            .map(file -> file.isBlank() ? file : absolute(file.strip()))
+            .collect(Collectors.joining(","))
+        + value.substring(files.length());
+  }
+
   /// Makes a path absolute, since the server may run in another working directory.
-  private static String absolute(String path) {
+  private String absolute(String path) {
     // The audit log has a name for standard output.
     return path.startsWith("~") || path.equals("-")
         ? path
-        : Path.of(path).toAbsolutePath().toString();
+        : workingDirectory.resolve(path).toString();
   }
 
-  /// Adds the settings from this process's environment variables, which the server does not see.
+  /// Adds the settings from the environment variables, which the server does not see.
   private void addVariables() {
     for (Setting setting : Setting.values()) {
       String value = variables.get(setting.variable());
@@ -177,8 +192,8 @@ public final class ApiServerFlags {
     if (folder.isEmpty() || isGiven("tls-cert-file")) {
       return;
     }
-    Path certificate = Path.of(folder.get(), "apiserver.crt");
-    Path key = Path.of(folder.get(), "apiserver.key");
+    Path certificate = workingDirectory.resolve(folder.get()).resolve("apiserver.crt");
+    Path key = certificate.resolveSibling("apiserver.key");
     if (Files.exists(certificate) && Files.exists(key)) {
       add("tls-cert-file", certificate.toString());
       add("tls-private-key-file", key.toString());

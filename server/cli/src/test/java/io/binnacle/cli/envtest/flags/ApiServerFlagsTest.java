@@ -192,6 +192,7 @@ class ApiServerFlagsTest {
       throws SpiException {
     List<String> all = new ArrayList<>(List.of("--etcd-servers=http://127.0.0.1:2379"));
     all.addAll(List.of(arguments));
-    return ApiServerFlags.translate(ParsedFlags.parse(KnownFlags.ofApiServer(), all), variables);
+    return ApiServerFlags.translate(
+        ParsedFlags.parse(KnownFlags.ofApiServer(), all), variables, Path.of("").toAbsolutePath());
   }
 }

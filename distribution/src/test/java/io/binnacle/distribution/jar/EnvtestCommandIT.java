@@ -1,0 +1,238 @@
+package io.binnacle.distribution.jar;
+
+import static io.binnacle.distribution.jar.EnvtestRequests.SECONDS;
+import static io.binnacle.distribution.jar.EnvtestRequests.TOKEN;
+import static io.binnacle.distribution.jar.EnvtestRequests.eventually;
+import static io.binnacle.distribution.jar.EnvtestRequests.request;
+import static io.binnacle.distribution.jar.EnvtestRequests.status;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.ReservedPorts;
+import io.binnacle.testing.Tier;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// `binnacle envtest`. Most tests share one host, and start its programs as envtest does.
+@Tag(Tier.FULL)
+class EnvtestCommandIT {
+  private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+  private static final String KEPT = "{\"metadata\":{\"name\":\"kept\"}}";
+
+  /// Words that a shell, picocli or a line-based protocol could misread.
+  private static final String ODD = "a 'b' \"c\" $(d) `e` \\n %s *\nf";
+
+  @TempDir private static Path shared;
+  private static Process host;
+  private static Path assets;
+
+  @TempDir private Path directory;
+  private final List<ProcessHandle> started = new ArrayList<>();
+
+  /// A running `etcd` or `kube-apiserver`.
+  private record Program(Process process, String url, Path out, Path err) {
+    Program awaitHealthy(String path) throws Exception {
+      eventually(() -> !process.isAlive() || status(url + path) == 200);
+      assertThat(process.isAlive()).as(Files.readString(err)).isTrue();
+      return this;
+    }
+  }
+
+  @BeforeAll
+  static void startHost() throws Exception {
+    Path temporary = Files.createDirectory(shared.resolve("it's $temporary"));
+    host = envtest(temporary, "sh", "-c", "echo \"$KUBEBUILDER_ASSETS\"; exec cat").start();
+    assets = Path.of(host.inputReader().readLine());
+  }
+
+  @AfterAll
+  static void hostEndsWithItsCommand() throws Exception {
+    host.getOutputStream().close();
+    assertThat(exitStatus(host)).isZero();
+    assertThat(host.inputReader().lines()).as("further output").isEmpty();
+    assertThat(shared.resolve("it's $temporary")).isEmptyDirectory();
+  }
+
+  @AfterEach
+  void endProcesses() {
+    started.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  @Test
+  void onlyTheUserCanReachTheHost() throws Exception {
+    assertThat(Files.getPosixFilePermissions(assets.resolve("..")))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @Test
+  void objectsLiveAsLongAsEtcd() throws Exception {
+    Program etcd = etcd();
+    Program first = apiServer(directory, etcd).awaitHealthy("/healthz");
+    assertThat(request("POST", first.url() + CONFIG_MAPS, KEPT)).isEqualTo(201);
+    first.process().destroy();
+    assertThat(exitStatus(first.process())).isZero();
+    assertThat(status(first.url() + "/healthz")).isNegative();
+
+    Program second = apiServer(directory, etcd).awaitHealthy("/healthz");
+    assertThat(status(second.url() + CONFIG_MAPS + "/kept")).isEqualTo(200);
+    second.process().destroyForcibly();
+    eventually(() -> status(second.url() + "/healthz") < 0);
+
+    Program third = apiServer(directory, etcd).awaitHealthy("/healthz");
+    etcd.process().destroyForcibly();
+    assertThat(exitStatus(third.process())).isEqualTo(1);
+    assertThat(third.err()).content().contains("the etcd process is no longer running");
+    eventually(() -> status(etcd.url() + "/health") < 0);
+  }
+
+  @Test
+  void controlPlanesHaveTheirOwnObjectsFlagsDirectoryAndOutput() throws Exception {
+    Path odd = Files.createDirectory(directory.resolve(ODD));
+    Files.writeString(
+        odd.resolve(ODD),
+        "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata}]\n");
+    Program verbose =
+        apiServer(odd, etcd(), "--v=2", "--audit-log-path=-", "--audit-policy-file=" + ODD);
+    Program quiet = apiServer(directory, etcd(), "--authorization-mode=RBAC");
+    verbose.awaitHealthy("/healthz");
+    quiet.awaitHealthy("/healthz");
+    Program other = apiServer(directory, etcd()).awaitHealthy("/healthz");
+
+    assertThat(request("POST", verbose.url() + CONFIG_MAPS, KEPT)).isEqualTo(201);
+    assertThat(request("POST", quiet.url() + CONFIG_MAPS, KEPT)).isEqualTo(403);
+    assertThat(status(other.url() + CONFIG_MAPS + "/kept")).isEqualTo(404);
+
+    for (Program program : List.of(verbose, quiet, other)) {
+      program.process().destroy();
+      assertThat(exitStatus(program.process())).isZero();
+    }
+    assertThat(verbose.out()).content().contains("\"name\":\"kept\"");
+    assertThat(verbose.err()).content().contains(" INFO ");
+    assertThat(quiet.out()).isEmptyFile();
+    assertThat(quiet.err()).content().doesNotContain(" INFO ");
+  }
+
+  @Test
+  void variablesOfTheProgramApply() throws Exception {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            assets.resolve("kube-apiserver").toString(), "--etcd-servers=" + etcd().url());
+    builder.environment().put("BINNACLE_NODES", "a b=c");
+    Program program = start(builder, "");
+    assertThat(exitStatus(program.process())).isEqualTo(1);
+    assertThat(program.err()).content().contains("--nodes").contains("a b=c");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "etcd, --foo, 2, 'flag provided but not defined: -foo'",
+    "kube-apiserver, --foo, 1, 'Error: unknown flag: --foo'",
+    "kube-apiserver, --v=1, 1, 'Error: --etcd-servers must be specified'"
+  })
+  void aWrongFlagFails(String name, String flag, int status, String message) throws Exception {
+    Program program = start(new ProcessBuilder(assets.resolve(name).toString(), flag), "");
+    assertThat(exitStatus(program.process())).isEqualTo(status);
+    assertThat(program.err()).hasContent(message);
+  }
+
+  @Test
+  void theCommandGetsItsWordsAndPassesOnItsStatus() throws Exception {
+    String file = "@" + Files.writeString(directory.resolve("words"), "expanded");
+    String script = "printf '[%s]' \"$@\"; kill -KILL $$";
+    Process process =
+        envtest(directory, "sh", "-c", script, "sh", ODD, "", "--", "-h", file).start();
+    assertThat(process.getInputStream())
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo("[" + ODD + "][][--][-h][" + file + "]");
+    assertThat(exitStatus(process)).isEqualTo(128 + 9);
+  }
+
+  @Test
+  void aMissingCommandIs127() throws Exception {
+    assertThat(exitStatus(envtest(directory, "no-such-command").start())).isEqualTo(127);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TERM, 42", "KILL, 137"})
+  void nothingOutlivesASignal(String signal, int status) throws Exception {
+    int port = ReservedPorts.next();
+    String script =
+        "trap 'exit 42' TERM; \"$KUBEBUILDER_ASSETS/etcd\" --listen-client-urls=$0 & wait";
+    Process process = envtest(directory, "sh", "-c", script, "http://127.0.0.1:" + port).start();
+    started.add(process.toHandle());
+    eventually(() -> status("http://127.0.0.1:" + port + "/health") == 200);
+    List<ProcessHandle> descendants = process.descendants().toList();
+    started.addAll(descendants);
+
+    exitStatus(new ProcessBuilder("sh", "-c", "kill -s " + signal + " " + process.pid()).start());
+
+    assertThat(exitStatus(process)).isEqualTo(status);
+    // A zombie has no command.
+    eventually(() -> descendants.stream().allMatch(child -> child.info().command().isEmpty()));
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  private static ProcessBuilder envtest(Path temporary, String... words) {
+    List<String> command = new ArrayList<>(JarServer.command());
+    command.addAll(List.of("envtest", "--"));
+    command.addAll(List.of(words));
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+    builder.environment().put("TMPDIR", temporary.toString());
+    return builder;
+  }
+
+  private Program etcd() throws Exception {
+    String url = "http://127.0.0.1:" + ReservedPorts.next();
+    return start(
+            new ProcessBuilder(assets.resolve("etcd").toString(), "--listen-client-urls=" + url),
+            url)
+        .awaitHealthy("/health");
+  }
+
+  private Program apiServer(Path workingDirectory, Program etcd, String... flags) throws Exception {
+    Path tokens = Files.createTempFile(workingDirectory, "tokens", ".csv");
+    Files.writeString(tokens, TOKEN + ",tester,tester\n");
+    int port = ReservedPorts.next();
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                assets.resolve("kube-apiserver").toString(),
+                "--etcd-servers=" + etcd.url(),
+                "--bind-address=127.0.0.1",
+                "--secure-port=" + port,
+                "--token-auth-file=" + tokens.getFileName()));
+    command.addAll(List.of(flags));
+    return start(
+        new ProcessBuilder(command).directory(workingDirectory.toFile()),
+        "https://127.0.0.1:" + port);
+  }
+
+  private Program start(ProcessBuilder builder, String url) throws IOException {
+    Path out = Files.createTempFile(directory, "out", ".txt");
+    Path err = Files.createTempFile(directory, "err", ".txt");
+    Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+    started.add(process.toHandle());
+    return new Program(process, url, out, err);
+  }
+
+  private static int exitStatus(Process process) throws InterruptedException {
+    assertThat(process.waitFor(SECONDS, TimeUnit.SECONDS)).isTrue();
+    return process.exitValue();
+  }
+}

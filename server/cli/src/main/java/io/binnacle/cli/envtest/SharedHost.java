@@ -1,0 +1,125 @@
+package io.binnacle.cli.envtest;
+
+import io.binnacle.cli.envtest.StandIn.Call;
+import io.binnacle.cli.envtest.flags.ApiServerFlags;
+import io.binnacle.cli.envtest.flags.ApiServerFlags.Translation;
+import io.binnacle.cli.envtest.flags.EtcdFlags;
+import io.binnacle.cli.envtest.flags.KnownFlags;
+import io.binnacle.cli.envtest.flags.ParsedFlags;
+import io.binnacle.cli.envtest.run.ControlPlaneHost;
+import io.binnacle.cli.jvm.ServerPreload;
+import io.binnacle.cli.process.JarLocation;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Runs every `etcd` and `kube-apiserver` of `binnacle envtest` in this process. Thread-safe.
+public final class SharedHost implements ControlPlaneHost {
+  private final Path jarFolder = JarLocation.folder();
+  private final Map<String, HostedEtcd> etcds = new ConcurrentHashMap<>();
+  private final CompletableFuture<Void> preloaded = new CompletableFuture<>();
+
+  /// @param stopped completes when the program `etcd` has ended
+  private record HostedEtcd(SharedMemoryStore objects, CompletableFuture<?> stopped) {}
+
+  @Override
+  public void start(Path queue) throws IOException {
+    ServerOutput.install();
+    // A pipe that is also open for writing does not end when a script closes it.
+    RandomAccessFile pipe = new RandomAccessFile(queue.toFile(), "rw");
+    Thread.ofPlatform().daemon().name("envtest-preload").start(this::preload);
+    Thread.ofPlatform().daemon().name("envtest-queue").start(() -> accept(pipe, queue));
+  }
+
+  private void preload() {
+    try {
+      ServerPreload.start().await();
+    } finally {
+      preloaded.complete(null);
+    }
+  }
+
+  private void accept(RandomAccessFile pipe, Path queue) {
+    try (pipe) {
+      for (String name = pipe.readLine(); name != null; name = pipe.readLine()) {
+        Path request = queue.resolveSibling(name);
+        Thread.ofPlatform().daemon().name("stand-in").start(() -> serve(request));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void serve(Path request) {
+    try {
+      StandIn.serve(
+          request,
+          (call, stop) ->
+              call.program().equals("etcd") ? runEtcd(call, stop) : runApiServer(call, stop));
+    } catch (IOException killed) {
+      // Nobody is left to report to.
+    }
+  }
+
+  private int runEtcd(Call call, CompletableFuture<?> stop) {
+    String name = UUID.randomUUID().toString();
+    try (HealthPort port =
+            HealthPort.open(
+                EtcdFlags.parse(call.arguments()).clientUrls(), HealthPort.STORE_PATH, name);
+        SharedMemoryStore objects = new SharedMemoryStore()) {
+      etcds.put(name, new HostedEtcd(objects, stop));
+      port.start();
+      stop.join();
+      return 0;
+    } catch (SpiException e) {
+      return ProgramErrors.ofEtcdFlags(e);
+    } catch (IOException e) {
+      return ProgramErrors.ofEtcd(e);
+    } finally {
+      etcds.remove(name);
+    }
+  }
+
+  private int runApiServer(Call call, CompletableFuture<?> stop) {
+    Translation translation;
+    try {
+      translation =
+          ApiServerFlags.translate(
+              ParsedFlags.parse(KnownFlags.ofApiServer(), call.arguments()),
+              call.variables(),
+              Path.of(call.workingDirectory()));
+    } catch (SpiException e) {
+      return ProgramErrors.ofApiServerFlags(e);
+    }
+    translation.warnings().forEach(ProgramErrors::warn);
+    Optional<HostedEtcd> etcd;
+    try {
+      etcd = HealthPort.findLocation(translation.etcd(), HealthPort.STORE_PATH).map(etcds::get);
+    } catch (IOException e) {
+      return ProgramErrors.ofMissingEtcd(translation.etcd(), e);
+    }
+    preloaded.join();
+    if (etcd.isPresent()) {
+      return runApiServer(translation.arguments(), etcd.get(), stop);
+    }
+    ProgramErrors.warnOfOtherEtcd(translation.etcd());
+    try (SharedMemoryStore objects = new SharedMemoryStore()) {
+      return HostedApiServer.run(translation.arguments(), jarFolder, objects, stop);
+    }
+  }
+
+  private int runApiServer(List<String> flags, HostedEtcd etcd, CompletableFuture<?> stop) {
+    int status =
+        HostedApiServer.run(
+            flags, jarFolder, etcd.objects(), CompletableFuture.anyOf(stop, etcd.stopped()));
+    return etcd.stopped().isDone() && !stop.isDone() ? ProgramErrors.ofStoppedEtcd() : status;
+  }
+}

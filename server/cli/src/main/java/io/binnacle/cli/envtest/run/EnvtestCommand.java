@@ -1,0 +1,64 @@
+package io.binnacle.cli.envtest.run;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.envtest.assets.AssetsFolder;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.process.LauncherMonitor;
+import io.binnacle.files.FileErrors;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.ServiceLoader;
+
+/// Runs a command with `KUBEBUILDER_ASSETS` set, and hosts the control planes that it starts.
+public final class EnvtestCommand {
+  public static final Parameter COMMAND =
+      Parameter.remainingWords("COMMAND", "Command to run, followed by its arguments.");
+
+  private EnvtestCommand() {}
+
+  /// Returns the exit status of the command.
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    if (File.separatorChar != '/') {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, "envtest needs shell scripts, which Windows can run only in WSL");
+    }
+    TestCommand command = TestCommand.of(arguments.words(COMMAND.name()), environment);
+    LauncherMonitor.start();
+    Map<String, String> variables = environment.variables();
+    String configured = variables.getOrDefault("TMPDIR", "");
+    Path temporary =
+        Path.of(configured.isEmpty() ? System.getProperty("java.io.tmpdir") : configured);
+    try (Workspace workspace = Workspace.create(temporary, environment)) {
+      var _ =
+          AssetsFolder.callingHost(workspace.requests())
+              .write(workspace.assets(), variables.getOrDefault("PATH", ""));
+      ServiceLoader.load(ControlPlaneHost.class)
+          .findFirst()
+          .orElseThrow()
+          .start(workspace.createQueue());
+      return command.run(workspace);
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          "cannot create the envtest programs in "
+              + temporary
+              + ": "
+              + FileErrors.reason(e)
+              + "; set TMPDIR to use another directory",
+          e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return ExitStatus.FAILURE;
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.binnacle.cli.envtest.run;
+
+import io.binnacle.launcher.Launcher;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Passes SIGHUP, SIGINT and SIGTERM on to a child process, which decides whether and when to exit.
+/// This process keeps running, so that the child still has its control planes while it cleans up.
+///
+/// A shutdown hook cannot tell the signals apart, and the JDK has no other API than `sun.misc`.
+final class SignalForwarding {
+  private final Process child;
+  private final AtomicBoolean interrupted = new AtomicBoolean();
+
+  private SignalForwarding(Process child) {
+    this.child = child;
+  }
+
+  /// @param first runs before each signal is passed on
+  static void start(Process child, Runnable first) {
+    SignalForwarding forwarding = new SignalForwarding(child);
+    for (String name : List.of("HUP", "INT", "TERM")) {
+      handle(
+          name,
+          () -> {
+            boolean isNews = !forwarding.hasReachedChild(name);
+            first.run();
+            if (isNews) {
+              forwarding.send(name);
+            }
+          });
+    }
+  }
+
+  /// Calls `sun.misc.Signal` by reflection, since javac's warning about it cannot be suppressed.
+  private static void handle(String name, Runnable action) {
+    try {
+      Class<?> signal = Class.forName("sun.misc.Signal");
+      Class<?> handler = Class.forName("sun.misc.SignalHandler");
+      MethodHandle run =
+          MethodHandles.publicLookup()
+              .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
+              .bindTo(action);
+      signal
+          .getMethod("handle", signal, handler)
+          .invoke(
+              null,
+              signal.getConstructor(String.class).newInstance(name),
+              MethodHandleProxies.asInterfaceInstance(
+                  handler, MethodHandles.dropArguments(run, 0, signal)));
+    } catch (ReflectiveOperationException unavailable) {
+      // As with -Xrs. The signal then ends this process, and the workspace terminates the child.
+    }
+  }
+
+  /// A terminal sends Ctrl-C to the child too, and many programs take a second one as an order to
+  /// skip their cleanup. The launcher on an older Java follows it up with SIGTERM.
+  private boolean hasReachedChild(String signal) {
+    if (signal.equals("INT")) {
+      interrupted.set(true);
+      return hasTerminal();
+    }
+    return interrupted.get() && System.getProperty(Launcher.PARENT_PID_PROPERTY) != null;
+  }
+
+  private static boolean hasTerminal() {
+    try (FileInputStream _ = new FileInputStream("/dev/tty")) {
+      return true;
+    } catch (IOException none) {
+      return false;
+    }
+  }
+
+  private void send(String signal) {
+    if (!child.isAlive()) {
+      return;
+    }
+    try {
+      new ProcessBuilder("/bin/sh", "-c", "kill -s " + signal + " " + child.pid())
+          .redirectError(Redirect.DISCARD)
+          .start();
+    } catch (IOException e) {
+      child.destroy();
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.binnacle.cli.envtest.run;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.files.PathParser;
+import io.binnacle.launcher.Launcher;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The command that `binnacle envtest` runs, as a child process with this one's standard streams.
+final class TestCommand {
+  // The exit statuses of a shell.
+  private static final int NOT_EXECUTABLE = 126;
+  private static final int NOT_FOUND = 127;
+
+  private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
+
+  private final List<String> words;
+  private final CommandEnvironment environment;
+
+  private TestCommand(List<String> words, CommandEnvironment environment) {
+    this.words = words;
+    this.environment = environment;
+  }
+
+  /// @throws SpiException when the command would not get the words that the user typed
+  static TestCommand of(List<String> words, CommandEnvironment environment) throws SpiException {
+    if (Launcher.haveUndecodableCharacters(words.toArray(String[]::new))) {
+      throw SpiException.misconfigured(
+          "the command has characters that the current locale cannot encode; set LC_ALL=C.UTF-8");
+    }
+    return new TestCommand(words, environment);
+  }
+
+  /// Returns the file of a program, as a shell finds it.
+  static Optional<Path> find(String program, CommandEnvironment environment) {
+    Stream<String> candidates =
+        program.contains("/")
+            ? Stream.of(program)
+            : Stream.of(environment.variables().getOrDefault("PATH", "").split(":", -1))
+                .map(folder -> (folder.isEmpty() ? "." : folder) + "/" + program);
+    return candidates
+        .flatMap(file -> PathParser.literal(file).stream())
+        .filter(Files::isRegularFile)
+        .findFirst();
+  }
+
+  /// Runs the command, and then terminates the processes that it left running.
+  ///
+  /// @return its exit status, which is 128 plus the signal's number if a signal ended it
+  int run(Workspace workspace) throws InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
+    builder.environment().put("KUBEBUILDER_ASSETS", workspace.assets().toString());
+    Process process;
+    try {
+      process = builder.start();
+    } catch (IOException e) {
+      boolean exists = find(words.getFirst(), environment).isPresent();
+      String reason = exists ? "cannot be executed" : "command not found";
+      environment.err().println("binnacle: " + words.getFirst() + ": " + reason);
+      return exists ? NOT_EXECUTABLE : NOT_FOUND;
+    }
+    ProcessTree tree = new ProcessTree(process.toHandle());
+    workspace.setRunning(List.of(process.toHandle()));
+    SignalForwarding.start(process, tree::refresh);
+    while (!process.waitFor(REFRESH_INTERVAL)) {
+      workspace.setRunning(tree.refresh());
+    }
+    tree.terminate();
+    workspace.setRunning(List.of());
+    return process.exitValue();
+  }
+}

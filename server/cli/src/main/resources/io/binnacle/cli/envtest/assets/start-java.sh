@@ -1,0 +1,28 @@
+# shellcheck shell=sh
+# "binnacle envtest-assets" wrote this file and can write it again.
+jar=@JAR@
+java=@JAVA@
+if [ -n "$BINNACLE_JAVA_HOME" ]; then
+  java=$BINNACLE_JAVA_HOME/bin/java
+fi
+for file in "$jar" "$java"; do
+  if [ ! -e "$file" ]; then
+    echo "@PROGRAM@: $file no longer exists; run \"binnacle envtest-assets\" again" >&2
+    exit 1
+  fi
+done
+# Java starts sooner with a cache, which the first server makes. Another user's file is not used.
+cache=@CACHE@
+# shellcheck disable=SC3067
+if [ "$BINNACLE_FAST_START" = false ] || [ ! -f "$cache" ] || [ ! -O "$cache" ]; then
+  found=
+else
+  found=$cache
+fi
+# Java refuses a second collector beside one that a variable names.
+case "$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
+  *-XX:+Use*GC*) collector= ;;
+  *) collector=-XX:+UseSerialGC ;;
+esac
+exec "$java" $collector -XX:TieredStopAtLevel=1 -Dbinnacle.launcher.cache="$cache" \
+  ${found:+@CACHE_OPTIONS@ "-XX:AOTCache=$found" -Xlog:aot=off -Xlog:cds=off} -cp "$jar" @CLASS@ "$@"

@@ -1,0 +1,16 @@
+# shellcheck shell=sh
+# Cleans up after "binnacle envtest", even if that is killed. $1 is its temporary directory. Each line of the input
+# lists the processes of the command that are running; the input ends when "binnacle envtest" does.
+trap '' HUP INT QUIT TERM
+processes=
+while read -r line; do
+  processes=$line
+done
+rm -f "$1/requests/queue"
+# Wakes the scripts that still wait for their request to be accepted. They open the pipes in this order.
+for request in "$1"/requests/*/; do
+  true 3<> "$request/alive" 4<> "$request/out" 5<> "$request/err" 6<> "$request/status"
+done 2> /dev/null
+rm -rf "$1"
+# shellcheck disable=SC2086
+[ -z "$processes" ] || kill $processes 2> /dev/null
