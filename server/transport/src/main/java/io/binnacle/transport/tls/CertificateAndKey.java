@@ -1,10 +1,13 @@
 package io.binnacle.transport.tls;
 
+import io.binnacle.apimachinery.crypto.KeyDecoder;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
+import java.util.Arrays;
 
 /// A certificate with its private key.
 public record CertificateAndKey(X509Certificate certificate, PrivateKey key) {
@@ -23,6 +26,21 @@ public record CertificateAndKey(X509Certificate certificate, PrivateKey key) {
 
   /// Whether the private key belongs to the certificate.
   boolean keyMatches() {
+    return derivesPublicKey() || verifiesOwnSignature();
+  }
+
+  /// For an ECDSA key, this takes an eighth of the time of a signature and its verification.
+  private boolean derivesPublicKey() {
+    try {
+      return key instanceof ECPrivateKey
+          && Arrays.equals(
+              KeyDecoder.publicKeyOf(key).getEncoded(), certificate.getPublicKey().getEncoded());
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  private boolean verifiesOwnSignature() {
     byte[] probe = {1};
     try {
       Signature signature = Signature.getInstance(signatureAlgorithm(key));
