@@ -169,6 +169,10 @@ public final class ServerJvm {
         // The optimizing compiler would cost a short-lived server more time than it saves.
         options.add("-XX:TieredStopAtLevel=1");
       }
+      if (hostsEnvtest(arguments) && !hasUserOption("Threshold")) {
+        // Startup code runs again for each control plane, so compiling it early pays off.
+        options.add("-XX:CompileThresholdScaling=0.2");
+      }
       if (!hasUserCollector()) {
         options.add("-XX:+UseSerialGC");
       }

@@ -38,6 +38,8 @@ class ServerJvmTest {
     "-V,false",
     "version,false",
     "status --data-dir dev,false",
+    "envtest -- go test -h,true",
+    "envtest --help,false",
     "kubeconfig,false"
   })
   void serversAreRecognized(String arguments, boolean isServer) {

@@ -2,11 +2,13 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.Checkout;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests for envtest pass on the folder that `envtest-assets` writes.
+/// Tests for envtest pass on the folder that `envtest-assets` writes, and under `envtest`.
 @Tag(Tier.FULL)
 class EnvtestIT {
   /// Libraries come from the cache that the other programs in Go are built from. The server makes
@@ -45,7 +47,10 @@ class EnvtestIT {
     Path example = Checkout.resolve("examples");
     Path project = folder.resolve("website-operator");
     copy(example.resolve("website-operator"), project);
-    ProcessResult ended = assets.run(project, List.of("go", "test", "./..."), VARIABLES);
+    List<String> command = new ArrayList<>(JarServer.command());
+    command.addAll(List.of("envtest", "--", "go", "test", "./..."));
+    // The command replaces KUBEBUILDER_ASSETS.
+    ProcessResult ended = assets.run(project, command, VARIABLES);
     assertThat(ended.out()).contains("ok  \texample.com/website-operator/internal/controller");
     assertThat(ended.status()).as("%s%s", ended.out(), ended.err()).isZero();
   }

@@ -34,6 +34,12 @@ public record ServerEnvironment(
         /* runsNamespaceController= */ true);
   }
 
+  /// Returns the same environment with another interceptor of requests.
+  public ServerEnvironment withRequests(RequestInterceptor interceptor) {
+    return new ServerEnvironment(
+        time, interceptor, webhooks, storage, listensAtStart, runsNamespaceController);
+  }
+
   /// Returns the same environment without the namespace controller.
   public ServerEnvironment withoutNamespaceController() {
     return new ServerEnvironment(

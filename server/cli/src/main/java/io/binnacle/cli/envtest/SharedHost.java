@@ -11,6 +11,7 @@ import io.binnacle.cli.jvm.ServerPreload;
 import io.binnacle.cli.process.JarLocation;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -39,9 +40,12 @@ public final class SharedHost implements ControlPlaneHost {
     Thread.ofPlatform().daemon().name("envtest-queue").start(() -> accept(pipe, queue));
   }
 
+  /// Warms up while the command compiles its tests.
   private void preload() {
     try {
+      ServerOutput.redirectErrors(OutputStream.nullOutputStream());
       ServerPreload.start().await();
+      HostedApiServer.warmUp(jarFolder);
     } finally {
       preloaded.complete(null);
     }

@@ -184,6 +184,12 @@ class ApiServerFlagsTest {
         .contains("--client-ca-file=" + Path.of("ca.crt").toAbsolutePath());
   }
 
+  @Test
+  void sniFilesAreNamedFromTheRoot() throws SpiException {
+    assertThat(translate("--tls-sni-cert-key=a.crt,/a.key:x,y").arguments())
+        .contains("--tls-sni-cert-key=" + Path.of("a.crt").toAbsolutePath() + ",/a.key:x,y");
+  }
+
   private static Translation translate(String... arguments) throws SpiException {
     return translate(Map.of(), arguments);
   }
