@@ -1,6 +1,7 @@
 package io.binnacle.apis.kind;
 
 import io.binnacle.apis.allocation.AllocationSources;
+import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +42,17 @@ public record ClusterLookups(
             throw unbound();
           });
 
-  /// Returns the lookups of a cluster without allocations, in which everything is allowed.
+  /// Returns the lookups of a dual-stack cluster without allocations, in which everything is
+  /// allowed.
   public static ClusterLookups permissive(RandomGenerator random) {
+    List<ServiceIpRange> ranges =
+        List.of(ServiceIpRange.parse("10.96.0.0/12"), ServiceIpRange.parse("fd00::/108"));
     return new ClusterLookups(
-        new AllocationSources(List.of(), _ -> List.of(), (_, _) -> false, random),
+        new AllocationSources(
+            ranges.stream().map(ServiceIpRange::family).toList(),
+            _ -> ranges,
+            (_, _) -> false,
+            random),
         _ -> true,
         _ -> Optional.empty());
   }

@@ -52,18 +52,24 @@ final class ManifestCheck {
   }
 
   private void check(ManifestObject object) throws ManifestException {
+
+    Optional<ServedResource> resource =
+        builtIn.ofKind(object.type()).flatMap(found -> builtIn.findServed(found.address()));
+    String group = object.type().group();
+    // The group of a CRD has a dot.
+    if (resource.isEmpty()
+        && !crds.containsKey(object.groupKind())
+        && (builtIn.isBuiltIn(group) || !group.contains("."))) {
+      throw unknownKind(object, builtIn);
+    }
     if (object.name().isEmpty() && Metadata.text(object.value(), "generateName").isEmpty()) {
       throw object.error("metadata.name", "metadata.name is required and must be a string");
     }
-    Optional<ServedResource> resource =
-        builtIn.ofKind(object.type()).flatMap(found -> builtIn.findServed(found.address()));
     ObjectValue crd = crds.get(object.groupKind());
     if (resource.isPresent()) {
       checkBuiltIn(object, resource.get());
     } else if (crd != null) {
       checkCustom(object, crd);
-    } else if (builtIn.isBuiltIn(object.type().group()) || !object.type().group().contains(".")) {
-      throw unknownKind(object, builtIn);
     } else {
       // The cluster or a plugin may have the CRD.
       var _ = needsValidation(object, /* isNamespaced= */ true);
@@ -160,6 +166,11 @@ final class ManifestCheck {
     ObjectValue value = object.forApply();
     if (object.name().isEmpty()) {
       value = Metadata.withGeneratedName(value, new SecureRandom());
+    }
+    // Admission sets it, and a projected token is invalid without it.
+    if (object.is("Pod")
+        && value.object("spec").filter(spec -> !spec.has("serviceAccountName")).isPresent()) {
+      value = value.withAt(Value.of("default"), "spec", "serviceAccountName");
     }
     if (!isNamespaced) {
       return value.withoutAt("metadata", "namespace");

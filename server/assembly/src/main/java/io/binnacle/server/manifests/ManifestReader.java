@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.schema.NumberNormalizer;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -54,7 +55,9 @@ public final class ManifestReader {
       // jq prints one value after another.
       for (String document : isJson(part) ? JSON_SEPARATOR.split(part, -1) : new String[] {part}) {
         if (!NO_CONTENT.matcher(document).find()) {
-          add(parse(document, line), new SourceLocation(file, document, line, ""));
+          // As kubectl does, send 80.0 as 80.
+          Value value = NumberNormalizer.normalizeKeepingText(parse(document, line));
+          add(value, new SourceLocation(file, document, line, ""));
         }
         line += (int) document.chars().filter(character -> character == '\n').count();
       }

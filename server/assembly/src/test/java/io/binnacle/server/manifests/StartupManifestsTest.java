@@ -88,6 +88,31 @@ class StartupManifestsTest {
   }
 
   @Test
+  void acceptsObjectsThatOnlyAllocationOrAdmissionCompletes() throws Exception {
+    StartupManifests manifests =
+        read(
+            """
+            apiVersion: v1
+            kind: Service
+            metadata: {name: balanced}
+            spec: {type: LoadBalancer, externalTrafficPolicy: Local, ports: [{port: 80}]}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: elsewhere}
+            spec: {clusterIP: 172.20.0.10, ports: [{port: 80}]}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: token}
+            spec:
+              containers: [{name: c, image: c}]
+              volumes: [{name: v, projected: {sources: [{serviceAccountToken: {path: t}}]}}]
+            """);
+    assertThat(names(manifests)).containsExactly("balanced", "elsewhere", "token");
+  }
+
+  @Test
   void aConversionWebhookIsReplacedByStoringTheExportedVersion() throws Exception {
     StartupManifests manifests =
         read(

@@ -61,12 +61,13 @@ public final class ImportValidation {
             strategy.normalize(resource.withDefaults(decoded)), new UUID(0, 0), now.toString());
     try {
       object = resource.withoutDisabledFields(object, Optional.empty());
-      object = strategy.prepareForCreate(object, context(object));
+      object = resource.withDefaults(strategy.prepareForCreate(object, context(object)));
+      object = strategy.allocate(object, Optional.empty(), context(object));
     } catch (ApiException dependsOnTheCluster) {
-      // For example, a Service with an IP family that only some clusters have.
+      // For example, a Service with a cluster IP that only some clusters have.
       return List.of();
     }
-    return ofBuiltIn(resource, resource.normalize(resource.withDefaults(object)));
+    return ofBuiltIn(resource, resource.normalize(object));
   }
 
   private Strategy strategy(ServedResource resource) {
