@@ -145,7 +145,9 @@ class EtcdNodeTest {
       assertThat(api.server().endpointAddresses()).containsOnlyKeys("etcd");
       assertThat(output("status", dataDir("a"))).contains("etcd:     0 in use, quota 1048576");
     }
-    assertThat(api.printed()).matches("binnacle is ready at .*\\Rbinnacle serves etcd at .*\\R");
+    assertThat(api.printed())
+        .matches(
+            "binnacle is ready at .*\\Rbinnacle serves etcd at .*\\Rexport .*\\Rdisabled: .*\\R");
 
     try (Node storeOnly = new Node("a", "--store-only")) {
       assertThat(storeOnly.refusal()).contains("contains Kubernetes objects");
