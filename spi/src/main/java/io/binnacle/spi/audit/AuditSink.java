@@ -12,7 +12,7 @@ import java.util.List;
 /// ```java
 /// public void write(List<ObjectValue> batch) throws SpiException {
 ///   try {
-///     Files.write(file, batch.stream().map(this::json).toList(), CREATE, APPEND);
+///     Files.write(file, batch.stream().map(ObjectValue::toJson).toList(), CREATE, APPEND);
 ///   } catch (IOException e) {
 ///     throw new SpiException(ErrorKind.UNAVAILABLE, "WRITE", file + ": cannot be written", e);
 ///   }

@@ -1,249 +1,25 @@
 package io.binnacle.apimachinery.codec;
 
-import io.binnacle.spi.value.BoolValue;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NullValue;
-import io.binnacle.spi.value.NumberValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
-/// Writes JSON byte for byte as Go's `json.Marshal` does: `<`, `>`, `&`, U+2028 and U+2029 are
-/// escaped.
-///
-/// Confined to one thread; the static methods are thread-safe.
+/// The counterpart of [JsonReader]. The encoder is in the SPI ([Value#toJson]), so that plugins
+/// write the same bytes as the server. Thread-safe.
 public final class JsonWriter {
-  private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] TRUE = "true".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] FALSE = "false".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
-  private static final int INDENT = 2;
-
-  /// The ASCII characters that are not escaped.
-  private static final boolean[] UNESCAPED = unescapedCharacters();
-
-  private byte[] buffer;
-  private int length;
-  private final boolean pretty;
-  private int depth;
-
-  private JsonWriter(int expectedSize, boolean pretty) {
-    this.buffer = new byte[expectedSize];
-    this.pretty = pretty;
-  }
-
-  private static boolean[] unescapedCharacters() {
-    boolean[] plain = new boolean[0x80];
-    Arrays.fill(plain, 0x20, 0x80, true);
-    for (char special : "\"\\<>&".toCharArray()) {
-      plain[special] = false;
-    }
-    return plain;
-  }
+  private JsonWriter() {}
 
   /// Writes compact JSON without a line break at the end.
   public static byte[] write(Value value) {
-    JsonWriter writer = new JsonWriter(1024, /* pretty= */ false);
-    writer.writeValue(value);
-    return Arrays.copyOf(writer.buffer, writer.length);
+    return value.toJsonBytes();
   }
 
   /// Writes compact JSON as a String.
   public static String text(Value value) {
-    // Most texts are short: keys of lists, and values in messages.
-    JsonWriter writer = new JsonWriter(64, /* pretty= */ false);
-    writer.writeValue(value);
-    return new String(writer.buffer, 0, writer.length, StandardCharsets.UTF_8);
+    return value.toJson();
   }
 
   /// Writes JSON indented by two spaces, for `?pretty=true`.
   public static byte[] pretty(Value value) {
-    JsonWriter writer = new JsonWriter(1024, /* pretty= */ true);
-    writer.writeValue(value);
-    return Arrays.copyOf(writer.buffer, writer.length);
-  }
-
-  private void writeValue(Value value) {
-    switch (value) {
-      case ObjectValue object -> writeObject(object);
-      case ListValue list -> writeList(list);
-      case TextValue text -> writeText(text.text(), /* quoted= */ true);
-      case NumberValue.IntegerNumber integer -> writeInteger(integer.number());
-      case NumberValue.FloatNumber floating -> writeAscii(floating.text());
-      case BoolValue flag -> writeBytes(flag.flag() ? TRUE : FALSE);
-      case NullValue none -> writeBytes(NULL);
-    }
-  }
-
-  private void writeObject(ObjectValue object) {
-    put('{');
-    depth++;
-    for (int i = 0; i < object.size(); i++) {
-      if (i > 0) {
-        put(',');
-      }
-      writeLineBreak();
-      writeText(object.nameAt(i), /* quoted= */ true);
-      put(':');
-      if (pretty) {
-        put(' ');
-      }
-      writeValue(object.valueAt(i));
-    }
-    depth--;
-    if (object.size() > 0) {
-      writeLineBreak();
-    }
-    put('}');
-  }
-
-  private void writeList(ListValue list) {
-    put('[');
-    depth++;
-    for (int i = 0; i < list.size(); i++) {
-      if (i > 0) {
-        put(',');
-      }
-      writeLineBreak();
-      writeValue(list.get(i));
-    }
-    depth--;
-    if (list.size() > 0) {
-      writeLineBreak();
-    }
-    put(']');
-  }
-
-  private void writeLineBreak() {
-    if (pretty) {
-      put('\n');
-      for (int i = 0; i < depth * INDENT; i++) {
-        put(' ');
-      }
-    }
-  }
-
-  private void writeText(String text, boolean quoted) {
-    int size = text.length();
-    ensureCapacity(size + 2);
-    byte[] out = buffer;
-    int end = length;
-    if (quoted) {
-      out[end++] = '"';
-    }
-    int i = 0;
-    for (; i < size; i++) {
-      char c = text.charAt(i);
-      if (c >= 0x80 || !UNESCAPED[c]) {
-        break;
-      }
-      out[end++] = (byte) c;
-    }
-    length = end;
-    if (i < size) {
-      writeTextWithEscapes(text, i);
-    }
-    if (quoted) {
-      put('"');
-    }
-  }
-
-  /// Writes a string from its first character that is escaped or not ASCII.
-  private void writeTextWithEscapes(String text, int start) {
-    int size = text.length();
-    for (int i = start; i < size; i++) {
-      char c = text.charAt(i);
-      if (c >= 0x80) {
-        i += writeNonAscii(text, i);
-      } else if (UNESCAPED[c]) {
-        put(c);
-      } else {
-        writeEscaped(c);
-      }
-    }
-  }
-
-  /// Writes the non-ASCII character at `i`. Returns 1 if it is a pair of surrogates, else 0.
-  private int writeNonAscii(String text, int i) {
-    int point = text.codePointAt(i);
-    if (point == 0x2028 || point == 0x2029) {
-      writeUnicodeEscape((char) point);
-      return 0;
-    }
-    if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
-      point = 0xfffd;
-    }
-    ensureCapacity(4);
-    if (point < 0x800) {
-      buffer[length++] = (byte) (0xc0 | (point >> 6));
-    } else {
-      if (point < 0x10000) {
-        buffer[length++] = (byte) (0xe0 | (point >> 12));
-      } else {
-        buffer[length++] = (byte) (0xf0 | (point >> 18));
-        buffer[length++] = (byte) (0x80 | ((point >> 12) & 0x3f));
-      }
-      buffer[length++] = (byte) (0x80 | ((point >> 6) & 0x3f));
-    }
-    buffer[length++] = (byte) (0x80 | (point & 0x3f));
-    return point >= 0x10000 ? 1 : 0;
-  }
-
-  private void writeEscaped(char c) {
-    switch (c) {
-      case '"', '\\' -> writeShortEscape(c);
-      case '\n' -> writeShortEscape('n');
-      case '\r' -> writeShortEscape('r');
-      case '\t' -> writeShortEscape('t');
-      case '\b' -> writeShortEscape('b');
-      case '\f' -> writeShortEscape('f');
-      default -> writeUnicodeEscape(c);
-    }
-  }
-
-  private void writeShortEscape(char c) {
-    ensureCapacity(2);
-    buffer[length++] = '\\';
-    buffer[length++] = (byte) c;
-  }
-
-  private void writeUnicodeEscape(char c) {
-    ensureCapacity(6);
-    buffer[length++] = '\\';
-    buffer[length++] = 'u';
-    for (int shift = 12; shift >= 0; shift -= 4) {
-      buffer[length++] = HEX[(c >> shift) & 0xf];
-    }
-  }
-
-  private void writeInteger(long number) {
-    if (number >= 0 && number < 10) {
-      put((char) ('0' + number));
-    } else {
-      writeAscii(Long.toString(number));
-    }
-  }
-
-  private void writeAscii(String text) {
-    writeText(text, /* quoted= */ false);
-  }
-
-  private void writeBytes(byte[] bytes) {
-    ensureCapacity(bytes.length);
-    System.arraycopy(bytes, 0, buffer, length, bytes.length);
-    length += bytes.length;
-  }
-
-  private void put(char c) {
-    ensureCapacity(1);
-    buffer[length++] = (byte) c;
-  }
-
-  private void ensureCapacity(int more) {
-    if (buffer.length - length < more) {
-      buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, length + more));
-    }
+    return value.toPrettyJson().getBytes(StandardCharsets.UTF_8);
   }
 }
