@@ -147,5 +147,6 @@ class CommandLineIT {
         .contains("storage/raft-mapdb (active)")
         .contains("storage/memory")
         .contains("built-in");
+    assertThat(ended.out().lines().skip(1)).allMatch(line -> line.split("/").length == 2);
   }
 }

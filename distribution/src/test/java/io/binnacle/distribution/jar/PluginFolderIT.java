@@ -148,6 +148,7 @@ class PluginFolderIT {
         .contains("1.0")
         .contains("storage/jsonl (active)")
         .contains("jsonl-store-1.0.jar");
+    assertThat(listed.out().lines()).element(1).asString().startsWith("jsonl-store");
   }
 
   @Test

@@ -11,11 +11,11 @@ import io.binnacle.kernel.plugin.LoadedPlugin;
 import io.binnacle.kernel.plugin.PluginProblem;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.spi.SpiException;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
-/// Lists the plugins with their versions, extensions and sources, marks the active extensions, and
-/// names the plugins that could not be loaded.
+/// Lists the extensions, one per line, with the version and source of their plugins. Marks the
+/// active ones, and names the plugins that could not be loaded.
 public final class PluginsCommand {
   private PluginsCommand() {}
 
@@ -25,8 +25,10 @@ public final class PluginsCommand {
       EnabledExtensions enabledExtensions = EnabledExtensions.of(configuration);
       TextTable table = new TextTable();
       table.add("NAME", "VERSION", "OFFERS", "SOURCE");
-      for (LoadedPlugin plugin : plugins.plugins()) {
-        List<String> offers = new ArrayList<>();
+      for (LoadedPlugin plugin : dropInsFirst(plugins.plugins())) {
+        if (plugin.extensions().isEmpty()) {
+          table.add(plugin.name(), plugin.version(), "<none>", plugin.source());
+        }
         for (LoadedPlugin.ProvidedExtension extension : plugin.extensions()) {
           boolean active =
               enabledExtensions.isEnabled(extension.point(), extension.name())
@@ -34,9 +36,9 @@ public final class PluginsCommand {
                       && configuration
                           .section(ExtensionPoint.ENCRYPTION, extension.name())
                           .isPresent());
-          offers.add(extension.point() + "/" + extension.name() + (active ? " (active)" : ""));
+          String offer = extension.point() + "/" + extension.name() + (active ? " (active)" : "");
+          table.add(plugin.name(), plugin.version(), offer, plugin.source());
         }
-        table.add(plugin.name(), plugin.version(), String.join(", ", offers), plugin.source());
       }
       table.print(environment.out());
       for (PluginProblem problem : plugins.problems()) {
@@ -44,5 +46,11 @@ public final class PluginsCommand {
       }
       return ExitStatus.CLEAN;
     }
+  }
+
+  private static List<LoadedPlugin> dropInsFirst(List<LoadedPlugin> plugins) {
+    return plugins.stream()
+        .sorted(Comparator.comparing(plugin -> plugin.source().equals(LoadedPlugin.BUILT_IN)))
+        .toList();
   }
 }
