@@ -42,6 +42,7 @@ public final class ObjectReconciler {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   private static final String FLOW_CONTROL = "flowcontrol.apiserver.k8s.io";
+  private static final String KUBERNETES_SERVICE = "/api/v1/namespaces/default/services/kubernetes";
 
   private final ResourceCatalog catalog;
   private final Function<RawRequest, Response> pipeline;
@@ -155,6 +156,10 @@ public final class ObjectReconciler {
         // 422: the address of the Service `kubernetes` is taken, perhaps because another server has
         // just created this Service.
         case 409, 422 -> {
+          if (response.status() == 422 && !path(object).equals(KUBERNETES_SERVICE)) {
+            throw SpiException.misconfigured(
+                "the required object " + path(object) + " is invalid: " + text(response));
+          }
           if (System.nanoTime() - deadline >= 0) {
             throw refused(response, path(object));
           }

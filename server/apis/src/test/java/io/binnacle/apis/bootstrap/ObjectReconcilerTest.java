@@ -13,6 +13,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -102,6 +103,15 @@ class ObjectReconcilerTest {
   void aRestartCreatesOnlyWhatIsMissing() throws Exception {
     reconcileWith("a", "c");
     assertThat(requests).containsExactly("GET a", "GET a", "GET b", "POST b", "GET c");
+  }
+
+  @Test
+  void anInvalidObjectIsNotRetried() {
+    Status invalid = Status.failure(422, "Invalid", "spec.scope: Unsupported value");
+    assertThatThrownBy(() -> reconcile(new ApiException(invalid)))
+        .hasMessage(
+            "the required object /api/v1/namespaces/n is invalid: spec.scope: Unsupported value");
+    assertThat(requests).containsExactly("GET", "POST");
   }
 
   @Test
