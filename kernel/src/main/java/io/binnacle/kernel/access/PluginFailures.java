@@ -1,6 +1,7 @@
 package io.binnacle.kernel.access;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.spi.SpiException;
 import org.slf4j.event.Level;
 
@@ -17,6 +18,6 @@ final class PluginFailures {
         ApiException.causeOf(failure)
             .filter(cause -> cause.status().code() == SERVICE_UNAVAILABLE)
             .isPresent();
-    return isServerUnavailable ? Level.DEBUG : Level.WARN;
+    return isServerUnavailable || PluginFailureLog.hasReported(failure) ? Level.DEBUG : Level.WARN;
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.kernel.plugin;
 
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.storage.StorageException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -9,9 +10,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Wraps the objects of one drop-in plugin, so that every call into the plugin goes through this
@@ -31,6 +34,10 @@ final class PluginBoundary {
     this.loader = loader;
   }
 
+  String plugin() {
+    return plugin;
+  }
+
   /// Runs `call` with the plugin's class loader as context class loader.
   <T extends @Nullable Object> T withPluginClassLoader(Callable<T> call) throws Exception {
     Thread thread = Thread.currentThread();
@@ -45,14 +52,18 @@ final class PluginBoundary {
 
   /// Wraps an instance in a proxy with all its SPI interfaces. Sealed interfaces are left out: the
   /// proxy has their non-sealed subinterfaces.
-  <T> T wrap(Class<T> type, T instance) {
+  ///
+  /// @param failures receives the name of each method that throws, and the exception
+  <T> T wrap(Class<T> type, T instance, BiConsumer<String, Throwable> failures) {
     Class<?>[] interfaces = spiInterfaces(instance.getClass());
     if (interfaces.length == 0) {
       return instance;
     }
     return type.cast(
         Proxy.newProxyInstance(
-            PluginBoundary.class.getClassLoader(), interfaces, new CallForwarder(instance)));
+            PluginBoundary.class.getClassLoader(),
+            interfaces,
+            new CallForwarder(instance, failures)));
   }
 
   private static Class<?>[] spiInterfaces(Class<?> type) {
@@ -77,9 +88,11 @@ final class PluginBoundary {
   /// Forwards calls to one instance.
   private final class CallForwarder implements InvocationHandler {
     private final Object instance;
+    private final BiConsumer<String, Throwable> failures;
 
-    CallForwarder(Object instance) {
+    CallForwarder(Object instance, BiConsumer<String, Throwable> failures) {
       this.instance = instance;
+      this.failures = failures;
     }
 
     @Override
@@ -91,7 +104,9 @@ final class PluginBoundary {
       try {
         return wrapResult(withPluginClassLoader(() -> method.invoke(instance, arguments)));
       } catch (InvocationTargetException e) {
-        throw toDeclaredException(method, e.getCause() == null ? e : e.getCause());
+        Throwable failure = e.getCause() == null ? e : e.getCause();
+        failures.accept(method.getName(), failure);
+        throw toDeclaredException(method, failure);
       }
     }
 
@@ -110,10 +125,25 @@ final class PluginBoundary {
       if (result instanceof Optional<?> optional) {
         return optional.map(this::wrapResult);
       }
-      if (result == null || result instanceof Record || !isPluginClass(result.getClass())) {
+      if (result instanceof List<?> list
+          && !list.isEmpty()
+          && list.stream().allMatch(ChangeTrigger.class::isInstance)) {
+        return list.stream().map(ChangeTrigger.class::cast).map(this::wrapTrigger).toList();
+      }
+      if (result == null || !isPluginClass(result.getClass())) {
         return result;
       }
-      return wrap(Object.class, result);
+      return wrap(Object.class, result, failures);
+    }
+
+    /// The server calls the function in a trigger later, for each change of an object.
+    private ChangeTrigger wrapTrigger(ChangeTrigger trigger) {
+      return new ChangeTrigger(
+          trigger.resource(),
+          wrap(
+              ChangeTrigger.Keys.class,
+              trigger.keys(),
+              (_, failure) -> failures.accept("triggers", failure)));
     }
 
     @SuppressWarnings("ReferenceEquality") // loaders have identity

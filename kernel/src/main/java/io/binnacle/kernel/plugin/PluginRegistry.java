@@ -2,6 +2,7 @@ package io.binnacle.kernel.plugin;
 
 import io.binnacle.kernel.plugin.LoadedPlugin.ProvidedExtension;
 import io.binnacle.spi.ExtensionFactory;
+import io.binnacle.spi.Meters;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
@@ -120,24 +121,56 @@ public final class PluginRegistry implements AutoCloseable {
   ///   factory fails
   public <T> T create(ExtensionPoint<T> point, ExtensionChoice choice, PluginContext context)
       throws SpiException {
+    return create(point, choice, context, new PluginFailureLog(Meters.none(), context.ticker()));
+  }
+
+  /// Like [#create(ExtensionPoint, ExtensionChoice, PluginContext)], in a server.
+  ///
+  /// @param failures receives the failures of the extension, unless it is built in
+  public <T> T create(
+      ExtensionPoint<T> point,
+      ExtensionChoice choice,
+      PluginContext context,
+      PluginFailureLog failures)
+      throws SpiException {
     Extension<T> extension = find(point, choice);
-    return createInstance(extension, extension.factory(), choice, context);
+    return createInstance(extension, extension.factory(), choice, context, failures);
+  }
+
+  /// Returns whether a selected extension is in the server's own jar.
+  ///
+  /// @throws PluginException when there is no such extension, or several
+  public boolean isBuiltIn(ExtensionPoint<?> point, ExtensionChoice choice) throws PluginException {
+    return find(point, choice).boundary().isEmpty();
   }
 
   private static <T, C extends Record> T createInstance(
       Extension<T> extension,
       ExtensionFactory<C, T> factory,
       ExtensionChoice choice,
-      PluginContext context)
+      PluginContext context,
+      PluginFailureLog failures)
       throws SpiException {
     C configuration = bind(extension, factory, choice);
     if (extension.boundary().isEmpty()) {
       return factory.create(configuration, context);
     }
     PluginBoundary boundary = extension.boundary().get();
-    T instance =
-        callPlugin(extension, choice, () -> factory.create(configuration, context), boundary);
-    return boundary.wrap(extension.point().type(), instance);
+    PluginFailureLog.Source source =
+        new PluginFailureLog.Source(boundary.plugin(), extension.point(), extension.name());
+    Callable<T> creation =
+        () -> {
+          try {
+            return factory.create(configuration, context);
+          } catch (RuntimeException defect) {
+            failures.report(source, "create", defect);
+            throw defect;
+          }
+        };
+    return boundary.wrap(
+        extension.point().type(),
+        callPlugin(extension, choice, creation, boundary),
+        (method, failure) -> failures.report(source, method, failure));
   }
 
   /// Lets the factory of a controller check its configuration.

@@ -7,6 +7,7 @@ import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.rendering.StatusRendering;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,7 +29,9 @@ final class ErrorResponses {
   /// @param audit is told of unexpected errors
   Response of(Throwable failure, RawRequest request, String auditId, AuditTrail audit) {
     if (failure instanceof ApiException apiException) {
-      if (apiException.status().code() >= 500 && apiException.getCause() != null) {
+      if (apiException.status().code() >= 500
+          && apiException.getCause() != null
+          && !PluginFailureLog.hasReported(apiException)) {
         LOG.atError().setCause(apiException).addKeyValue("auditId", auditId).log("request failed");
       }
       return of(apiException, request);
@@ -42,6 +45,9 @@ final class ErrorResponses {
           .log("out of memory while handling a request");
       return of(
           ApiErrors.internal("the server ran out of memory while handling the request"), request);
+    }
+    if (PluginFailureLog.hasReported(failure)) {
+      return of(ApiErrors.internal("a plugin failed; see the server log"), request);
     }
     LOG.atError()
         .setCause(failure)

@@ -1,6 +1,7 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.controllermanager.fence.Term;
+import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.ErrorKind;
@@ -72,18 +73,32 @@ final class ControllerRunner {
   /// Runs the controller until interrupted, or until the term ends. If it cannot start, tries
   /// again.
   void run() throws InterruptedException {
+    String lastFailure = "";
     while (!term.hasEnded()) {
       try {
         runInstance();
       } catch (SpiException | RuntimeException | LinkageError e) {
         hasFailedToStart = true;
-        LOG.atLevel(term.hasEnded() ? Level.DEBUG : ShutdownLogging.failureLevel())
+        boolean isRepeated = e.toString().equals(lastFailure);
+        lastFailure = e.toString();
+        LOG.atLevel(isRepeated ? Level.DEBUG : startFailureLevel(e))
             .addKeyValue("controller", enabled.name())
             .addKeyValue("cause", e.toString())
             .log("cannot start a controller; retrying");
       }
       dependencies.time().pause(RESTART_DELAY);
     }
+  }
+
+  private Level startFailureLevel(Throwable failure) {
+    if (term.hasEnded() || Thread.currentThread().isInterrupted()) {
+      return Level.DEBUG;
+    }
+    boolean mayPass =
+        failure instanceof SpiException known
+            && known.kind() != ErrorKind.CALLER
+            && known.kind() != ErrorKind.INTERNAL;
+    return mayPass ? Level.WARN : Level.ERROR;
   }
 
   /// Whether the controller has reconciled all that it found, and what its own writes caused, or
@@ -121,6 +136,9 @@ final class ControllerRunner {
             useInformer(usedInformers, trigger.resource()).subscribe(trigger.keys(), queue));
       }
       awaitSync(usedInformers);
+      enabled
+          .onStarted()
+          .accept(controller, usedInformers.stream().map(SharedInformer::resource).toList());
       runWorkers(controller, queue, usedInformers);
     } finally {
       subscriptions.forEach(Runnable::run);
@@ -137,7 +155,7 @@ final class ControllerRunner {
     try {
       controller.close();
     } catch (RuntimeException defect) {
-      LOG.atWarn()
+      LOG.atLevel(PluginFailureLog.hasReported(defect) ? Level.DEBUG : Level.WARN)
           .setCause(defect)
           .addKeyValue("controller", enabled.name())
           .log("cannot close a controller");
@@ -273,7 +291,11 @@ final class ControllerRunner {
         }
         try {
           reconcile(controller, key, queue, expectations, client);
-        } catch (SpiException | RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (SpiException
+            | RuntimeException
+            | LinkageError
+            | AssertionError
+            | StackOverflowError e) {
           if (term.hasEnded()) {
             // The failure is expected, and the new leader does the work.
             return;
@@ -313,6 +335,9 @@ final class ControllerRunner {
 
   /// @param count how often the key has failed in a row
   static void logFailure(String controller, ObjectKey key, Throwable failure, int count) {
+    if (PluginFailureLog.hasReported(failure)) {
+      return;
+    }
     // The API also responds with status 500 to errors of other servers, such as admission webhooks.
     boolean isExpected =
         failure instanceof ControllerClient.ApiFailure

@@ -6,6 +6,8 @@ import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
+import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /// A controller that the configuration enables.
@@ -16,13 +18,15 @@ import java.util.function.Function;
 /// @param fieldManager the program's name in `managedFields`
 /// @param eventComponent the name of the component in its Events
 /// @param creator creates an instance
+/// @param onStarted receives each instance that has started, and the resources of its informers
 public record EnabledController(
     String name,
     String leaseName,
     UserInfo user,
     String fieldManager,
     String eventComponent,
-    Creator creator) {
+    Creator creator,
+    BiConsumer<Controller, List<GroupVersionResource>> onStarted) {
 
   /// Creates instances of a controller.
   @FunctionalInterface

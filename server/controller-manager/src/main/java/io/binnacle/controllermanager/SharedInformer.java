@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.registry.ObjectHandle;
 import io.binnacle.kernel.registry.ObjectHandleObserver;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -25,6 +27,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// The informer of one resource, which all controllers share. To save memory, it keeps an
 /// [ObjectHandle] of each object, and its value is created only when a controller reads it. One
@@ -59,13 +62,17 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     this.resource = resource;
   }
 
+  GroupVersionResource resource() {
+    return resource;
+  }
+
   /// Passes changes on to the queue of a controller, until it is closed.
   private record Subscription(ChangeTrigger.Keys trigger, ReconcileQueue queue) {
     void notify(Optional<ObjectValue> before, Optional<ObjectValue> after) {
       try {
         trigger.of(before, after).forEach(queue::add);
-      } catch (RuntimeException defect) {
-        LOG.atError()
+      } catch (RuntimeException | LinkageError | AssertionError defect) {
+        LOG.atLevel(PluginFailureLog.hasReported(defect) ? Level.DEBUG : Level.ERROR)
             .setCause(defect)
             .log("a controller's trigger failed; the change is not reconciled");
       }
@@ -77,6 +84,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     private final Function<ObjectValue, ? extends Collection<String>> values;
     private final Map<String, ConcurrentNavigableMap<ObjectKey, ObjectHandle>> byValue =
         new ConcurrentHashMap<>();
+    private final AtomicBoolean hasFailed = new AtomicBoolean();
 
     ValueIndex(Function<ObjectValue, ? extends Collection<String>> values) {
       this.values = values;
@@ -88,7 +96,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
       try {
         return Set.copyOf(values.apply(object));
       } catch (RuntimeException defect) {
-        LOG.atError()
+        LOG.atLevel(hasFailed.getAndSet(true) ? Level.DEBUG : Level.ERROR)
             .setCause(defect)
             .log("a controller's index function failed; an object is missing from the index");
         return Set.of();

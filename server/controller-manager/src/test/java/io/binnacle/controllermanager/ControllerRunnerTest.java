@@ -43,7 +43,13 @@ class ControllerRunnerTest {
   private ControllerRunner runnerOf(Controller controller) {
     EnabledController enabled =
         new EnabledController(
-            "test", "lease", UserInfo.of("test"), "test", "test", (_, _) -> controller);
+            "test",
+            "lease",
+            UserInfo.of("test"),
+            "test",
+            "test",
+            (_, _) -> controller,
+            (_, _) -> {});
     ControllerDependencies dependencies =
         new ControllerDependencies(
             client,

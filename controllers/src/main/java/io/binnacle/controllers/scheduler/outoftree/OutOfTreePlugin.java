@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.outoftree;
 
-import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -22,9 +22,12 @@ import io.binnacle.spi.scheduler.ScorePlugin;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A plugin from a drop-in jar, as a plugin of one profile.
-public record OutOfTreePlugin(String name, SchedulerPlugin plugin)
+///
+/// @param hasFailed whether a call has failed, so that later failures are not logged
+public record OutOfTreePlugin(String name, SchedulerPlugin plugin, AtomicBoolean hasFailed)
     implements SchedulingPlugin, Lifecycle {
 
   /// Creates an installed plugin without starting it.
@@ -33,7 +36,9 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin)
   public static OutOfTreePlugin create(
       SchedulerPluginRegistry registry, String name, ObjectValue args) throws SpiException {
     return new OutOfTreePlugin(
-        name, registry.create(name, args.without("apiVersion").without("kind")));
+        name,
+        registry.create(name, args.without("apiVersion").without("kind")),
+        new AtomicBoolean());
   }
 
   /// Whether a profile can enable the plugin at an extension point.
@@ -51,7 +56,7 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin)
     if (!(plugin instanceof FilterPlugin filters)) {
       return PreFilterResult.skip();
     }
-    PluginCalls calls = new PluginCalls(name, pod);
+    PluginCalls calls = new PluginCalls(name, pod, hasFailed);
     return calls.call(
         "running PreFilter plugin %s",
         () ->
@@ -66,7 +71,7 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin)
     if (!(plugin instanceof ScorePlugin scores)) {
       return Optional.empty();
     }
-    PluginCalls calls = new PluginCalls(name, pod);
+    PluginCalls calls = new PluginCalls(name, pod, hasFailed);
     return calls.call(
         "running PreScore plugin %s",
         () ->
@@ -81,7 +86,7 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin)
       return false;
     }
     try {
-      return new PluginCalls(name, pod)
+      return new PluginCalls(name, pod, hasFailed)
           .call(
               "running the queueing hint of plugin %s",
               () -> filters.mayBeSchedulableAfter(pod.object(), eventOf(change)));

@@ -3,11 +3,15 @@ package io.binnacle.controllers.scheduler.outoftree;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.spi.SpiException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Calls a plugin for one pod, and turns any failure into the failure of that pod's attempt.
-record PluginCalls(String plugin, PodInfo pod) {
+///
+/// @param hasFailed whether the plugin has failed for any pod
+record PluginCalls(String plugin, PodInfo pod, AtomicBoolean hasFailed) {
   private static final Logger LOG = LoggerFactory.getLogger(PluginCalls.class);
 
   @FunctionalInterface
@@ -26,12 +30,13 @@ record PluginCalls(String plugin, PodInfo pod) {
         | LinkageError
         | AssertionError
         | StackOverflowError e) {
-      LOG.atError()
-          .setCause(e)
+      String cause = e instanceof SpiException ? e.getMessage() : e.toString();
+      // The server logs the stack trace of what the plugin throws, and each pod gets an Event.
+      LOG.atLevel(hasFailed.getAndSet(true) ? Level.DEBUG : Level.ERROR)
+          .addKeyValue("cause", cause)
           .addKeyValue("plugin", plugin)
           .addKeyValue("pod", pod.key())
           .log("a scheduler plugin failed; the pod will be retried");
-      String cause = e instanceof SpiException ? e.getMessage() : e.toString();
       throw new SchedulingException(step.replace("%s", '"' + plugin + '"') + ": " + cause, e);
     }
   }

@@ -102,7 +102,11 @@ final class ControllerManagerFactory {
                     createController(
                         choice,
                         new ControllerServices(
-                            informers, this::resources, Optional.of(clients.asServer(fence))))));
+                            informers, this::resources, Optional.of(clients.asServer(fence)))),
+                // Built-in controllers watch optional APIs on purpose.
+                plugins.isBuiltIn(ExtensionPoint.CONTROLLERS, choice)
+                    ? (_, _) -> {}
+                    : new UnservedResourceWarning(choice.name(), catalog)::log));
       }
     }
     return controllers;

@@ -8,6 +8,7 @@ import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.options.ServerEnvironment;
@@ -67,6 +68,7 @@ public final class Extensions implements AutoCloseable {
   private final ServerEnvironment environment;
   private final RandomGenerator random;
   private final Metrics metrics;
+  private final PluginFailureLog pluginFailures;
   private final ControllerClient client;
   private final FileWatcher fileWatcher;
   private final BiConsumer<String, Throwable> failure;
@@ -102,6 +104,7 @@ public final class Extensions implements AutoCloseable {
     this.environment = environment;
     this.random = random;
     this.metrics = metrics;
+    this.pluginFailures = new PluginFailureLog(metrics.meters("plugin"), environment.time());
     this.client = client;
     this.fileWatcher = fileWatcher;
     this.failure = failure;
@@ -135,7 +138,7 @@ public final class Extensions implements AutoCloseable {
 
   /// Creates an extension without starting it.
   public <T> T create(ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
-    return plugins.create(point, choice, context(point, choice, Optional.empty()));
+    return plugins.create(point, choice, context(point, choice, Optional.empty()), pluginFailures);
   }
 
   /// Creates a controller without starting it. The controller manager starts and closes it.
@@ -145,7 +148,8 @@ public final class Extensions implements AutoCloseable {
         plugins.create(
             ExtensionPoint.CONTROLLERS,
             choice,
-            context(ExtensionPoint.CONTROLLERS, choice, Optional.of(services)));
+            context(ExtensionPoint.CONTROLLERS, choice, Optional.of(services)),
+            pluginFailures);
     if (controller instanceof KubeletHost host) {
       kubeletHosts.put(choice.name(), host);
     }
@@ -323,7 +327,9 @@ public final class Extensions implements AutoCloseable {
 
   private SchedulerPluginRegistry schedulerPlugins(ControllerServices services) {
     return new InstalledSchedulerPlugins(
-        plugins, choice -> context(ExtensionPoint.SCHEDULING, choice, Optional.of(services)));
+        plugins,
+        pluginFailures,
+        choice -> context(ExtensionPoint.SCHEDULING, choice, Optional.of(services)));
   }
 
   private AdmissionServices admissionServices(Authorizer authorization) {

@@ -2,6 +2,7 @@ package io.binnacle.server.extension;
 
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -15,7 +16,9 @@ import java.util.function.Function;
 ///
 /// @param contexts returns the context for a plugin
 record InstalledSchedulerPlugins(
-    PluginRegistry plugins, Function<ExtensionChoice, PluginContext> contexts)
+    PluginRegistry plugins,
+    PluginFailureLog failures,
+    Function<ExtensionChoice, PluginContext> contexts)
     implements SchedulerPluginRegistry {
   @Override
   public List<String> names() {
@@ -25,6 +28,6 @@ record InstalledSchedulerPlugins(
   @Override
   public SchedulerPlugin create(String name, ObjectValue args) throws SpiException {
     ExtensionChoice choice = new ExtensionChoice(name, args, "args", "the scheduler's profile");
-    return plugins.create(ExtensionPoint.SCHEDULING, choice, contexts.apply(choice));
+    return plugins.create(ExtensionPoint.SCHEDULING, choice, contexts.apply(choice), failures);
   }
 }

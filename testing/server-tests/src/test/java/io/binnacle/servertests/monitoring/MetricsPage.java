@@ -17,10 +17,13 @@ import java.util.stream.Collectors;
 final class MetricsPage {
   private static final String OWN = "binnacle_";
 
-  /// Metrics that appear only after a client has called the etcd API.
+  /// Metrics that appear only after a client has called the etcd API, or a plugin has failed.
   private static final Map<String, MetricFamily> NOT_SCRAPED =
       Map.of(
-          "binnacle_etcd_calls_total", new MetricFamily("counter", List.of("code", "method"), ""));
+          "binnacle_etcd_calls_total",
+          new MetricFamily("counter", List.of("code", "method"), ""),
+          "binnacle_plugin_failures_total",
+          new MetricFamily("counter", List.of("extension", "extension_point", "type"), ""));
 
   private MetricsPage() {}
 

@@ -1,0 +1,76 @@
+package io.binnacle.server.bootstrap;
+
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.spi.BootstrapObjects;
+import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/// Warns about a controller's triggers and informers whose resource is not served. They are not
+/// rejected, because a CRD may be installed later, but usually the name is misspelled.
+record UnservedResourceWarning(String controllerName, Supplier<ResourceCatalog> catalog) {
+  private static final Logger LOG = LoggerFactory.getLogger(UnservedResourceWarning.class);
+
+  void log(Controller controller, List<GroupVersionResource> watched) {
+    List<GroupVersionResource> known = new ArrayList<>();
+    catalog.get().allServed().forEach(served -> known.add(served.definition().address()));
+    // The controller's own CRDs exist by now, but may not be established yet.
+    if (controller instanceof BootstrapObjects objects) {
+      objects.bootstrapObjects().stream()
+          .filter(object -> object.hasTextAt("CustomResourceDefinition", "kind"))
+          .forEach(crd -> known.addAll(resourcesOf(crd)));
+    }
+    for (GroupVersionResource resource : watched) {
+      if (!known.contains(resource)) {
+        LoggingEventBuilder entry =
+            LOG.atWarn()
+                .addKeyValue("controller", controllerName)
+                .addKeyValue("resource", nameOf(resource));
+        nearest(resource, known)
+            .map(similar -> entry.addKeyValue("didYouMean", nameOf(similar)))
+            .orElse(entry)
+            .log(
+                "a controller watches a resource that is not served; fix the name or install its"
+                    + " CRD");
+      }
+    }
+  }
+
+  private static List<GroupVersionResource> resourcesOf(ObjectValue crd) {
+    return crd.objects("spec", "versions").stream()
+        .map(
+            version ->
+                new GroupVersionResource(
+                    crd.text("spec", "group").orElse(""),
+                    version.text("name").orElse(""),
+                    crd.text("spec", "names", "plural").orElse("")))
+        .toList();
+  }
+
+  /// Prefers a similar name in the same group to one in another group.
+  static Optional<GroupVersionResource> nearest(
+      GroupVersionResource unknown, List<GroupVersionResource> known) {
+    List<GroupVersionResource> sameGroup =
+        known.stream().filter(other -> other.group().equals(unknown.group())).toList();
+    return nearestByName(unknown, sameGroup).or(() -> nearestByName(unknown, known));
+  }
+
+  private static Optional<GroupVersionResource> nearestByName(
+      GroupVersionResource unknown, List<GroupVersionResource> known) {
+    return Suggestion.nearest(
+            unknown.resource(), known.stream().map(GroupVersionResource::resource).toList())
+        .flatMap(name -> known.stream().filter(other -> other.resource().equals(name)).findFirst());
+  }
+
+  private static String nameOf(GroupVersionResource resource) {
+    return resource.apiVersion() + "/" + resource.resource();
+  }
+}
