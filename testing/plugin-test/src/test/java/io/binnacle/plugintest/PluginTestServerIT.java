@@ -1,0 +1,62 @@
+package io.binnacle.plugintest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.embedded.ControlPlaneException;
+import org.junit.jupiter.api.Test;
+import org.opentest4j.ValueWrapper;
+
+class PluginTestServerIT {
+  private static final String SECRETS = "/api/v1/namespaces/default/secrets";
+  private static final String ADMISSION = "enable-admission-plugins: [sample]";
+
+  @Test
+  void anAdmissionPluginSeesTheUserAndDecides() {
+    try (var server = PluginTestServer.start(SamplePlugin.class, ADMISSION, ValueWrapper.class)) {
+      ApiResponse allowed =
+          server.as("ann", "system:masters").create(SECRETS, "metadata: {name: a}");
+      assertThat(allowed.warnings()).containsExactly("hello \"ann\"");
+      assertThat(allowed.object().text("type")).contains("Opaque");
+      assertThatThrownBy(allowed::message).hasMessage("the request succeeded with status 201");
+
+      ApiResponse denied = server.admin().create(SECRETS, "metadata: {name: denied}");
+      assertThat(denied.message()).isEqualTo("not that name");
+      assertThatThrownBy(denied::object)
+          .hasMessage("the request failed with status 403: not that name");
+
+      assertThat(server.as("bob").delete(SECRETS + "/a").message()).contains("cannot delete");
+      assertThat(server.admin().create(SECRETS, "metadata: {name: library}").warnings())
+          .containsExactly("ValueWrapper");
+      assertThatThrownBy(() -> server.admin().patch(SECRETS + "/a", "data: ["))
+          .isInstanceOf(IllegalArgumentException.class);
+    }
+  }
+
+  @Test
+  void aReadSeesWhatAControllerDidForItsOwnKind() {
+    try (var server = PluginTestServer.start(SamplePlugin.class, "enabled-controllers: [sample]")) {
+      server.apply("{apiVersion: example.com/v1, kind: Widget, metadata: {name: w}}");
+      assertThat(server.admin().get("/api/v1/namespaces/default/configmaps/w").status())
+          .isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aPluginCannotUseTheLibrariesOfTheTest() {
+    PluginTestServer server = PluginTestServer.start(SamplePlugin.class, ADMISSION);
+    ApiResponse response = server.admin().create(SECRETS, "metadata: {name: library}");
+    assertThatThrownBy(server::close).hasMessageContaining("threw an unexpected exception");
+    assertThat(response.message()).contains("NoClassDefFoundError");
+  }
+
+  @Test
+  void anInvalidConfigurationFailsTheStart() {
+    assertThatThrownBy(
+            () ->
+                PluginTestServer.start(
+                    SamplePlugin.class, ADMISSION + "\nadmission: {sample: {scoep: x}}"))
+        .isInstanceOf(ControlPlaneException.class)
+        .hasMessageContaining("did you mean \"scope\"?");
+  }
+}
