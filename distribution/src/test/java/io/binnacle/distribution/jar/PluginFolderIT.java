@@ -44,9 +44,9 @@ class PluginFolderIT {
 
   @BeforeAll
   static void build() throws Exception {
-    requiredLabel = ExampleBuild.jar("required-label", work, SPI);
+    requiredLabel = ExampleBuild.jarWithoutTests("required-label", work, SPI);
     jsonlStore = ExampleBuild.jar("jsonl-store", work, SPI);
-    configMapCopier = ExampleBuild.jar("configmap-copier", work, SPI);
+    configMapCopier = ExampleBuild.jarWithoutTests("configmap-copier", work, SPI);
   }
 
   private Path drop(Path jar) throws Exception {

@@ -36,11 +36,23 @@ public final class ExampleBuild {
   /// @param modules those of Binnacle that it depends on
   /// @return the jar
   public static Path jar(String example, Path work, String... modules) throws Exception {
+    return build(example, work, List.of("package"), modules);
+  }
+
+  /// Builds without the tests and their dependencies, for an example whose test kit contains
+  /// `binnacle.jar` and is therefore built after this module.
+  public static Path jarWithoutTests(String example, Path work, String... modules)
+      throws Exception {
+    return build(example, work, List.of("compile", "jar:jar"), modules);
+  }
+
+  private static Path build(String example, Path work, List<String> goals, String... modules)
+      throws Exception {
     Path project = work.resolve(example);
     copy(Checkout.resolve("examples").resolve(example), project);
     List<String> command = new ArrayList<>(List.of(maven().toString()));
     command.addAll(options(work, modules));
-    command.add("package");
+    command.addAll(goals);
     Path log = work.resolve(example + ".log");
     ProcessBuilder builder =
         new ProcessBuilder(command)

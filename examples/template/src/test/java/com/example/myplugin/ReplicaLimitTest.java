@@ -1,57 +1,55 @@
 package com.example.myplugin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.binnacle.spi.admission.AdmissionRequest;
-import io.binnacle.spi.admission.Operation;
-import io.binnacle.spi.admission.Verdict;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.Optional;
+import io.binnacle.plugintest.ApiResponse;
+import io.binnacle.plugintest.PluginTestServer;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
+/// Each test has its own control plane, which has loaded the plugin.
 class ReplicaLimitTest {
-  private static final GroupVersionResource DEPLOYMENTS =
-      new GroupVersionResource("apps", "v1", "deployments");
+  private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
 
-  private final ReplicaLimit limit = new ReplicaLimit(3);
+  @AutoClose
+  private final PluginTestServer server =
+      PluginTestServer.start(
+          MyPlugin.class,
+          """
+          enable-admission-plugins: [replica-limit]
+          admission:
+            replica-limit: {max-replicas: 3}
+          """);
 
-  private static AdmissionRequest create(long replicas) {
-    return new AdmissionRequest(
-        Operation.CREATE,
-        new GroupVersionKind("apps", "v1", "Deployment"),
-        DEPLOYMENTS,
-        "",
-        new ObjectKey("default", "web"),
-        UserInfo.of("ann"),
-        Optional.of(ObjectValue.empty().withAt(Value.of(replicas), "spec", "replicas")),
-        Optional.empty(),
-        ObjectValue.empty(),
-        /* dryRun= */ false);
+  private ApiResponse create(int replicas) {
+    String deployment =
+        """
+        metadata: {name: web}
+        spec:
+          replicas: %d
+          selector: {matchLabels: {app: web}}
+          template:
+            metadata: {labels: {app: web}}
+            spec: {containers: [{name: web, image: nginx}]}
+        """;
+    return server.admin().create(DEPLOYMENTS, deployment.formatted(replicas));
   }
 
   @Test
   void theLimitItselfIsAllowed() {
-    assertEquals(Verdict.allowed(), limit.validate(create(3)));
+    assertEquals(201, create(3).status());
   }
 
   @Test
-  void oneMoreIsRefused() {
-    Verdict.Denied denied = assertInstanceOf(Verdict.Denied.class, limit.validate(create(4)));
-    assertEquals("4 replicas are too many: the limit is 3", denied.status().message());
+  void oneMoreIsRejected() {
+    assertEquals("4 replicas are too many: the limit is 3", create(4).message());
   }
 
   @Test
-  void scalingIsCheckedButNotStatusOrDeletion() {
-    assertTrue(limit.handles(Operation.UPDATE, DEPLOYMENTS, "scale"));
-    assertFalse(limit.handles(Operation.UPDATE, DEPLOYMENTS, "status"));
-    assertFalse(limit.handles(Operation.DELETE, DEPLOYMENTS, ""));
+  void scalingIsCheckedButNotDeletion() {
+    create(3).requireSuccess();
+    ApiResponse scaled = server.admin().patch(DEPLOYMENTS + "/web/scale", "spec: {replicas: 4}");
+    assertEquals(403, scaled.status());
+    assertEquals(200, server.admin().delete(DEPLOYMENTS + "/web").status());
   }
 }

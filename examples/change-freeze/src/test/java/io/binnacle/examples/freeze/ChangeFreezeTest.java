@@ -2,50 +2,48 @@ package io.binnacle.examples.freeze;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.binnacle.examples.freeze.ChangeFreezeConfig.FailurePolicy;
-import io.binnacle.spi.Meters;
-import io.binnacle.spi.SpiException;
-import io.binnacle.spi.admission.AdmissionRequest;
-import io.binnacle.spi.admission.Operation;
-import io.binnacle.spi.admission.Verdict;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.Status;
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.plugintest.ApiResponse;
+import io.binnacle.plugintest.PluginTestServer;
+import io.binnacle.plugintest.TestClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The plugin against an HTTP server that answers as each test tells it.
-@Timeout(30)
+/// The plugin in a control plane, against an HTTP server that answers as each test tells it.
+@Timeout(120)
 class ChangeFreezeTest {
-  private static final GroupVersionResource DEPLOYMENTS =
-      new GroupVersionResource("apps", "v1", "deployments");
-  private static final UserInfo ANN = UserInfo.of("ann");
-  private static final Duration LONG = Duration.ofMinutes(1);
-  private static final Duration SHORT = Duration.ofMillis(500);
+  private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
+  private static final String WEB =
+      """
+      metadata: {name: web}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: web, image: nginx}]}
+      """;
+  private static final String ADMINS = "system:masters";
+  private static final String LONG = "1m";
+  private static final String SHORT = "500ms";
 
   private final List<String> queries = new CopyOnWriteArrayList<>();
-  private final Map<String, String> annotations = new HashMap<>();
   private HttpServer calendar;
   private String url;
 
@@ -76,92 +74,96 @@ class ChangeFreezeTest {
         });
   }
 
-  private ChangeFreeze plugin(FailurePolicy policy, Duration timeout) {
-    return new ChangeFreeze(
-        new ChangeFreezeConfig(
-            url, timeout, policy, List.of("deployments.apps"), List.of("controllers")),
-        Meters.none());
+  private PluginTestServer start(String failurePolicy, String timeout) {
+    return PluginTestServer.start(ChangeFreezePlugin.class, configuration(failurePolicy, timeout));
   }
 
-  private Verdict validate(ChangeFreeze plugin, UserInfo user, Duration remainingTime)
-      throws SpiException {
-    AdmissionRequest deletion =
-        new AdmissionRequest(
-            Operation.DELETE,
-            new GroupVersionKind("apps", "v1", "Deployment"),
-            DEPLOYMENTS,
-            "",
-            new ObjectKey("shop", "web"),
-            user,
-            Optional.empty(),
-            Optional.of(ObjectValue.empty()),
-            ObjectValue.empty(),
-            /* dryRun= */ false);
-    try (plugin) {
-      plugin.start();
-      return plugin.validate(deletion, new FakeAdmissionContext(remainingTime, annotations));
+  private String configuration(String failurePolicy, String timeout) {
+    return """
+    enable-admission-plugins: [change-freeze]
+    admission:
+      change-freeze:
+        url: %s
+        failure-policy: %s
+        timeout: %s
+        resources: [deployments.apps]
+        exempt-groups: [controllers]
+    """
+        .formatted(url, failurePolicy, timeout);
+  }
+
+  private static ApiResponse deploy(PluginTestServer server, String user) {
+    return server.as(user, ADMINS).create(DEPLOYMENTS, WEB);
+  }
+
+  /// Returns why a change fails.
+  private String failure(String timeout) {
+    try (var server = start("fail", timeout)) {
+      String message = deploy(server, "ann").message();
+      return message.substring(message.indexOf(url) + url.length() + 1);
     }
   }
 
-  private Verdict validate(FailurePolicy policy, UserInfo user) throws SpiException {
-    return validate(plugin(policy, LONG), user, LONG);
-  }
-
-  private String failure(Duration timeout, Duration remainingTime) {
-    ChangeFreeze plugin = plugin(FailurePolicy.FAIL, timeout);
-    return assertThrows(SpiException.class, () -> validate(plugin, ANN, remainingTime))
-        .getMessage()
-        .replace("the calendar " + url + " ", "");
-  }
-
   @Test
-  void aChangeIsAllowedWhenNothingIsFrozen() throws Exception {
+  void aChangeIsAllowedWhenNothingIsFrozen() {
     answer(204, "");
-    assertEquals(Verdict.allowed(), validate(FailurePolicy.FAIL, ANN));
-    assertEquals(List.of("namespace=shop&user=ann"), queries);
+    try (var server = start("fail", LONG)) {
+      assertEquals(201, deploy(server, "ann").status());
+    }
+    assertEquals(List.of("namespace=default&user=ann"), queries);
   }
 
-  @Test
-  void aFreezeIsRefusedWithItsReasonWhateverTheFailurePolicy() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"fail", "ignore"})
+  void aFreezeIsRefusedWithItsReasonWhateverTheFailurePolicy(String policy) {
     answer(423, "sale until Monday\n");
-    Status refusal =
-        Status.failure(403, "Forbidden", "namespace shop is frozen: sale until Monday");
-    for (FailurePolicy policy : FailurePolicy.values()) {
-      assertEquals(new Verdict.Denied(refusal), validate(policy, ANN));
+    try (var server = start(policy, LONG)) {
+      ApiResponse refusal = deploy(server, "ann");
+      assertEquals(403, refusal.status());
+      assertEquals("namespace default is frozen: sale until Monday", refusal.message());
     }
   }
 
   @Test
-  void aNameCannotAddToTheQuestion() throws Exception {
+  void aNameCannotAddToTheQuestion() {
     answer(204, "");
-    validate(FailurePolicy.FAIL, UserInfo.of("a&namespace=b"));
-    assertEquals(List.of("namespace=shop&user=a%26namespace%3Db"), queries);
+    try (var server = start("fail", LONG)) {
+      deploy(server, "a&namespace=b").requireSuccess();
+    }
+    assertEquals(List.of("namespace=default&user=a%26namespace%3Db"), queries);
   }
 
   @Test
-  void theCalendarIsNotAskedAboutExemptGroups() throws Exception {
+  void exemptGroupsAndStatusesAreNotFrozenButScalingAndDeletionAre() {
     answer(423, "sale");
-    assertEquals(Verdict.allowed(), validate(FailurePolicy.FAIL, UserInfo.of("h", "controllers")));
-    assertEquals(List.of(), queries);
+    try (var server = start("fail", LONG)) {
+      server.as("hpa", ADMINS, "controllers").create(DEPLOYMENTS, WEB).requireSuccess();
+      TestClient admin = server.admin();
+      admin.patch(DEPLOYMENTS + "/web/status", "status: {replicas: 1}").requireSuccess();
+      assertEquals(List.of(), queries);
+
+      assertEquals(403, admin.patch(DEPLOYMENTS + "/web/scale", "spec: {replicas: 2}").status());
+      assertEquals(403, admin.delete(DEPLOYMENTS + "/web").status());
+    }
   }
 
   @ParameterizedTest
   @ValueSource(ints = {200, 302, 403, 500})
   void anotherStatusIsAFailure(int status) {
     answer(status, "text");
-    assertEquals("answered with status " + status, failure(LONG, LONG));
+    assertEquals("answered with status " + status, failure(LONG));
   }
 
   @Test
   void anAnswerThatIsTooLongIsAFailure() {
     answer(423, "x".repeat(5000));
-    assertTrue(failure(LONG, LONG).startsWith("cannot be asked: "));
+    assertTrue(failure(LONG).startsWith("cannot be asked: "));
   }
 
   @Test
   void aSilentCalendarTimesOut() {
     serve(exchange -> {});
-    assertEquals("did not answer within 500 ms", failure(SHORT, LONG));
+    assertEquals("did not answer within 500 ms", failure(SHORT));
   }
 
   @Test
@@ -171,38 +173,36 @@ class ChangeFreezeTest {
           exchange.sendResponseHeaders(423, 100);
           exchange.getResponseBody().flush();
         });
-    assertEquals("did not answer within 500 ms", failure(SHORT, LONG));
+    assertEquals("did not answer within 500 ms", failure(SHORT));
   }
 
   @Test
-  void thePluginWaitsNoLongerThanTheClient() {
-    serve(exchange -> {});
-    assertEquals("did not answer within 500 ms", failure(LONG, SHORT));
-  }
-
-  @Test
-  void aFailureThatIsIgnoredIsToldToTheClientAndTheAuditLog() throws Exception {
+  void aFailureThatIsIgnoredIsToldToTheClientAndTheAuditLog(@TempDir Path folder)
+      throws IOException {
     answer(500, "");
     String failure = "the calendar " + url + " answered with status 500";
-    assertEquals(
-        new Verdict.Allowed(List.of("not checked for a freeze: " + failure)),
-        validate(FailurePolicy.IGNORE, ANN));
-    assertEquals(Map.of("change-freeze.examples.binnacle.io/failed-open", failure), annotations);
-  }
-
-  @Test
-  void scalingIsAChangeButStatusIsNot() {
-    ChangeFreeze plugin = plugin(FailurePolicy.FAIL, LONG);
-    assertTrue(plugin.handles(Operation.DELETE, DEPLOYMENTS, ""));
-    assertTrue(plugin.handles(Operation.UPDATE, DEPLOYMENTS, "scale"));
-    assertFalse(plugin.handles(Operation.UPDATE, DEPLOYMENTS, "status"));
-    assertFalse(plugin.handles(Operation.CREATE, GroupVersionResource.core("pods"), ""));
+    Path log = folder.resolve("audit.log");
+    Path policy =
+        Files.writeString(
+            folder.resolve("policy.yaml"),
+            "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
+    String audit = "audit-policy-file: %s\naudit-log-path: %s".formatted(policy, log);
+    try (var server =
+        PluginTestServer.start(ChangeFreezePlugin.class, configuration("ignore", LONG) + audit)) {
+      ApiResponse allowed = deploy(server, "ann");
+      assertEquals(201, allowed.status());
+      assertEquals(List.of("not checked for a freeze: " + failure), allowed.warnings());
+    }
+    assertTrue(Files.readString(log).contains("/failed-open\":\"" + failure));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "calendar", "ftp://c/", "http://c/?a=b", "http://u:p@c/", "http://["})
   void aBadUrlIsRefused(String bad) {
-    url = bad;
-    assertThrows(IllegalArgumentException.class, () -> plugin(FailurePolicy.FAIL, LONG));
+    assertThrows(
+        IllegalArgumentException.class,
+        () ->
+            new ChangeFreezeConfig(
+                bad, Duration.ofSeconds(1), FailurePolicy.FAIL, List.of(), List.of()));
   }
 }

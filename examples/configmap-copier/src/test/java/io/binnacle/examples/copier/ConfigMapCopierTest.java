@@ -2,120 +2,100 @@ package io.binnacle.examples.copier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.binnacle.examples.copier.FakeClient.Create;
-import io.binnacle.examples.copier.FakeClient.Delete;
-import io.binnacle.examples.copier.FakeClient.Event;
-import io.binnacle.examples.copier.FakeClient.Update;
-import io.binnacle.examples.copier.FakeClient.Write;
-import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
+import io.binnacle.plugintest.PluginTestServer;
+import io.binnacle.plugintest.TestClient;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Each test sets up a state, and looks at what one reconciliation writes.
+/// Each test has its own control plane, in which the controller runs with its own permissions.
 class ConfigMapCopierTest {
-  private static final ObjectKey COPY_KEY = new ObjectKey("shop", "motd");
-  private static final ObjectValue ORIGINAL =
-      object("default", "motd").withAt(Value.of("true"), "metadata", "labels", "copy");
-  private static final ObjectValue COPY =
-      object("shop", "motd")
-          .withAt(
-              Value.of("default"), "metadata", "annotations", "examples.binnacle.io/copied-from");
+  private static final String ORIGINAL = "/api/v1/namespaces/default/configmaps/motd";
+  private static final String COPY = "/api/v1/namespaces/shop/configmaps/motd";
 
-  private final FakeInformer configMaps = new FakeInformer();
-  private final FakeInformer namespaces = new FakeInformer();
-  private final ConfigMapCopier copier =
-      new ConfigMapCopier(
-          "default",
-          resource -> resource.resource().equals("namespaces") ? namespaces : configMaps);
+  @AutoClose
+  private final PluginTestServer server =
+      PluginTestServer.start(
+          ConfigMapCopierPlugin.class, "enabled-controllers: [configmap-copier]");
+
+  private final TestClient admin = server.admin();
 
   @BeforeEach
-  void createNamespaces() {
-    namespaces.put(object("", "default"));
-    namespaces.put(object("", "shop"));
+  void createNamespace() {
+    admin.create("/api/v1/namespaces", "metadata: {name: shop}").requireSuccess();
   }
 
-  private static ObjectValue object(String namespace, String name) {
-    return ObjectValue.empty()
-        .withAt(Value.of(namespace), "metadata", "namespace")
-        .withAt(Value.of(name), "metadata", "name");
+  private void createOriginal() {
+    server.apply(
+        """
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: motd, namespace: default, labels: {copy: "true"}}
+        data: {text: hello}
+        binaryData: {logo: AAEC}
+        """);
   }
 
-  private static ObjectValue withText(ObjectValue configMap, String text) {
-    return configMap.withAt(Value.of(text), "data", "text");
-  }
-
-  private static ObjectValue withLogo(ObjectValue configMap) {
-    return configMap.withAt(Value.of("AAEC"), "binaryData", "logo");
-  }
-
-  private List<Write> reconcile(ObjectKey key, ObjectValue... existing) throws SpiException {
-    List.of(existing).forEach(configMaps::put);
-    List<Write> writes = new ArrayList<>();
-    assertEquals(new Result.Done(), copier.reconcile(key, new FakeClient(writes)));
-    return writes;
-  }
-
-  private List<ObjectKey> triggeredBy(String resource, ObjectValue changed) {
-    return copier.triggers().stream()
-        .filter(trigger -> trigger.resource().resource().equals(resource))
-        .flatMap(trigger -> trigger.keys().apply(changed).stream())
-        .toList();
+  private String textOf(String path) {
+    return admin.get(path).object().text("data", "text").orElseThrow();
   }
 
   @Test
-  void aMissingCopyIsCreatedWithTextAndBinaryData() throws Exception {
-    ObjectValue copy = withLogo(withText(COPY, "hello")).withoutAt("metadata", "namespace");
-    assertEquals(
-        List.of(new Create("shop", copy), new Event("Copied to namespace shop")),
-        reconcile(COPY_KEY, withLogo(withText(ORIGINAL, "hello"))));
+  void textAndBinaryDataAreCopiedInOneWrite() {
+    createOriginal();
+    assertEquals("hello", textOf(COPY));
+    assertEquals("AAEC", admin.get(COPY).object().text("binaryData", "logo").orElseThrow());
+    assertEquals(1, server.controlPlane().history(COPY).size());
   }
 
   @Test
-  void aCopyThatDiffersIsUpdated() throws Exception {
-    assertEquals(
-        List.of(new Update(withText(COPY, "new"))),
-        reconcile(COPY_KEY, withText(ORIGINAL, "new"), withLogo(withText(COPY, "old"))));
+  void aNewNamespaceGetsACopy() {
+    createOriginal();
+    admin.create("/api/v1/namespaces", "metadata: {name: blog}").requireSuccess();
+    assertEquals("hello", textOf("/api/v1/namespaces/blog/configmaps/motd"));
   }
 
   @Test
-  void aCopyThatIsRightIsNotWrittenEvenIfItIsEmpty() throws Exception {
-    assertEquals(List.of(), reconcile(COPY_KEY, withText(ORIGINAL, "a"), withText(COPY, "a")));
-    assertEquals(List.of(), reconcile(COPY_KEY, ORIGINAL, COPY));
+  void aCopyFollowsTheOriginal() {
+    createOriginal();
+    admin.patch(ORIGINAL, "{data: {text: new}, binaryData: null}").requireSuccess();
+    assertEquals("new", textOf(COPY));
+    assertEquals(List.of(), admin.get(COPY).object().get("binaryData").stream().toList());
+
+    admin.patch(COPY, "data: {text: edited}").requireSuccess();
+    assertEquals("new", textOf(COPY));
   }
 
   @Test
-  void aCopyIsDeletedWithoutAnOriginalOrItsLabel() throws Exception {
-    assertEquals(List.of(new Delete(COPY_KEY)), reconcile(COPY_KEY, COPY));
-    assertEquals(List.of(new Delete(COPY_KEY)), reconcile(COPY_KEY, object("default", "motd")));
+  void aCopyIsDeletedWithTheOriginal() {
+    createOriginal();
+    admin.delete(ORIGINAL).requireSuccess();
+    assertEquals(404, admin.get(COPY).status());
   }
 
   @Test
-  void somebodyElsesConfigMapIsNeitherDeletedNorChanged() throws Exception {
-    assertEquals(List.of(), reconcile(COPY_KEY, object("shop", "motd")));
-    assertEquals(List.of(), reconcile(COPY_KEY, withText(ORIGINAL, "hello")));
+  void aCopyIsDeletedWhenTheOriginalLosesItsLabel() {
+    createOriginal();
+    admin.patch(ORIGINAL, "metadata: {labels: null}").requireSuccess();
+    assertEquals(404, admin.get(COPY).status());
   }
 
   @Test
-  void nothingIsCopiedToANamespaceThatIsDeleted() throws Exception {
-    namespaces.put(
-        object("", "shop")
-            .withAt(Value.of("2026-01-01T00:00:00Z"), "metadata", "deletionTimestamp"));
-    assertEquals(List.of(), reconcile(COPY_KEY, ORIGINAL));
-    assertEquals(List.of(), reconcile(new ObjectKey("gone", "motd")));
+  void anUnrelatedConfigMapIsNeitherChangedNorDeleted() {
+    admin
+        .create("/api/v1/namespaces/shop/configmaps", "{metadata: {name: motd}, data: {text: own}}")
+        .requireSuccess();
+    createOriginal();
+    admin.delete(ORIGINAL).requireSuccess();
+    assertEquals("own", textOf(COPY));
   }
 
   @Test
-  void changesOfOriginalsCopiesAndNamespacesLeadToTheCopy() {
-    configMaps.put(ORIGINAL);
-    assertEquals(
-        List.of(new ObjectKey("default", "motd"), COPY_KEY), triggeredBy("configmaps", ORIGINAL));
-    assertEquals(List.of(COPY_KEY), triggeredBy("configmaps", COPY));
-    assertEquals(List.of(COPY_KEY), triggeredBy("namespaces", object("", "shop")));
+  void nothingIsCopiedToATerminatingNamespace() {
+    admin.patch("/api/v1/namespaces/shop", "metadata: {finalizers: [a.io/b]}").requireSuccess();
+    admin.delete("/api/v1/namespaces/shop").requireSuccess();
+    createOriginal();
+    assertEquals(404, admin.get(COPY).status());
   }
 }

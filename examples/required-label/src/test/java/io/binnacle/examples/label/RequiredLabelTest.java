@@ -1,84 +1,62 @@
 package io.binnacle.examples.label;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.binnacle.spi.admission.AdmissionRequest;
-import io.binnacle.spi.admission.Mutation;
-import io.binnacle.spi.admission.Operation;
-import io.binnacle.spi.admission.Verdict;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.plugintest.ApiResponse;
+import io.binnacle.plugintest.PluginTestServer;
+import io.binnacle.plugintest.TestClient;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RequiredLabelTest {
-  private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
+  private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+  private static final String UNLABELED = "metadata: {name: a}";
+  private static final String LABELED = "metadata: {name: b, labels: {team: red}}";
 
-  private static AdmissionRequest create(String namespace, ObjectValue object) {
-    return new AdmissionRequest(
-        Operation.CREATE,
-        new GroupVersionKind("", "v1", "Pod"),
-        PODS,
-        "",
-        new ObjectKey(namespace, "p"),
-        new UserInfo("ann", "", List.of(), Map.of()),
-        Optional.of(object),
-        Optional.empty(),
-        ObjectValue.empty(),
-        false);
+  private static PluginTestServer start(String settings) {
+    return PluginTestServer.start(
+        RequiredLabelPlugin.class,
+        "enable-admission-plugins: [required-label]\nadmission: {required-label: %s}"
+            .formatted(settings));
   }
 
-  private static RequiredLabel policy(Optional<String> usual) {
-    return new RequiredLabel("team", usual, Set.of("pods"), Set.of("kube-system"));
-  }
-
-  private static ObjectValue labelled() {
-    return ObjectValue.empty().withAt(Value.of("red"), "metadata", "labels", "team");
+  private static Optional<String> teamOf(ApiResponse response) {
+    return response.object().text("metadata", "labels", "team");
   }
 
   @Test
-  void anObjectWithoutTheLabelIsRefused() {
-    RequiredLabel policy = policy(Optional.empty());
-    assertEquals(new Mutation.Unchanged(), policy.mutate(create("a", ObjectValue.empty())));
-    Verdict verdict = policy.validate(create("a", ObjectValue.empty()));
-    Verdict.Denied denied = assertInstanceOf(Verdict.Denied.class, verdict);
-    assertEquals("pods \"p\" is forbidden: the label team is required", denied.status().message());
+  void anObjectWithoutTheLabelIsRejected() {
+    try (var server = start("{label: team}")) {
+      TestClient admin = server.admin();
+      assertEquals(
+          "configmaps \"a\" is forbidden: the label team is required",
+          admin.create(CONFIG_MAPS, UNLABELED).message());
+
+      admin.create(CONFIG_MAPS, LABELED).requireSuccess();
+      assertEquals(403, admin.patch(CONFIG_MAPS + "/b", "metadata: {labels: null}").status());
+      assertEquals(200, admin.delete(CONFIG_MAPS + "/b").status());
+    }
   }
 
   @Test
-  void anObjectWithoutTheLabelGetsTheUsualValue() {
-    Mutation mutation = policy(Optional.of("red")).mutate(create("a", ObjectValue.empty()));
-    Mutation.Changed changed = assertInstanceOf(Mutation.Changed.class, mutation);
-    assertEquals(labelled(), changed.object());
-    assertEquals(List.of("label team was set to red by required-label"), changed.warnings());
+  void onlyAMissingLabelGetsTheUsualValue() {
+    try (var server = start("{label: team, usual: blue}")) {
+      ApiResponse changed = server.admin().create(CONFIG_MAPS, UNLABELED);
+      assertEquals(Optional.of("blue"), teamOf(changed));
+      assertEquals(List.of("label team was set to blue by required-label"), changed.warnings());
+
+      assertEquals(Optional.of("red"), teamOf(server.admin().create(CONFIG_MAPS, LABELED)));
+    }
   }
 
   @Test
-  void whatHasTheLabelOrIsExemptIsLeftAlone() {
-    RequiredLabel policy = policy(Optional.of("blue"));
-    assertEquals(new Mutation.Unchanged(), policy.mutate(create("a", labelled())));
-    assertEquals(
-        new Mutation.Unchanged(), policy.mutate(create("kube-system", ObjectValue.empty())));
-    assertEquals(Verdict.allowed(), policy.validate(create("kube-system", ObjectValue.empty())));
-  }
-
-  @Test
-  void onlyWritesOfTheNamedResourcesConcernIt() {
-    RequiredLabel policy = policy(Optional.empty());
-    assertTrue(policy.handles(Operation.CREATE, PODS, ""));
-    assertFalse(policy.handles(Operation.CREATE, PODS, "status"));
-    assertFalse(policy.handles(Operation.DELETE, PODS, ""));
-    assertFalse(
-        policy.handles(Operation.CREATE, new GroupVersionResource("", "v1", "secrets"), ""));
+  void exemptNamespacesAndOtherResourcesAreNotChanged() {
+    try (var server = start("{label: team, usual: blue}")) {
+      for (String path : List.of("kube-system/configmaps", "default/secrets")) {
+        ApiResponse created = server.admin().create("/api/v1/namespaces/" + path, UNLABELED);
+        assertEquals(Optional.empty(), teamOf(created));
+      }
+    }
   }
 }

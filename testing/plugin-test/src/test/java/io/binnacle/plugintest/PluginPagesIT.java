@@ -1,4 +1,4 @@
-package io.binnacle.distribution.jar;
+package io.binnacle.plugintest;
 
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,15 +25,24 @@ class PluginPagesIT {
   private static final String KUBECTL = "KUBECONFIG=binnacle-data/admin.kubeconfig\nkubectl ";
   private static final String SERVER = "java -jar binnacle.jar";
   private static final String UNAUTHORIZED = "error: You must be logged in to the server …";
+  private static final String[] MODULES = {
+    "spi",
+    "lib/apimachinery",
+    "testing/embedded",
+    "distribution/launcher",
+    "testing/binnacle-test",
+    "testing/plugin-test"
+  };
 
   @TempDir static Path work;
 
-  /// Stands for `mvn install` of the SPI: each `mvn` below this folder takes these options.
+  /// Stands for `mvn install` of the SPI and the test kit: each `mvn` below this folder takes these
+  /// options.
   @BeforeAll
   static void installSpi() throws IOException {
     Files.write(
         Files.createDirectory(work.resolve(".mvn")).resolve("maven.config"),
-        ExampleBuild.options(work, "spi"));
+        ExampleBuild.options(work, MODULES));
   }
 
   private static Walkthrough inCopyOf(String example) throws IOException {
@@ -65,6 +74,12 @@ class PluginPagesIT {
       assertTested("template", "ReplicaLimitTest");
       reader.run("ls target/plugins/my-plugin", "my-plugin.jar");
     }
+  }
+
+  @Test
+  void theLabelPolicyPassesItsTests() throws Exception {
+    assertThat(ExampleBuild.jar("required-label", work, MODULES)).isNotEmptyFile();
+    assertTested("required-label", "RequiredLabelTest");
   }
 
   @Test
