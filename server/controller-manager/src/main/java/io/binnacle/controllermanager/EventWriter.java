@@ -34,9 +34,12 @@ final class EventWriter {
   /// The capacity of the queue. Further Events are dropped.
   private static final int MAX_PENDING = 1000;
 
+  /// Further room that only warnings get, so that a flood of normal Events does not hide them.
+  private static final int RESERVED_FOR_WARNINGS = 200;
+
   private static final int MAX_REMEMBERED = 4096;
 
-  /// How many Events a controller can record about an object at once.
+  /// How many Events of each type a controller can record about an object at once.
   private static final int BURST = 25;
 
   /// The time after which a controller can record one more.
@@ -59,7 +62,7 @@ final class EventWriter {
 
   private final Map<Repetition, WrittenEvent> written = new LruMap<>(MAX_REMEMBERED);
   private final Map<SimilarEvents, SimilarCount> similar = new LruMap<>(MAX_REMEMBERED);
-  private final Map<EventSubject, Budget> budgets = new LruMap<>(MAX_REMEMBERED);
+  private final Map<BudgetKey, Budget> budgets = new LruMap<>(MAX_REMEMBERED);
 
   private final EventNames names = new EventNames();
   private final EventSeriesWriter series;
@@ -88,6 +91,8 @@ final class EventWriter {
 
   private record WrittenEvent(String name, long count) {}
 
+  private record BudgetKey(EventSubject subject, EventType type) {}
+
   /// How many more Events a controller can record about an object.
   private record Budget(double remaining, Instant last) {}
 
@@ -103,7 +108,7 @@ final class EventWriter {
   /// @param component the name of the component that the Event shows
   void add(ControllerClient client, String component, Occurrence occurrence) {
     PendingEvent event = new PendingEvent(client, component, occurrence, clock.instant());
-    enqueue(new QueuedWrite(component, occurrence.reason(), () -> write(event)));
+    enqueue(new QueuedWrite(component, occurrence.reason(), () -> write(event)), occurrence.type());
   }
 
   /// Queues an Event of the `events.k8s.io` API; drops it if the queue is full.
@@ -111,13 +116,14 @@ final class EventWriter {
     Instant time = clock.instant();
     enqueue(
         new QueuedWrite(
-            event.reportingController(), event.reason(), () -> series.write(client, event, time)));
+            event.reportingController(), event.reason(), () -> series.write(client, event, time)),
+        event.type());
   }
 
-  private void enqueue(QueuedWrite write) {
+  private void enqueue(QueuedWrite write, EventType type) {
     lock.lock();
     try {
-      if (pending.size() == MAX_PENDING) {
+      if (pending.size() >= MAX_PENDING + (type == EventType.WARNING ? RESERVED_FOR_WARNINGS : 0)) {
         LOG.atDebug()
             .addKeyValue("component", write.component())
             .log("too many Events are queued; dropped one");
@@ -169,7 +175,7 @@ final class EventWriter {
             regarding.text("kind").orElse(""),
             new ObjectKey(metadata(regarding, "namespace"), metadata(regarding, "name")),
             metadata(regarding, "uid"));
-    if (!takeFromBudget(subject, event.time())) {
+    if (!takeFromBudget(new BudgetKey(subject, event.occurrence().type()), event.time())) {
       return;
     }
     SimilarEvents group =
@@ -199,16 +205,16 @@ final class EventWriter {
     return subject.key().namespace().isEmpty() ? "default" : subject.key().namespace();
   }
 
-  /// Takes one Event from the budget of a subject.
+  /// Takes one Event from the budget of a subject and a type.
   ///
   /// @return false when none is left
-  private boolean takeFromBudget(EventSubject subject, Instant now) {
-    Budget before = budgets.getOrDefault(subject, new Budget(BURST, now));
+  private boolean takeFromBudget(BudgetKey key, Instant now) {
+    Budget before = budgets.getOrDefault(key, new Budget(BURST, now));
     double refilled =
         (double) ChronoUnit.MILLIS.between(before.last(), now) / 1000 / REFILL_SECONDS;
     double remaining = Math.min(BURST, before.remaining() + refilled);
     boolean isPossible = remaining >= 1;
-    budgets.put(subject, new Budget(isPossible ? remaining - 1 : remaining, now));
+    budgets.put(key, new Budget(isPossible ? remaining - 1 : remaining, now));
     return isPossible;
   }
 

@@ -41,16 +41,35 @@ class EventWriterTest {
   }
 
   private void add(String object, String message) {
+    add(object, EventType.NORMAL, message);
+  }
+
+  private void add(String object, EventType type, String message) {
     ObjectValue regarding =
         ObjectValue.builder()
             .put("kind", "Pod")
             .put("metadata", ObjectValue.of("name", Value.of(object)))
             .build();
-    writer.add(client, "test", new Occurrence(regarding, EventType.NORMAL, "Created", message));
+    writer.add(client, "test", new Occurrence(regarding, type, "Created", message));
   }
 
   private ObjectValue next() throws InterruptedException {
     return Optional.ofNullable(client.writes.poll(10, TimeUnit.SECONDS)).orElseThrow();
+  }
+
+  @Test
+  void aWarningGetsThroughAFloodOfNormalEvents() throws Exception {
+    stop();
+    thread.join();
+    for (int i = 0; i < 2000; i++) {
+      add("web", "flood");
+    }
+    add("web", EventType.WARNING, "broken");
+    start();
+    for (int i = 0; i < 25; i++) {
+      assertThat(next().text("message")).contains("flood");
+    }
+    assertThat(next().text("message")).contains("broken");
   }
 
   @Test
