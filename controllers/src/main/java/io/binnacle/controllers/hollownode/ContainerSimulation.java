@@ -1,10 +1,10 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -16,12 +16,19 @@ import java.util.stream.Stream;
 /// Simulates a container of a pod: calculates its status at a given time.
 ///
 /// @param spec the container in the `spec` of the pod
-record ContainerSimulation(ObjectValue pod, ObjectValue spec, Role role, ContainerRules rules) {
+record ContainerSimulation(
+    ObjectValue pod, ObjectValue spec, Role role, ContainerRules rules, PodRuntime runtime) {
   private static final int KILLED = 137;
+  private static final String CONFIG_ERROR = "CreateContainerConfigError";
 
-  static ContainerSimulation of(ObjectValue pod, ObjectValue spec, Role role) {
-    return new ContainerSimulation(
-        pod, spec, role, new PodRules(pod).of(spec.text("name").orElse(""), role));
+  static ContainerSimulation of(ObjectValue pod, ObjectValue spec, Role role, PodRuntime runtime) {
+    ContainerRules rules =
+        new PodRules(pod)
+            .of(
+                spec.text("name").orElse(""),
+                role,
+                role == Role.MAIN ? runtime.outcome(spec) : Optional.empty());
+    return new ContainerSimulation(pod, spec, role, rules, runtime);
   }
 
   /// Returns the status of a container that has not run yet.
@@ -54,10 +61,11 @@ record ContainerSimulation(ObjectValue pod, ObjectValue spec, Role role, Contain
     ObjectValue current = status;
     while (true) {
       if (current.object("state", "running").isPresent()) {
-        if (end(current).filter(end -> !end.isAfter(now)).isEmpty()) {
+        Optional<Integer> exitCode = runtime.exitCode(current);
+        if (exitCode.isEmpty() && end(current).filter(end -> !end.isAfter(now)).isEmpty()) {
           return withResources(withReadiness(current, now));
         }
-        current = ended(current, rules.exitCodeOf(seed(current)), now);
+        current = ended(current, exitCode.orElse(rules.exitCodeOf(seed(current))), now);
       } else if (current.object("state", "terminated").isPresent()) {
         return current;
       } else if (!mayStart) {
@@ -67,6 +75,10 @@ record ContainerSimulation(ObjectValue pod, ObjectValue spec, Role role, Contain
       } else if (start(current).isAfter(now)) {
         return current;
       } else {
+        Optional<String> error = runtime.configError(spec);
+        if (error.isPresent()) {
+          return current.with("state", waiting(CONFIG_ERROR, error.get()));
+        }
         current = started(current, now);
       }
     }
@@ -81,7 +93,10 @@ record ContainerSimulation(ObjectValue pod, ObjectValue spec, Role role, Contain
               : rules.readyDelay().map(startedAt(status)::plus);
       return Stream.concat(end(status).stream(), readiness.stream()).min(Instant::compareTo);
     }
-    boolean waits = status.object("state", "waiting").isPresent();
+    // A change of the missing object ends a configuration error, not the time.
+    boolean waits =
+        status.object("state", "waiting").isPresent()
+            && !status.hasTextAt(CONFIG_ERROR, "state", "waiting", "reason");
     return waits && mayStart && rules.waitingReason().isEmpty()
         ? Optional.of(start(status))
         : Optional.empty();

@@ -3,6 +3,9 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.kubelet.HollowKubelet;
 import io.binnacle.controllers.hollownode.kubelet.KubeletAccess;
+import io.binnacle.controllers.hollownode.kubelet.Processes;
+import io.binnacle.controllers.hollownode.reference.Reference;
+import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Pods;
@@ -18,6 +21,7 @@ import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
@@ -34,6 +38,9 @@ import java.util.stream.Stream;
 /// Simulates the kubelets of all hollow nodes: maintains the Nodes, their Leases and the status of
 /// their pods.
 final class HollowNodesController implements Controller, BootstrapObjects, KubeletHost, Lifecycle {
+  private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
+  private static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
+
   private final HollowNodesSettings settings;
   private final Informer nodes;
   private final RealNodes realNodes;
@@ -44,6 +51,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
   private final RequestHandler kubelet;
   private final Clock clock;
   private volatile Optional<KubeletPorts> ports = Optional.empty();
+  private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   /// @param pool the addresses of pods on nodes without a range of their own
   HollowNodesController(HollowNodesSettings settings, AddressRange pool, PluginContext context) {
@@ -52,16 +60,27 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
     this.realNodes = new RealNodes(nodes);
     this.clock = context.clock();
     Informer allPods = context.informer(Pods.RESOURCE);
-    this.cluster = new InformerCluster(nodes, allPods);
+    Informer configMaps = context.informer(CONFIG_MAPS);
+    Informer secrets = context.informer(SECRETS);
+    ReferencedObjects objects =
+        new ReferencedObjects(
+            each -> (each.kind() == Reference.Kind.SECRET ? secrets : configMaps).get(each.key()));
+    Processes processes =
+        new Processes(
+            settings.runCommands().orElse(settings.requireReferences()),
+            objects,
+            pod -> queue.ifPresent(keys -> keys.add(pod)));
+    this.cluster = new InformerCluster(nodes, allPods, processes);
     this.hollowNode = new HollowNode(settings, node -> ports.orElseThrow().of(node));
     this.leases = new NodeLeases(nodes, clock);
     this.pods =
         new HollowPods(
-            settings.address(),
+            settings,
             hollowNode,
             cluster,
             allPods,
             new PodAddresses(pool, allPods),
+            objects,
             clock);
     this.kubelet = new HollowKubelet(cluster, new KubeletAccess(context.client(), clock), clock);
   }
@@ -101,6 +120,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
 
   @Override
   public void setQueue(ReconcileQueue queue) {
+    this.queue = Optional.of(queue);
     ownNodes().forEach(queue::add);
   }
 
@@ -112,7 +132,19 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         new ChangeTrigger(HollowNode.NODES, this::affectedByNode),
-        new ChangeTrigger(Pods.RESOURCE, (before, after) -> keysOfPod(after.or(() -> before))));
+        new ChangeTrigger(Pods.RESOURCE, (before, after) -> keysOfPod(after.or(() -> before))),
+        waitingPods(CONFIG_MAPS, Reference.Kind.CONFIG_MAP),
+        waitingPods(SECRETS, Reference.Kind.SECRET));
+  }
+
+  private ChangeTrigger waitingPods(GroupVersionResource resource, Reference.Kind kind) {
+    return new ChangeTrigger(
+        resource,
+        (before, after) ->
+            after
+                .or(() -> before)
+                .map(object -> pods.waitingFor(new Reference(kind, ObjectMeta.key(object))))
+                .orElse(List.of()));
   }
 
   private Collection<ObjectKey> affectedByNode(

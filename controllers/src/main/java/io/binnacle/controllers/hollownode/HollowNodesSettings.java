@@ -3,6 +3,7 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.spi.Default;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The settings of the controller `hollow-nodes`.
 ///
@@ -15,8 +16,10 @@ import java.util.Map;
 /// @param port the kubelet port; 0 picks free ports
 /// @param yieldToRealNodes whether `hollow-0`, `hollow-1` and so on stop running pods when a real
 ///   kubelet registers; true for the default node of `dev`
-/// @param requireReferences whether Pods wait for the ConfigMaps, Secrets and keys that they refer
-///   to, and run the commands that the simulated shell knows; true in new `dev` clusters
+/// @param requireReferences whether Pods wait for the ConfigMaps, Secrets and keys that they use;
+///   true in new `dev` clusters
+/// @param runCommands whether Pods that may finish run the commands that the simulated shell knows,
+///   such as `exit 42`; by default the value of `require-references`
 public record HollowNodesSettings(
     @Default("0") int count,
     Map<String, String> labels,
@@ -26,7 +29,8 @@ public record HollowNodesSettings(
     @Default("127.0.0.1") String address,
     @Default("0") int port,
     @Default("false") boolean yieldToRealNodes,
-    @Default("false") boolean requireReferences) {
+    @Default("false") boolean requireReferences,
+    Optional<Boolean> runCommands) {
   public HollowNodesSettings {
     labels = Map.copyOf(labels);
     zones = List.copyOf(zones);

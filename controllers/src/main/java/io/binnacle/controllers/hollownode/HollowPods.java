@@ -1,5 +1,8 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.hollownode.reference.Reference;
+import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
+import io.binnacle.controllers.hollownode.reference.WaitingPods;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
@@ -16,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Writes the status of pods on hollow nodes, and removes those that have ended. Thread-safe.
 final class HollowPods {
@@ -23,26 +28,37 @@ final class HollowPods {
   private static final Duration ADDRESS_RETRY = Duration.ofSeconds(5);
 
   private final String hostAddress;
+  private final boolean requiresReferences;
   private final HollowNode hollowNode;
   private final InformerCluster cluster;
   private final Informer pods;
   private final PodAddresses addresses;
+  private final ReferencedObjects objects;
   private final Clock clock;
+  private final WaitingPods waiting = new WaitingPods();
+  private final PodEventRecorder events = new PodEventRecorder();
 
-  /// @param hostAddress the address of all hollow nodes
   HollowPods(
-      String hostAddress,
+      HollowNodesSettings settings,
       HollowNode hollowNode,
       InformerCluster cluster,
       Informer pods,
       PodAddresses addresses,
+      ReferencedObjects objects,
       Clock clock) {
-    this.hostAddress = hostAddress;
+    this.hostAddress = settings.address();
+    this.requiresReferences = settings.requireReferences();
     this.hollowNode = hollowNode;
     this.cluster = cluster;
     this.pods = pods;
     this.addresses = addresses;
+    this.objects = objects;
     this.clock = clock;
+  }
+
+  /// Returns the pods that may start after a change of a ConfigMap or Secret.
+  List<ObjectKey> waitingFor(Reference reference) {
+    return waiting.waitingFor(reference);
   }
 
   Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
@@ -51,6 +67,7 @@ final class HollowPods {
       addresses.release(key);
     }
     if (found.isEmpty()) {
+      forget(key);
       return new Result.Done();
     }
     ObjectValue pod = found.get();
@@ -78,13 +95,35 @@ final class HollowPods {
       }
     }
     Optional<String> address = address(pod, node.get());
-    PodSimulation.Step step = new PodSimulation(pod, hostAddress, address, now).advance();
+    return simulate(pod, address, now, client);
+  }
+
+  private Result simulate(
+      ObjectValue pod, Optional<String> address, Instant now, ControllerClient client)
+      throws SpiException {
+    PodRuntime runtime =
+        new PodRuntime(pod, requiresReferences, objects.current(), cluster.processes());
+    PodSimulation.Step step = new PodSimulation(pod, hostAddress, address, runtime, now).advance();
     if (PodAdmission.isNew(pod)) {
       reportProblems(pod, address, client);
     }
+    for (ContainerState container : ContainerState.of(step.pod())) {
+      if (container.hasStarted()) {
+        objects.remember(
+            pod, container.spec(), container.status().integer("restartCount").orElse(0L));
+      }
+    }
     if (!step.pod().equals(pod)) {
       var _ = client.update(Pods.RESOURCE, "status", step.pod());
-      reportRestarts(pod, step.pod(), client);
+    }
+    Optional<Instant> repetition =
+        events.record(
+            new KubeletEvents(pod, step.pod(), runtime.mountErrors()),
+            now,
+            event ->
+                client.recordEvent(withType(pod), event.type(), event.reason(), event.message()));
+    if (waiting.set(ObjectMeta.key(pod), runtime.awaited())) {
+      return new Result.Again(Duration.ZERO);
     }
     if (step.isOver()) {
       remove(pod, client);
@@ -93,9 +132,17 @@ final class HollowPods {
     if (address.isEmpty()) {
       return new Result.Again(ADDRESS_RETRY);
     }
-    return step.next()
+    return Stream.concat(step.next().stream(), repetition.stream())
+        .min(Instant::compareTo)
         .<Result>map(next -> new Result.Again(Duration.between(now, next)))
         .orElseGet(Result.Done::new);
+  }
+
+  private void forget(ObjectKey pod) {
+    var _ = waiting.set(pod, Set.of());
+    events.forget(pod);
+    objects.forget(pod);
+    cluster.processes().forget(pod);
   }
 
   private Optional<String> address(ObjectValue pod, ObjectValue node) {
@@ -128,33 +175,6 @@ final class HollowPods {
           "FailedCreatePodSandBox",
           "Failed to create pod sandbox: no IP addresses available in the range of the node");
     }
-  }
-
-  /// Records an Event for each container that has begun to wait for its restart.
-  private static void reportRestarts(
-      ObjectValue before, ObjectValue after, ControllerClient client) {
-    List<String> waitedBefore = waitingForRestart(before);
-    for (String container : waitingForRestart(after)) {
-      if (!waitedBefore.contains(container)) {
-        client.recordEvent(
-            withType(after),
-            EventType.WARNING,
-            "BackOff",
-            "Back-off restarting failed container %s in pod %s_%s(%s)"
-                .formatted(
-                    container,
-                    ObjectMeta.name(after),
-                    ObjectMeta.namespace(after),
-                    ObjectMeta.uid(after)));
-      }
-    }
-  }
-
-  private static List<String> waitingForRestart(ObjectValue pod) {
-    return pod.objects("status", "containerStatuses").stream()
-        .filter(status -> status.hasTextAt("CrashLoopBackOff", "state", "waiting", "reason"))
-        .flatMap(status -> status.text("name").stream())
-        .toList();
   }
 
   private static ObjectValue withType(ObjectValue pod) {

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.hollownode.kubelet.HollowCluster;
+import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.PodsByNode;
 import io.binnacle.spi.controller.Informer;
@@ -16,10 +17,12 @@ final class InformerCluster implements HollowCluster {
 
   private final Informer nodes;
   private final Informer pods;
+  private final Processes processes;
   private final PodsByNode podsByNode;
   private final Informer.Index nodesByPort;
 
-  InformerCluster(Informer nodes, Informer pods) {
+  InformerCluster(Informer nodes, Informer pods, Processes processes) {
+    this.processes = processes;
     this.nodes = nodes;
     this.pods = pods;
     this.podsByNode = new PodsByNode(pods);
@@ -47,6 +50,11 @@ final class InformerCluster implements HollowCluster {
   @Override
   public Optional<ObjectValue> pod(ObjectKey key) {
     return pods.get(key).filter(pod -> node(Pods.node(pod)).isPresent());
+  }
+
+  @Override
+  public Processes processes() {
+    return processes;
   }
 
   @Override

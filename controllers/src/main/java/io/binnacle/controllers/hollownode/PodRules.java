@@ -1,6 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
 import io.binnacle.apimachinery.time.GoDuration;
+import io.binnacle.controllers.hollownode.kubelet.Processes.Outcome;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.Quantity;
@@ -16,14 +17,15 @@ import java.util.Optional;
 ///
 /// | rule | value | default |
 /// |---|---|---|
+/// | `require-references` | whether the pod waits for its ConfigMaps and Secrets; for the whole pod | the cluster's setting |
 /// | `start-delay` | how long the pod is in ContainerCreating; for the whole pod | `0s` |
 /// | `waiting-reason` | why the container never starts, e.g. `ImagePullBackOff` | it starts |
 /// | `ready-delay` | when it becomes ready after its start, or `never` | `0s` |
-/// | `duration` | how long it runs, or `forever` | `1s` in pods of Jobs, `0s` for init containers, otherwise `forever` |
-/// | `exit-code` | its exit code when it ends after `duration` | `0` |
+/// | `duration` | how long it runs, or `forever` | that of its command if simulated, `1s` in Jobs and Helm hooks, `0s` for init containers, otherwise `forever` |
+/// | `exit-code` | its exit code when it ends after `duration` | that of its command if simulated, otherwise `0` |
 /// | `failure-probability` | the probability that it ends with `exit-code`, or with 1 if that is 0; otherwise it ends with 0 | |
 /// | `termination-delay` | how long it takes to end when the pod is deleted | `0s` |
-/// | `logs` | the text that it logs when it starts | a message that it has started |
+/// | `logs` | the text that it logs when it starts | the output of its command, or a message that it is simulated |
 /// | `log-interval-seconds` | the interval at which it logs the text again | never |
 /// | `cpu-usage`, `memory-usage` | its usage in metrics | a tenth of its requests |
 ///
@@ -46,6 +48,7 @@ record PodRules(ObjectValue pod) {
 
   /// A rule and the values that it can have.
   private enum Rule {
+    REQUIRE_REFERENCES("require-references", "true or false"),
     START_DELAY("start-delay", "a duration such as 5s"),
     WAITING_REASON("waiting-reason", "a reason"),
     READY_DELAY("ready-delay", "a duration or never"),
@@ -70,6 +73,7 @@ record PodRules(ObjectValue pod) {
         case START_DELAY, TERMINATION_DELAY -> isDuration(value);
         case READY_DELAY -> value.equals(NEVER) || isDuration(value);
         case DURATION -> value.equals(FOREVER) || isDuration(value);
+        case REQUIRE_REFERENCES -> value.equals("true") || value.equals("false");
         case WAITING_REASON -> !value.isEmpty();
         case EXIT_CODE -> value.matches("\\d{1,3}") && Integer.parseInt(value) <= 255;
         case LOG_INTERVAL_SECONDS -> value.matches("[1-9]\\d{0,5}");
@@ -109,13 +113,18 @@ record PodRules(ObjectValue pod) {
         .filter(rule::allows);
   }
 
+  Optional<Boolean> requiresReferences() {
+    return find(Rule.REQUIRE_REFERENCES, "", Role.MAIN).map(Boolean::parseBoolean);
+  }
+
   Duration startDelay() {
     return find(Rule.START_DELAY, "", Role.MAIN)
         .flatMap(GoDuration::parseNonNegative)
         .orElse(Duration.ZERO);
   }
 
-  ContainerRules of(String container, Role role) {
+  /// @param command what the command of the container does, if it is simulated
+  ContainerRules of(String container, Role role, Optional<Outcome> command) {
     return new ContainerRules(
         find(Rule.WAITING_REASON, container, role),
         find(Rule.READY_DELAY, container, role)
@@ -123,8 +132,11 @@ record PodRules(ObjectValue pod) {
             .flatMap(GoDuration::parseNonNegative),
         find(Rule.DURATION, container, role)
             .map(GoDuration::parseNonNegative)
-            .orElseGet(() -> defaultDuration(role)),
-        find(Rule.EXIT_CODE, container, role).map(Integer::parseInt).orElse(0),
+            .orElseGet(() -> command.map(Outcome::duration).orElseGet(() -> defaultDuration(role))),
+        find(Rule.EXIT_CODE, container, role)
+            .map(Integer::parseInt)
+            .or(() -> command.map(Outcome::exitCode))
+            .orElse(0),
         find(Rule.FAILURE_PROBABILITY, container, role).map(Double::parseDouble),
         find(Rule.TERMINATION_DELAY, container, role)
             .flatMap(GoDuration::parseNonNegative)
@@ -139,6 +151,11 @@ record PodRules(ObjectValue pod) {
         OwnerReference.controllerOf(pod)
             .filter(owner -> owner.kind().kind().equals("Job"))
             .isPresent();
-    return role == Role.MAIN && isOfJob ? Optional.of(DURATION_OF_JOBS) : Optional.empty();
+    boolean isHook =
+        ObjectMeta.annotation(pod, "helm.sh/hook").isPresent()
+            && !pod.hasTextAt("Always", "spec", "restartPolicy");
+    return role == Role.MAIN && (isOfJob || isHook)
+        ? Optional.of(DURATION_OF_JOBS)
+        : Optional.empty();
   }
 }

@@ -18,12 +18,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Simulates a pod on a hollow node: calculates its status at a given time. The result depends only
-/// on the pod and the time, so it is the same on every server, however often the pod is reconciled.
+/// on the pod, its runtime and the time, so it is the same on every server, however often the pod
+/// is reconciled.
 ///
 /// @param hostAddress the address of the node
 /// @param podAddress the address of the pod; empty if none is available yet
 record PodSimulation(
-    ObjectValue pod, String hostAddress, Optional<String> podAddress, Instant now) {
+    ObjectValue pod,
+    String hostAddress,
+    Optional<String> podAddress,
+    PodRuntime runtime,
+    Instant now) {
   private static final String[] GRACE_PERIOD = {"metadata", "deletionGracePeriodSeconds"};
   private static final String INIT_STATUSES = "initContainerStatuses";
   private static final String STATUSES = "containerStatuses";
@@ -62,7 +67,10 @@ record PodSimulation(
       return terminate(startTime, deletion, isOver);
     }
     Instant networkTime = startTime.plus(new PodRules(pod).startDelay());
-    boolean hasNetwork = podAddress.isPresent() && !networkTime.isAfter(now);
+    // The kubelet mounts the volumes once, before it creates the sandbox that has the address.
+    boolean hasVolumes =
+        pod.text("status", "podIP").isPresent() || hasStartedBefore() || runtime.mountVolumes();
+    boolean hasNetwork = hasVolumes && podAddress.isPresent() && !networkTime.isAfter(now);
     List<SimulatedContainer> init = new ArrayList<>();
     List<Instant> changes = new ArrayList<>();
     deadline.ifPresent(changes::add);
@@ -114,13 +122,14 @@ record PodSimulation(
                 ContainerSimulation.of(
                     pod,
                     spec,
-                    spec.hasTextAt("Always", "restartPolicy") ? Role.SIDECAR : Role.INIT))
+                    spec.hasTextAt("Always", "restartPolicy") ? Role.SIDECAR : Role.INIT,
+                    runtime))
         .toList();
   }
 
   private List<ContainerSimulation> containers(String field, Role role) {
     return pod.objects("spec", field).stream()
-        .map(spec -> ContainerSimulation.of(pod, spec, role))
+        .map(spec -> ContainerSimulation.of(pod, spec, role, runtime))
         .toList();
   }
 

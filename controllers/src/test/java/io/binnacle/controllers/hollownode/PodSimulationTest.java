@@ -3,6 +3,8 @@ package io.binnacle.controllers.hollownode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.hollownode.kubelet.Processes;
+import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.pod.Pods;
@@ -29,7 +31,11 @@ class PodSimulationTest {
   }
 
   private static PodSimulation.Step at(int second, ObjectValue pod) {
-    return new PodSimulation(pod, "10.0.0.1", Optional.of("10.1.0.2"), START.plusSeconds(second))
+    ReferencedObjects objects = new ReferencedObjects(_ -> Optional.empty());
+    PodRuntime runtime =
+        new PodRuntime(pod, false, objects.current(), new Processes(false, objects, _ -> {}));
+    return new PodSimulation(
+            pod, "10.0.0.1", Optional.of("10.1.0.2"), runtime, START.plusSeconds(second))
         .advance();
   }
 

@@ -6,6 +6,7 @@ import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,23 +26,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Suite.CHARTS)
 class ChartsIT {
   private static final String WAIT = "--timeout=3m";
-  private static final String DEFAULT_STORAGE_CLASS =
-      """
-      apiVersion: storage.k8s.io/v1
-      kind: StorageClass
-      metadata:
-        name: simulated
-        annotations: {storageclass.kubernetes.io/is-default-class: "true"}
-      provisioner: binnacle.io/simulated
-      """;
 
   @TempDir private Path folder;
   private IsolatedServer server;
 
   @BeforeEach
   void start() throws Exception {
-    server = IsolatedServer.start(folder, "--nodes", "3");
-    server.ok(GoProgram.KUBECTL, DEFAULT_STORAGE_CLASS, "apply", "-f", "-");
+    // Several charts mount Secrets that only a running hook or operator would create.
+    Files.writeString(
+        folder.resolve("binnacle.yaml"),
+        "controllers: {hollow-nodes: {require-references: false}}");
+    server = IsolatedServer.start(folder, "--nodes", "3", "--config", "binnacle.yaml");
   }
 
   @AfterEach

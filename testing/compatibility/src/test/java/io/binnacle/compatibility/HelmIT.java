@@ -10,15 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A release from its installation to its end: by server-side apply and by the client's merges of
-/// Helm 4, and by Helm 3.
+/// Helm 4, and by Helm 3. [HollowPodsIT] has `--wait` and `helm test`, which need a node.
 @Tag(Suite.CLIENTS)
 class HelmIT extends KubectlTest {
   private static final Duration ENDS_WITHIN = Duration.ofMinutes(3);
@@ -74,7 +71,6 @@ class HelmIT extends KubectlTest {
     assertThat(field("cm/web-hook", ".data.revision")).isEqualTo("1");
     assertThat(field("deployment/web", ".spec.replicas")).isEqualTo("2");
     assertThat(helm(helm, "list", "--short")).isEqualTo("web\n");
-    aTestSucceeds(helm);
 
     kubectl.ok("annotate", "service/web", "kept=yes");
     helm(helm, "upgrade", "web", CHART, way, "--set", "greeting=good day,replicas=5");
@@ -97,20 +93,6 @@ class HelmIT extends KubectlTest {
     assertThat(kubectl.fails("get", "cm", "web")).contains("NotFound");
     assertThat(field("cm/web-farewell", ".data.revision")).isEqualTo("1");
     assertThat(helm(helm, "list", "--short")).isEmpty();
-  }
-
-  /// The hook's Pod is run by this test: there is no node.
-  private void aTestSucceeds(GoProgram helm) throws Exception {
-    Future<String> tested;
-    try (ExecutorService aside = Executors.newVirtualThreadPerTaskExecutor()) {
-      tested = aside.submit(() -> helm(helm, "test", "web", "--timeout", "50s"));
-      kubectl.ok("wait", "--for=create", "pod/web-test", "--timeout=50s");
-      String succeeded = "{\"status\":{\"phase\":\"Succeeded\"}}";
-      kubectl.ok("patch", "pod/web-test", "--subresource=status", "-p", succeeded);
-    }
-    assertThat(tested.get().lines())
-        .anyMatch(line -> line.matches("TEST SUITE:\\s+web-test"))
-        .anyMatch(line -> line.matches("Phase:\\s+Succeeded"));
   }
 
   private String field(String object, String path) throws Exception {

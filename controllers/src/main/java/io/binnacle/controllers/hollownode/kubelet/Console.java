@@ -1,6 +1,7 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -8,7 +9,11 @@ import java.util.Optional;
 interface Console {
   boolean isTerminal();
 
-  void out(String text) throws IOException;
+  void out(byte[] content) throws IOException;
+
+  default void out(String text) throws IOException {
+    out(text.getBytes(StandardCharsets.UTF_8));
+  }
 
   void err(String text) throws IOException;
 

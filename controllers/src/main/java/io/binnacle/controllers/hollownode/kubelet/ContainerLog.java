@@ -22,32 +22,43 @@ record ContainerLog(
   ///
   /// @param state `state` or `lastState` in the status of the container
   /// @return empty if there was no such run
-  static Optional<ContainerLog> of(Container container, ObjectValue status, String state) {
+  static Optional<ContainerLog> of(
+      Container container, ObjectValue status, String state, Processes processes) {
     Optional<Instant> start =
         Timestamps.parse(
             status
                 .text(state, "running", "startedAt")
                 .or(() -> status.text(state, "terminated", "startedAt")));
-    String text =
-        container
-            .annotation("logs")
-            .orElseGet(
-                () ->
-                    "container %s of pod %s/%s has started"
-                        .formatted(
-                            container.name(),
-                            ObjectMeta.namespace(container.pod()),
-                            ObjectMeta.name(container.pod())));
     return start.map(
         time ->
             new ContainerLog(
-                text.lines().toList(),
+                text(container, time, processes).lines().toList(),
                 time,
                 container
                     .annotation("log-interval-seconds")
                     .filter(seconds -> seconds.matches("[1-9]\\d{0,5}"))
                     .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds))),
                 Timestamps.parse(status.text(state, "terminated", "finishedAt"))));
+  }
+
+  private static String text(Container container, Instant start, Processes processes) {
+    return container
+        .annotation("logs")
+        .or(
+            () ->
+                container.isMain()
+                    ? processes
+                        .outcome(container.pod(), container.spec(), start)
+                        .map(Processes.Outcome::output)
+                        .filter(output -> !output.isEmpty())
+                    : Optional.empty())
+        .orElseGet(
+            () ->
+                "container %s of pod %s/%s has started (simulated by a hollow node: the image does not run)"
+                    .formatted(
+                        container.name(),
+                        ObjectMeta.namespace(container.pod()),
+                        ObjectMeta.name(container.pod())));
   }
 
   /// Returns how many lines the log has at a given time.

@@ -15,4 +15,7 @@ public interface HollowCluster {
   Optional<ObjectValue> pod(ObjectKey key);
 
   List<ObjectValue> podsOn(String node);
+
+  /// Returns the simulated processes of the pods.
+  Processes processes();
 }

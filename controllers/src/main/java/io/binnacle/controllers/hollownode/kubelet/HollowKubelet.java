@@ -152,14 +152,15 @@ public final class HollowKubelet implements RequestHandler {
             404, PLAIN, "container \"%s\" not found in pod \"%s\"".formatted(name, path.get(2)));
         return;
       }
-      new LogRequest(exchange, () -> findAgain(container.get()), clock).serve(container.get());
+      new LogRequest(exchange, () -> findAgain(container.get()), cluster.processes(), clock)
+          .serve(container.get());
       return;
     }
     if (container.filter(Container::isRunning).isEmpty()) {
       exchange.respond(500, PLAIN, "container not found (\"" + name + "\")");
       return;
     }
-    new StreamRequest(exchange, () -> findAgain(container.get()), clock)
+    new StreamRequest(exchange, () -> findAgain(container.get()), cluster.processes(), clock)
         .serve(container.get(), operation.equals("attach"));
   }
 

@@ -18,7 +18,11 @@ import java.util.function.Supplier;
 /// Serves `/containerLogs/NAMESPACE/POD/CONTAINER`.
 ///
 /// @param current looks the container up again, since its status changes while a client follows
-record LogRequest(HttpExchange exchange, Supplier<Optional<Container>> current, Clock clock) {
+record LogRequest(
+    HttpExchange exchange,
+    Supplier<Optional<Container>> current,
+    Processes processes,
+    Clock clock) {
   private static final String PLAIN = "text/plain";
   private static final Duration FOLLOW_INTERVAL = Duration.ofMillis(250);
 
@@ -38,11 +42,14 @@ record LogRequest(HttpExchange exchange, Supplier<Optional<Container>> current, 
   }
 
   /// Returns the log of a container. If it waits for its restart, returns the log of its last run.
-  private static Optional<ContainerLog> logOf(Container container, String state) {
+  private Optional<ContainerLog> logOf(Container container, String state) {
     Optional<ObjectValue> status = container.status();
     return status
-        .flatMap(present -> ContainerLog.of(container, present, state))
-        .or(() -> status.flatMap(present -> ContainerLog.of(container, present, "lastState")));
+        .flatMap(present -> ContainerLog.of(container, present, state, processes))
+        .or(
+            () ->
+                status.flatMap(
+                    present -> ContainerLog.of(container, present, "lastState", processes)));
   }
 
   private static String unavailableMessage(Container container, String state) {

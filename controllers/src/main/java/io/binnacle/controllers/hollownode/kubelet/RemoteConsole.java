@@ -72,11 +72,16 @@ final class RemoteConsole implements Console {
   }
 
   @Override
-  public void out(String text) throws IOException {
-    if (hasOutput && !text.isEmpty()) {
-      String output = isTerminal ? text.replace("\n", "\r\n") : text;
-      send(STDOUT, output.getBytes(StandardCharsets.UTF_8));
+  public void out(byte[] content) throws IOException {
+    if (hasOutput && content.length > 0) {
+      send(STDOUT, isTerminal ? withCarriageReturns(content) : content);
     }
+  }
+
+  private static byte[] withCarriageReturns(byte[] content) {
+    return new String(content, StandardCharsets.ISO_8859_1)
+        .replace("\n", "\r\n")
+        .getBytes(StandardCharsets.ISO_8859_1);
   }
 
   @Override

@@ -1,116 +1,178 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
 import io.binnacle.controllers.hollownode.kubelet.ShellLine.Command;
+import io.binnacle.controllers.hollownode.reference.ContainerFiles;
 import io.binnacle.controllers.meta.Timestamps;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Runs the few shell commands that containers of hollow nodes support. Confined to one thread.
 final class Shell {
+  /// The time of `sleep infinity`.
+  static final Duration FOREVER = Duration.ofSeconds(999_999_999);
+
+  private static final List<String> PROGRAMS =
+      List.of(
+          ("ash bash cat command date echo env exec exit false hostname ls printenv pwd sh sleep"
+                  + " true whoami :")
+              .split(" ", -1));
+  private static final String GREETING =
+      "This container is simulated by a hollow node. Try env, ls and cat.\n";
+  private static final int UNSUPPORTED = 2;
   private static final int NOT_FOUND = 127;
   private static final int KILLED = 137;
 
-  private final Console console;
+  /// How many shells a line of input can start, so that a script cannot call itself without end.
+  private static final int MAX_SHELLS = 16;
+
   private final Map<String, String> variables;
+  private final Supplier<ContainerFiles> files;
   private final Clock clock;
   private int lastCode;
+  private int shells;
   private boolean hasExited;
+  private boolean isFaithful = true;
 
-  Shell(Console console, Map<String, String> variables, Clock clock) {
-    this.console = console;
-    this.variables = new HashMap<>(variables);
+  Shell(Map<String, String> variables, Supplier<ContainerFiles> files, Clock clock) {
+    this.variables = variables;
+    this.files = files;
     this.clock = clock;
   }
 
-  /// Runs a command that `exec` has requested.
-  ///
-  /// @return the exit code; empty if there is no such command
-  Optional<Integer> start(List<String> command) throws IOException {
-    return command.isEmpty() ? Optional.empty() : run(command);
+  static boolean knows(String path) {
+    return PROGRAMS.contains(program(path));
   }
 
-  private Optional<Integer> run(List<String> words) throws IOException {
+  private static String program(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
+  /// Whether a real container would have behaved alike so far. False after a program, file or
+  /// syntax was missing that its image may have.
+  boolean isFaithful() {
+    return isFaithful;
+  }
+
+  /// Runs a command.
+  ///
+  /// @return the exit code; empty if there is no such command
+  Optional<Integer> start(List<String> command, Console console) throws IOException {
+    return command.isEmpty() || !knows(command.getFirst())
+        ? Optional.empty()
+        : Optional.of(run(command, console));
+  }
+
+  private int run(List<String> words, Console console) throws IOException {
     List<String> arguments = words.subList(1, words.size());
     String first = arguments.isEmpty() ? "" : arguments.getFirst();
-    String program = words.getFirst().substring(words.getFirst().lastIndexOf('/') + 1);
-    return switch (program) {
-      case "sh", "bash", "ash" -> Optional.of(interpret(arguments));
+    return switch (program(words.getFirst())) {
+      case "sh", "bash", "ash" -> interpret(arguments, console);
       case "echo" -> {
         boolean hasEnd = !first.equals("-n");
         console.out(
             String.join(" ", hasEnd ? arguments : arguments.subList(1, arguments.size()))
                 + (hasEnd ? "\n" : ""));
-        yield Optional.of(0);
+        yield 0;
       }
-      case "cat" -> Optional.of(cat(arguments));
-      case "env", "printenv" -> Optional.of(printVariables(arguments));
-      case "hostname" -> print(variables.getOrDefault("HOSTNAME", ""));
-      case "whoami" -> print("root");
-      case "pwd" -> print("/");
-      case "date" -> print(Timestamps.seconds(clock.instant()));
-      case "true", ":" -> Optional.of(0);
-      case "false" -> Optional.of(1);
-      case "sleep" -> Optional.of(sleep(first));
+      case "cat" -> cat(arguments, console);
+      case "ls" -> list(arguments, console);
+      case "env", "printenv" -> printVariables(arguments, console);
+      case "hostname" -> print(variables.getOrDefault("HOSTNAME", ""), console);
+      case "whoami" -> print("root", console);
+      case "pwd" -> print("/", console);
+      case "date" -> print(Timestamps.seconds(clock.instant()), console);
+      case "true", ":" -> 0;
+      case "false" -> 1;
+      case "sleep" -> sleep(first, console);
+      case "command" ->
+          first.equals("-v") && knows(arguments.getLast())
+              ? print("/bin/" + program(arguments.getLast()), console)
+              : fail("", NOT_FOUND, console);
+      case "exec" -> {
+        if (arguments.isEmpty() || program(first).equals("exec")) {
+          yield unsupported("exec without a program", console);
+        }
+        int code = run(arguments, console);
+        hasExited = true;
+        yield code;
+      }
       case "exit" -> {
         hasExited = true;
-        yield Optional.of(first.matches("\\d{1,3}") ? Integer.parseInt(first) & 0xff : lastCode);
+        yield first.matches("\\d{1,3}") ? Integer.parseInt(first) & 0xff : lastCode;
       }
-      default -> Optional.empty();
+      default -> fail("sh: " + words.getFirst() + ": not found\n", NOT_FOUND, console);
     };
   }
 
-  private Optional<Integer> print(String text) throws IOException {
+  private static int print(String text, Console console) throws IOException {
     console.out(text + "\n");
-    return Optional.of(0);
+    return 0;
   }
 
-  private int interpret(List<String> arguments) throws IOException {
-    if (arguments.size() > 1 && arguments.getFirst().equals("-c")) {
-      execute(arguments.get(1));
+  private int fail(String message, int code, Console console) throws IOException {
+    isFaithful = false;
+    if (!message.isEmpty()) {
+      console.err(message);
+    }
+    return code;
+  }
+
+  private int unsupported(String what, Console console) throws IOException {
+    return fail("sh: the simulated shell does not support " + what + "\n", UNSUPPORTED, console);
+  }
+
+  private int interpret(List<String> arguments, Console console) throws IOException {
+    if (++shells > MAX_SHELLS) {
+      return unsupported("more than " + MAX_SHELLS + " nested shells", console);
+    }
+    if (arguments.size() > 1 && arguments.getFirst().matches("-l?c")) {
+      execute(arguments.get(1), console);
+    } else if (arguments.stream().allMatch(argument -> argument.startsWith("-"))) {
+      readCommands(console);
     } else {
-      prompt();
-      Optional<String> line = console.readLine();
-      while (line.isPresent()) {
-        execute(line.get());
-        if (hasExited) {
-          break;
-        }
-        prompt();
-        line = console.readLine();
-      }
+      return unsupported("script files, or options other than -c", console);
     }
     hasExited = false;
     return lastCode;
   }
 
-  private void prompt() throws IOException {
+  private void readCommands(Console console) throws IOException {
+    int outerShells = shells;
     if (console.isTerminal()) {
-      console.out("/ # ");
+      console.out(GREETING);
+    }
+    while (!hasExited) {
+      if (console.isTerminal()) {
+        console.out("/ # ");
+      }
+      Optional<String> line = console.readLine();
+      if (line.isEmpty()) {
+        return;
+      }
+      shells = outerShells;
+      execute(line.get(), console);
     }
   }
 
-  private void execute(String script) throws IOException {
-    for (String line : script.split("\n", -1)) {
-      for (Command command : ShellLine.parse(line, this::value)) {
-        boolean isSkipped =
-            (command.connector().equals("&&") && lastCode != 0)
-                || (command.connector().equals("||") && lastCode == 0);
-        if (isSkipped) {
-          continue;
-        }
-        Optional<Integer> code = run(command.words());
-        if (code.isEmpty()) {
-          console.err("sh: " + command.words().getFirst() + ": not found\n");
-        }
-        lastCode = code.orElse(NOT_FOUND);
-        if (hasExited) {
-          return;
-        }
+  private void execute(String script, Console console) throws IOException {
+    ShellLine line = new ShellLine(script, this::value);
+    for (Optional<Command> next = line.next(); next.isPresent() && !hasExited; next = line.next()) {
+      Command command = next.get();
+      Optional<Console> redirected = RedirectedConsole.of(console, command.redirections());
+      if (command.unsupported().isPresent() || redirected.isEmpty()) {
+        lastCode = unsupported(command.unsupported().orElse("writing to files"), console);
+        return;
+      }
+      boolean isSkipped =
+          (command.connector().equals("&&") && lastCode != 0)
+              || (command.connector().equals("||") && lastCode == 0);
+      if (!isSkipped && !command.words().isEmpty()) {
+        lastCode = run(command.words(), redirected.get());
       }
     }
   }
@@ -119,7 +181,7 @@ final class Shell {
     return variable.equals("?") ? Integer.toString(lastCode) : variables.getOrDefault(variable, "");
   }
 
-  private int printVariables(List<String> names) throws IOException {
+  private int printVariables(List<String> names, Console console) throws IOException {
     if (names.isEmpty()) {
       for (Map.Entry<String, String> variable : variables.entrySet()) {
         console.out(variable.getKey() + "=" + variable.getValue() + "\n");
@@ -127,15 +189,11 @@ final class Shell {
       return 0;
     }
     String value = variables.get(names.getFirst());
-    if (value == null) {
-      return 1;
-    }
-    console.out(value + "\n");
-    return 0;
+    return value == null ? fail("", 1, console) : print(value, console);
   }
 
-  private int cat(List<String> files) throws IOException {
-    if (files.isEmpty() || files.equals(List.of("-"))) {
+  private int cat(List<String> paths, Console console) throws IOException {
+    if (paths.isEmpty() || paths.equals(List.of("-"))) {
       Optional<String> line = console.readLine();
       while (line.isPresent()) {
         console.out(line.get());
@@ -143,25 +201,47 @@ final class Shell {
       }
       return 0;
     }
+    ContainerFiles current = files.get();
     int code = 0;
-    for (String file : files) {
-      if (file.equals("/etc/hostname")) {
-        console.out(variables.getOrDefault("HOSTNAME", "") + "\n");
+    for (String path : paths) {
+      Optional<byte[]> content = current.read(path);
+      if (content.isPresent()) {
+        console.out(content.get());
+      } else if (current.list(path).isPresent()) {
+        code = fail("cat: read error: Is a directory\n", 1, console);
       } else {
-        console.err("cat: can't open '" + file + "': No such file or directory\n");
-        code = 1;
+        String cause = current.isFile(path) ? "Permission denied" : "No such file or directory";
+        code = fail("cat: can't open '" + path + "': " + cause + "\n", 1, console);
       }
     }
     return code;
   }
 
-  private int sleep(String time) throws IOException {
-    if (!time.matches("\\d{1,9}(\\.\\d{1,3})?")) {
-      console.err("sleep: invalid number '" + time + "'\n");
-      return 1;
+  /// Prints one name per line, whatever the options.
+  private int list(List<String> arguments, Console console) throws IOException {
+    List<String> paths = arguments.stream().filter(each -> !each.startsWith("-")).toList();
+    ContainerFiles current = files.get();
+    int code = 0;
+    for (String path : paths.isEmpty() ? List.of("/") : paths) {
+      Optional<List<String>> names =
+          current.isFile(path) ? Optional.of(List.of(path)) : current.list(path);
+      if (names.isEmpty()) {
+        code = fail("ls: " + path + ": No such file or directory\n", 1, console);
+      }
+      for (String name : names.orElse(List.of())) {
+        console.out(name + "\n");
+      }
     }
-    return console.pause(Duration.ofMillis(Math.round(Double.parseDouble(time) * 1000)))
-        ? 0
-        : KILLED;
+    return code;
+  }
+
+  private int sleep(String time, Console console) throws IOException {
+    Duration duration = FOREVER;
+    if (time.matches("\\d{1,9}(\\.\\d{1,3})?")) {
+      duration = Duration.ofMillis(Math.round(Double.parseDouble(time) * 1000));
+    } else if (!time.equals("infinity")) {
+      return fail("sleep: invalid number '" + time + "'\n", 1, console);
+    }
+    return console.pause(duration) ? 0 : KILLED;
   }
 }

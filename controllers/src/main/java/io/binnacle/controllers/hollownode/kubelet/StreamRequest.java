@@ -17,7 +17,11 @@ import java.util.function.Supplier;
 /// in a WebSocket.
 ///
 /// @param current looks the container up again, since its status changes while a client is attached
-record StreamRequest(HttpExchange exchange, Supplier<Optional<Container>> current, Clock clock) {
+record StreamRequest(
+    HttpExchange exchange,
+    Supplier<Optional<Container>> current,
+    Processes processes,
+    Clock clock) {
   private static final List<String> PROTOCOLS = List.of("v5.channel.k8s.io", "v4.channel.k8s.io");
   private static final Duration IDLE_TIMEOUT = Duration.ofHours(4);
   private static final Duration FOLLOW_INTERVAL = Duration.ofMillis(250);
@@ -35,16 +39,21 @@ record StreamRequest(HttpExchange exchange, Supplier<Optional<Container>> curren
           new RemoteConsole(
               socket, request.flag("output"), request.flag("error"), request.flag("tty"));
       console.begin();
-      if (isAttachment && !request.flag("input")) {
-        follow(container, console);
+      if (isAttachment) {
+        if (request.flag("input") && processes.takesInput(container, clock.instant())) {
+          processes.attach(container, console, clock);
+        } else {
+          follow(container, console);
+        }
+        // As with a container runtime, the exit code is only in the status of the pod.
         console.finish(status(0));
         return;
       }
-      List<String> command = isAttachment ? List.of("sh") : request.parameters("command");
-      Shell shell = new Shell(console, Environment.of(container), clock);
+      List<String> command = request.parameters("command");
       console.finish(
-          shell
-              .start(command)
+          processes
+              .shell(container.pod(), container.spec(), clock)
+              .start(command, console)
               .map(StreamRequest::status)
               .orElseGet(() -> commandNotFound(command)));
     }
@@ -62,12 +71,14 @@ record StreamRequest(HttpExchange exchange, Supplier<Optional<Container>> curren
           current
               .get()
               .filter(now -> now.isRunning() && now.id().equals(container.id()))
-              .flatMap(StreamRequest::log);
+              .flatMap(this::log);
     }
   }
 
-  private static Optional<ContainerLog> log(Container container) {
-    return container.status().flatMap(status -> ContainerLog.of(container, status, "state"));
+  private Optional<ContainerLog> log(Container container) {
+    return container
+        .status()
+        .flatMap(status -> ContainerLog.of(container, status, "state", processes));
   }
 
   /// Returns the `Status` that tells the client how a command has ended.

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +29,7 @@ class ShellLineTest {
       })
   void linesAreSplitAsShellsDo(String line, String commands) {
     assertThat(
-            ShellLine.parse(line, name -> VARIABLES.getOrDefault(name, "")).stream()
+            parse(line, name -> VARIABLES.getOrDefault(name, "")).stream()
                 .map(command -> command.connector() + command.words())
                 .collect(Collectors.joining()))
         .isEqualTo(commands);
@@ -35,7 +38,15 @@ class ShellLineTest {
   @Test
   void variablesDoNotTakeAllMemory() {
     String value = "x".repeat(1 << 20);
-    assertThat(ShellLine.parse("echo" + " $A".repeat(100_000), _ -> value))
-        .containsExactly(new ShellLine.Command(";", List.of("echo", value)));
+    assertThat(parse("echo" + " $A".repeat(100_000), _ -> value))
+        .extracting(ShellLine.Command::words)
+        .containsExactly(List.of("echo", value));
+  }
+
+  private static List<ShellLine.Command> parse(String text, Function<String, String> variables) {
+    return Stream.generate(new ShellLine(text, variables)::next)
+        .takeWhile(Optional::isPresent)
+        .map(Optional::orElseThrow)
+        .toList();
   }
 }

@@ -1,0 +1,126 @@
+package io.binnacle.controllers.hollownode;
+
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The Events that a kubelet records when a pod's status changes, with its messages.
+///
+/// @param mountErrors why volumes cannot be mounted
+record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountErrors) {
+  private static final String OPT_OUT =
+      " (to start the simulated pod anyway, annotate it with binnacle.io/require-references=false,"
+          + " or set controllers.hollow-nodes.require-references to false)";
+
+  /// An Event about the pod.
+  record Event(EventType type, String reason, String message) {
+    static Event normal(String reason, String message) {
+      return new Event(EventType.NORMAL, reason, message);
+    }
+
+    static Event warning(String reason, String message) {
+      return new Event(EventType.WARNING, reason, message);
+    }
+  }
+
+  /// Returns the Events of the containers that have started.
+  List<Event> starts() {
+    List<Event> events = new ArrayList<>();
+    for (ContainerState container : ContainerState.of(after)) {
+      ObjectValue earlier = container.statusIn(before);
+      if (container.hasStarted()
+          && !container.status().text("containerID").equals(earlier.text("containerID"))) {
+        events.addAll(pull(container.spec()));
+        events.add(Event.normal("Created", "Container created"));
+        events.add(Event.normal("Started", "Container started"));
+      }
+    }
+    return events;
+  }
+
+  /// Returns the Events that describe the pod for as long as it waits or terminates.
+  List<Event> lasting() {
+    List<Event> events = new ArrayList<>();
+    mountErrors.forEach(error -> events.add(Event.warning("FailedMount", error + OPT_OUT)));
+    boolean isTooLate = after.hasTextAt("DeadlineExceeded", "status", "reason");
+    if (isTooLate && !Pods.hasEnded(before)) {
+      events.add(Event.normal("DeadlineExceeded", after.text("status", "message").orElse("")));
+    }
+    for (ContainerState container : ContainerState.of(after)) {
+      boolean isStopped =
+          ObjectMeta.isBeingDeleted(after)
+              || isTooLate
+              || (Pods.hasEnded(after) && container.isSidecar());
+      if (isStopped && container.statusIn(before).object("state", "running").isPresent()) {
+        events.add(Event.normal("Killing", "Stopping container " + container.name()));
+      } else if (!Pods.hasEnded(after)) {
+        events.addAll(waiting(container));
+      }
+    }
+    return events;
+  }
+
+  private static List<Event> pull(ObjectValue container) {
+    String image = image(container);
+    return container.hasTextAt("Always", "imagePullPolicy")
+        ? List.of(
+            Event.normal("Pulling", "Pulling image " + image),
+            Event.normal(
+                "Pulled",
+                "Successfully pulled image %s in 0s (0s including waiting). Image size: 0 bytes."
+                    .formatted(image)))
+        : List.of(
+            Event.normal(
+                "Pulled",
+                "Container image %s already present on machine and can be accessed by the pod"
+                    .formatted(image)));
+  }
+
+  private static String image(ObjectValue container) {
+    return "\"" + container.text("image").orElse("") + "\"";
+  }
+
+  private List<Event> waiting(ContainerState container) {
+    String reason = container.status().text("state", "waiting", "reason").orElse("");
+    String image = image(container.spec());
+    List<Event> events = new ArrayList<>();
+    switch (reason) {
+      case "", "ContainerCreating", "PodInitializing" -> {}
+      case "CrashLoopBackOff" ->
+          events.add(
+              Event.warning(
+                  "BackOff",
+                  "Back-off restarting failed container %s in pod %s_%s(%s)"
+                      .formatted(
+                          container.name(),
+                          ObjectMeta.name(after),
+                          ObjectMeta.namespace(after),
+                          ObjectMeta.uid(after))));
+      case "ErrImagePull", "ImagePullBackOff" -> {
+        events.add(Event.normal("Pulling", "Pulling image " + image));
+        events.add(
+            failed("Failed to pull image " + image + ": simulated by binnacle.io/waiting-reason"));
+        events.add(failed("Error: ErrImagePull"));
+        if (reason.equals("ImagePullBackOff")) {
+          events.add(Event.normal("BackOff", "Back-off pulling image " + image));
+          events.add(failed("Error: ImagePullBackOff"));
+        }
+      }
+      default -> {
+        // Only a missing reference has a message; the reason of an annotation has none.
+        Optional<String> message = container.status().text("state", "waiting", "message");
+        message.ifPresent(_ -> events.addAll(pull(container.spec())));
+        events.add(failed("Error: " + message.map(text -> text + OPT_OUT).orElse(reason)));
+      }
+    }
+    return events;
+  }
+
+  private static Event failed(String message) {
+    return Event.warning("Failed", message);
+  }
+}

@@ -1,0 +1,167 @@
+package io.binnacle.controllers.hollownode.kubelet;
+
+import io.binnacle.controllers.hollownode.reference.ContainerFiles;
+import io.binnacle.controllers.hollownode.reference.Environment;
+import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
+import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Simulates the processes of containers with [Shell]: a container's own command, and those of
+/// `exec` and `attach`. Thread-safe.
+public final class Processes {
+  private static final List<String> SHELL = List.of("sh");
+
+  private final boolean runsCommands;
+  private final ReferencedObjects objects;
+  private final Consumer<ObjectKey> onExit;
+
+  /// The exit codes of the containers that an attached client has ended, by pod and container ID.
+  private final Map<ObjectKey, Map<String, Integer>> exits = new ConcurrentHashMap<>();
+
+  /// What the command of a container does.
+  ///
+  /// @param output empty if it prints nothing, or the shell does not know the command
+  /// @param duration empty if it runs until it is stopped
+  /// @param readsInput whether it waits for a client to attach
+  public record Outcome(
+      String output, Optional<Duration> duration, int exitCode, boolean readsInput) {}
+
+  /// @param runsCommands whether all containers that may finish run their command; those of
+  ///   `kubectl run --stdin` always do
+  /// @param onExit receives the pod of a container that an attached client has ended
+  public Processes(boolean runsCommands, ReferencedObjects objects, Consumer<ObjectKey> onExit) {
+    this.runsCommands = runsCommands;
+    this.objects = objects;
+    this.onExit = onExit;
+  }
+
+  /// Returns what the command of a regular container does; empty if it is not simulated.
+  ///
+  /// @param start the time that `date` prints
+  public Optional<Outcome> outcome(ObjectValue pod, ObjectValue container, Instant start) {
+    boolean hasClient = endsWithClient(pod, container);
+    if (!hasClient && !(runsCommands && mayFinish(pod, container))) {
+      return Optional.empty();
+    }
+    List<String> command = command(container);
+    Optional<Outcome> outcome =
+        run(pod, container, command.isEmpty() && hasClient ? SHELL : command, start);
+    // The client waits for the end, even of a program that the shell does not know.
+    return hasClient && outcome.isEmpty()
+        ? Optional.of(new Outcome("", Optional.of(Duration.ZERO), 0, /* readsInput= */ false))
+        : outcome;
+  }
+
+  private static boolean mayFinish(ObjectValue pod, ObjectValue container) {
+    return container
+        .text("restartPolicy")
+        .or(() -> pod.text("spec", "restartPolicy"))
+        .filter(policy -> !policy.equals("Always"))
+        .isPresent();
+  }
+
+  private static boolean endsWithClient(ObjectValue pod, ObjectValue container) {
+    return container.flag("stdin") && container.flag("stdinOnce") && mayFinish(pod, container);
+  }
+
+  /// The image's entrypoint is unknown, so `args` alone count as a command, as in busybox.
+  private static List<String> command(ObjectValue container) {
+    return Stream.concat(container.texts("command").stream(), container.texts("args").stream())
+        .toList();
+  }
+
+  private Optional<Outcome> run(
+      ObjectValue pod, ObjectValue container, List<String> command, Instant start) {
+    if (command.isEmpty() || !Shell.knows(command.getFirst())) {
+      return Optional.empty();
+    }
+    RecordingConsole console = new RecordingConsole();
+    Shell shell = shell(pod, container, Clock.fixed(start, ZoneOffset.UTC));
+    try {
+      int code = shell.start(expand(pod, container, command), console).orElse(0);
+      if (console.wasRead() && container.flag("stdin")) {
+        return Optional.of(new Outcome("", Optional.empty(), 0, /* readsInput= */ true));
+      }
+      return shell.isFaithful()
+          ? Optional.of(
+              new Outcome(console.output(), console.duration(), code, /* readsInput= */ false))
+          : Optional.empty();
+    } catch (IOException tooMuchOutput) {
+      return Optional.empty();
+    }
+  }
+
+  private List<String> expand(ObjectValue pod, ObjectValue container, List<String> command) {
+    Environment environment = new Environment(pod, container, objects.atStart(pod, container));
+    return command.stream().map(environment::expand).toList();
+  }
+
+  /// Returns a shell with the variables and files of a container.
+  Shell shell(ObjectValue pod, ObjectValue container, Clock clock) {
+    return new Shell(
+        new Environment(pod, container, objects.atStart(pod, container)).variables(),
+        () -> objects.files(pod, container),
+        clock);
+  }
+
+  /// Whether a client that attaches with input gets a process that reads it.
+  boolean takesInput(Container container, Instant now) {
+    return !endsWithClient(container.pod(), container.spec())
+        || outcome(container.pod(), container.spec(), now).filter(Outcome::readsInput).isPresent();
+  }
+
+  /// Connects a client to the process of a container until that process exits.
+  void attach(Container container, Console console, Clock clock) throws IOException {
+    ObjectValue pod = container.pod();
+    ObjectValue spec = container.spec();
+    int code = 0;
+    try {
+      boolean runsOwnCommand =
+          run(pod, spec, command(spec), clock.instant()).filter(Outcome::readsInput).isPresent();
+      code =
+          (runsOwnCommand
+                  ? shell(pod, spec, clock).start(expand(pod, spec, command(spec)), console)
+                  : shellWithoutObjects(pod, spec, clock).start(SHELL, console))
+              .orElse(0);
+    } finally {
+      if (container.isMain() && endsWithClient(pod, spec)) {
+        exits
+            .computeIfAbsent(ObjectMeta.key(pod), _ -> new ConcurrentHashMap<>())
+            .put(container.id().orElse(""), code);
+        onExit.accept(ObjectMeta.key(pod));
+      }
+    }
+  }
+
+  /// The real process may be no shell. Permission to attach must then not reveal the Secrets that
+  /// only `exec` could read.
+  private static Shell shellWithoutObjects(ObjectValue pod, ObjectValue container, Clock clock) {
+    Lookup none = _ -> Optional.empty();
+    return new Shell(
+        new Environment(pod, container, none).variables(),
+        () -> new ContainerFiles(pod, container, none, none),
+        clock);
+  }
+
+  /// Returns the exit code of a container if an attached client has ended it.
+  public Optional<Integer> exitCode(ObjectKey pod, String containerId) {
+    return Optional.ofNullable(exits.get(pod)).map(codes -> codes.get(containerId));
+  }
+
+  public void forget(ObjectKey pod) {
+    exits.remove(pod);
+  }
+}

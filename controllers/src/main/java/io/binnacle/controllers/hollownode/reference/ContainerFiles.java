@@ -1,0 +1,123 @@
+package io.binnacle.controllers.hollownode.reference;
+
+import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
+import io.binnacle.controllers.hollownode.reference.Volume.File;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The files of a container: `/etc/hostname` and those of the volumes that it mounts. Relative
+/// paths start at `/`. Immutable.
+public final class ContainerFiles {
+  private static final long READABLE_BY_ALL = 0004;
+
+  private final Map<String, File> files = new TreeMap<>();
+  private final Set<String> mountPoints = new HashSet<>();
+  private final boolean readsAllFiles;
+
+  /// @param atStart the objects when the container started, since a `subPath` gets no updates
+  /// @param current the objects now
+  public ContainerFiles(ObjectValue pod, ObjectValue container, Lookup atStart, Lookup current) {
+    // The files belong to root, and the kubelet lets the fsGroup read them.
+    this.readsAllFiles =
+        isRoot(pod, container) || pod.integer("spec", "securityContext", "fsGroup").isPresent();
+    byte[] hostname = (Environment.hostname(pod) + "\n").getBytes(StandardCharsets.UTF_8);
+    files.put("/etc/hostname", new File(hostname, READABLE_BY_ALL));
+    Environment environment = new Environment(pod, container, atStart);
+    // Outer mounts come first, since a mount hides what is below its mount point.
+    for (ObjectValue mount :
+        container.objects("volumeMounts").stream()
+            .sorted(Comparator.comparing(ContainerFiles::mountPoint))
+            .toList()) {
+      String subPath =
+          mount
+              .text("subPathExpr")
+              .map(environment::expand)
+              .or(() -> mount.text("subPath"))
+              .orElse("");
+      Lookup objects = subPath.isEmpty() ? current : atStart;
+      pod.objects("spec", "volumes").stream()
+          .filter(volume -> volume.text("name").equals(mount.text("name")))
+          .forEach(
+              volume ->
+                  mount(new Volume(pod, volume, objects), normalize(subPath), mountPoint(mount)));
+    }
+  }
+
+  private static boolean isRoot(ObjectValue pod, ObjectValue container) {
+    return container
+        .integer("securityContext", "runAsUser")
+        .or(() -> pod.integer("spec", "securityContext", "runAsUser"))
+        .map(user -> user == 0)
+        .orElseGet(
+            () ->
+                !container.flag("securityContext", "runAsNonRoot")
+                    && !pod.flag("spec", "securityContext", "runAsNonRoot"));
+  }
+
+  private static String mountPoint(ObjectValue mount) {
+    return normalize(mount.text("mountPath").orElse(""));
+  }
+
+  private void mount(Volume volume, String subPath, String mountPoint) {
+    files.keySet().removeIf(path -> isWithin(path, mountPoint));
+    mountPoints.add(mountPoint);
+    for (Map.Entry<String, File> file : volume.files().entrySet()) {
+      String path = normalize(file.getKey());
+      if (isWithin(path, subPath)) {
+        files.put(mountPoint + path.substring(subPath.length()), file.getValue());
+      }
+    }
+  }
+
+  private static boolean isWithin(String path, String directory) {
+    return path.equals(directory) || path.startsWith(directory + "/");
+  }
+
+  /// Returns an absolute path without `.`, `..` and a final slash; the root is the empty text.
+  private static String normalize(String path) {
+    Deque<String> names = new ArrayDeque<>();
+    for (String name : path.split("/", -1)) {
+      if (name.equals("..")) {
+        names.pollLast();
+      } else if (!name.isEmpty() && !name.equals(".")) {
+        names.add("/" + name);
+      }
+    }
+    return String.join("", names);
+  }
+
+  public boolean isFile(String path) {
+    return files.containsKey(normalize(path));
+  }
+
+  /// Returns the content of a file; empty if there is none, or the container's user cannot read it.
+  public Optional<byte[]> read(String path) {
+    return Optional.ofNullable(files.get(normalize(path)))
+        .filter(file -> readsAllFiles || (file.mode() & READABLE_BY_ALL) != 0)
+        .map(file -> file.content().clone());
+  }
+
+  /// Returns the sorted names in a directory; empty if there is no such directory.
+  public Optional<List<String>> list(String path) {
+    String directory = normalize(path);
+    List<String> names =
+        Stream.concat(files.keySet().stream(), mountPoints.stream())
+            .filter(each -> each.startsWith(directory + "/"))
+            .map(each -> each.substring(directory.length() + 1).split("/", 2)[0])
+            .distinct()
+            .sorted()
+            .toList();
+    boolean exists = !names.isEmpty() || (mountPoints.contains(directory) && !isFile(path));
+    return exists ? Optional.of(names) : Optional.empty();
+  }
+}

@@ -1,0 +1,136 @@
+package io.binnacle.controllers.hollownode.reference;
+
+import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
+import io.binnacle.controllers.hollownode.reference.Reference.Use;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The environment variables of a container, as in the kubelet's `makeEnvironmentVariables`.
+/// Confined to one thread.
+public final class Environment {
+  /// The maximum total length of the values that replace `$(NAME)`; later references stay as they
+  /// are. Without it, a few variables that each repeat the one before could take all memory.
+  private static final long MAX_EXPANDED = 1 << 21;
+
+  private final ObjectValue pod;
+  private final ObjectValue container;
+  private final Lookup objects;
+  private final Map<Reference, Optional<Map<String, byte[]>>> data = new HashMap<>();
+  private final IdentityHashMap<byte[], String> decoded = new IdentityHashMap<>();
+  private final Map<String, String> configured = new LinkedHashMap<>();
+  private final List<String> errors = new ArrayList<>();
+  private long expanded;
+
+  /// Omits the variables whose objects or keys are missing.
+  ///
+  /// @param container the container in the `spec` of the pod
+  public Environment(ObjectValue pod, ObjectValue container, Lookup objects) {
+    this.pod = pod;
+    this.container = container;
+    this.objects = objects;
+    container.objects("envFrom").forEach(this::addAll);
+    for (ObjectValue variable : container.objects("env")) {
+      variable
+          .object("valueFrom")
+          .map(this::valueFrom)
+          .orElseGet(() -> Optional.of(expand(variable.text("value").orElse(""))))
+          .ifPresent(value -> configured.put(variable.text("name").orElse(""), value));
+    }
+  }
+
+  /// Returns the message of the `CreateContainerConfigError` of a container, if it has one.
+  public static Optional<String> error(ObjectValue pod, ObjectValue container, Lookup objects) {
+    return uses(pod, container).isEmpty()
+        ? Optional.empty()
+        : new Environment(pod, container, objects).errors.stream().findFirst();
+  }
+
+  static List<Use> uses(ObjectValue pod, ObjectValue container) {
+    return Stream.concat(
+            container.objects("envFrom").stream().map(source -> Use.in(pod, source, "Ref")),
+            container.objects("env").stream()
+                .map(each -> each.object("valueFrom").flatMap(from -> Use.in(pod, from, "KeyRef"))))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /// Returns the variables of the container runtime, then those of the pod.
+  public Map<String, String> variables() {
+    Map<String, String> variables = new LinkedHashMap<>();
+    variables.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+    variables.put("HOSTNAME", hostname(pod));
+    variables.put("HOME", "/root");
+    variables.putAll(configured);
+    return Collections.unmodifiableMap(variables);
+  }
+
+  static String hostname(ObjectValue pod) {
+    return pod.text("spec", "hostname").orElseGet(() -> ObjectMeta.name(pod));
+  }
+
+  private void addAll(ObjectValue source) {
+    String prefix = source.text("prefix").orElse("");
+    Use.in(pod, source, "Ref")
+        .flatMap(this::dataOf)
+        .orElse(Map.of())
+        .forEach((key, value) -> configured.put(prefix + key, text(value)));
+  }
+
+  private Optional<String> valueFrom(ObjectValue source) {
+    Optional<Use> use = Use.in(pod, source, "KeyRef");
+    if (use.isEmpty()) {
+      return DownwardApi.value(pod, container, source);
+    }
+    String key = use.get().selector().text("key").orElse("");
+    Optional<Map<String, byte[]>> values = dataOf(use.get());
+    if (values.isPresent() && !values.get().containsKey(key) && !use.get().isOptional()) {
+      errors.add(use.get().reference().noKeyForVariable(key));
+    }
+    return values.map(all -> all.get(key)).map(this::text);
+  }
+
+  private Optional<Map<String, byte[]>> dataOf(Use use) {
+    Optional<Map<String, byte[]>> found =
+        data.computeIfAbsent(use.reference(), each -> objects.find(each).map(each::data));
+    if (found.isEmpty() && !use.isOptional()) {
+      errors.add(use.reference().notFound());
+    }
+    return found;
+  }
+
+  /// Decodes each value once, since any number of variables can share a large one.
+  private String text(byte[] value) {
+    return decoded.computeIfAbsent(value, bytes -> new String(bytes, StandardCharsets.UTF_8));
+  }
+
+  /// Replaces `$(NAME)` with the value of a variable of the pod, and `$$` with `$`.
+  public String expand(String text) {
+    StringBuilder result = new StringBuilder();
+    int lastEnd = text.lastIndexOf(')');
+    int position = 0;
+    while (position < text.length()) {
+      if (position < lastEnd && text.startsWith("$(", position)) {
+        int end = text.indexOf(')', position);
+        String value = configured.get(text.substring(position + 2, end));
+        expanded += value == null ? 0 : value.length();
+        result.append(
+            value == null || expanded > MAX_EXPANDED ? text.substring(position, end + 1) : value);
+        position = end + 1;
+      } else {
+        result.append(text.charAt(position));
+        position += text.startsWith("$$", position) ? 2 : 1;
+      }
+    }
+    return result.toString();
+  }
+}

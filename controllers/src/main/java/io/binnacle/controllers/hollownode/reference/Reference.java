@@ -1,0 +1,111 @@
+package io.binnacle.controllers.hollownode.reference;
+
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Identifies a ConfigMap or Secret that a pod uses.
+public record Reference(Kind kind, ObjectKey key) {
+
+  /// The kinds of objects, with the kubelet's words for them.
+  public enum Kind {
+    CONFIG_MAP("configMap", "configmap", "ConfigMap"),
+    SECRET("secret", "secret", "Secret");
+
+    private final String field;
+    private final String resource;
+    private final String title;
+
+    Kind(String field, String resource, String title) {
+      this.field = field;
+      this.resource = resource;
+      this.title = title;
+    }
+  }
+
+  /// Looks up ConfigMaps and Secrets.
+  @FunctionalInterface
+  public interface Lookup {
+    Optional<ObjectValue> find(Reference reference);
+  }
+
+  /// A place in a pod that uses an object.
+  ///
+  /// @param selector the object's name with `optional`, and `key` or `items`
+  record Use(Reference reference, ObjectValue selector) {
+
+    /// Finds the selector in an entry of `envFrom`, a `valueFrom`, a volume or a projection.
+    ///
+    /// @param suffix what follows `configMap` or `secret` in the name of the field
+    static Optional<Use> in(ObjectValue pod, ObjectValue source, String suffix) {
+      for (Kind kind : Kind.values()) {
+        Optional<ObjectValue> selector = source.object(kind.field + suffix);
+        if (selector.isPresent()) {
+          String name =
+              selector.get().text("name").or(() -> selector.get().text("secretName")).orElse("");
+          ObjectKey key = new ObjectKey(ObjectMeta.namespace(pod), name);
+          return Optional.of(new Use(new Reference(kind, key), selector.get()));
+        }
+      }
+      return Optional.empty();
+    }
+
+    /// Returns the uses in the environment and the volumes of a container.
+    static List<Use> of(ObjectValue pod, ObjectValue container) {
+      List<Use> uses = new ArrayList<>(Environment.uses(pod, container));
+      uses.addAll(Volume.uses(pod, container));
+      return uses;
+    }
+
+    boolean isOptional() {
+      return selector.flag("optional");
+    }
+  }
+
+  /// Returns the values that can become environment variables, by key.
+  Map<String, byte[]> data(ObjectValue object) {
+    return values(object, "data", kind == Kind.SECRET);
+  }
+
+  /// Returns the values that can become files, by key.
+  Map<String, byte[]> allData(ObjectValue object) {
+    Map<String, byte[]> all = values(object, "binaryData", /* isBase64= */ true);
+    all.putAll(data(object));
+    return all;
+  }
+
+  private static Map<String, byte[]> values(ObjectValue object, String field, boolean isBase64) {
+    ObjectValue data = object.object(field).orElse(ObjectValue.empty());
+    Map<String, byte[]> values = new TreeMap<>();
+    for (String name : data.names()) {
+      String text = data.text(name).orElse("");
+      values.put(
+          name,
+          isBase64 ? Base64.getMimeDecoder().decode(text) : text.getBytes(StandardCharsets.UTF_8));
+    }
+    return values;
+  }
+
+  String notFound() {
+    return "%s \"%s\" not found".formatted(kind.resource, key.name());
+  }
+
+  String noKeyForVariable(String name) {
+    return "couldn't find key %s in %s %s/%s"
+        .formatted(name, kind.title, key.namespace(), key.name());
+  }
+
+  String noKeyForFile(String name) {
+    return switch (kind) {
+      case CONFIG_MAP -> "configmap references non-existent config key: " + name;
+      case SECRET -> "references non-existent secret key: " + name;
+    };
+  }
+}

@@ -1,0 +1,92 @@
+package io.binnacle.controllers.hollownode.reference;
+
+import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
+import io.binnacle.controllers.hollownode.reference.Reference.Use;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.lang.ref.WeakReference;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The ConfigMaps and Secrets of pods, now and when each container started: a running container
+/// does not see later values in its environment. Keeps nothing for containers without references.
+/// Thread-safe if one thread at a time calls [#remember] and [#forget] for a pod.
+public final class ReferencedObjects {
+  private final Lookup current;
+
+  /// The latest run of each container, by pod and container name.
+  private final Map<ObjectKey, Map<String, Run>> runs = new ConcurrentHashMap<>();
+
+  /// Lets replicas share one copy of an object. Guarded by itself.
+  private final Map<ObjectValue, WeakReference<ObjectValue>> copies = new WeakHashMap<>();
+
+  private record Run(String podUid, long restarts, Map<Reference, Optional<ObjectValue>> objects) {}
+
+  public ReferencedObjects(Lookup current) {
+    this.current = current;
+  }
+
+  public Lookup current() {
+    return current;
+  }
+
+  /// Returns the objects as they were when a container last started; as they are now if unknown.
+  public Lookup atStart(ObjectValue pod, ObjectValue container) {
+    Map<Reference, Optional<ObjectValue>> objects =
+        run(pod, container).map(Run::objects).orElse(Map.of());
+    return reference ->
+        Optional.ofNullable(objects.get(reference)).orElseGet(() -> current.find(reference));
+  }
+
+  /// Returns the files of a container. Those of a deleted object stay.
+  public ContainerFiles files(ObjectValue pod, ObjectValue container) {
+    Lookup atStart = atStart(pod, container);
+    return new ContainerFiles(
+        pod, container, atStart, each -> current.find(each).or(() -> atStart.find(each)));
+  }
+
+  private Optional<Run> run(ObjectValue pod, ObjectValue container) {
+    return Optional.ofNullable(runs.get(ObjectMeta.key(pod)))
+        .map(byName -> byName.get(container.text("name").orElse("")))
+        .filter(run -> run.podUid().equals(ObjectMeta.uid(pod)));
+  }
+
+  /// Keeps the current objects of a container that has started, unless this run already has them.
+  public void remember(ObjectValue pod, ObjectValue container, long restarts) {
+    List<Use> uses = Use.of(pod, container);
+    if (uses.isEmpty()
+        || run(pod, container).filter(run -> run.restarts() == restarts).isPresent()) {
+      return;
+    }
+    Map<Reference, Optional<ObjectValue>> objects = new HashMap<>();
+    for (Use use : uses) {
+      Optional<ObjectValue> object = current.find(use.reference()).map(this::shared);
+      // A real container would have waited for a required object, so it counts when it appears.
+      if (object.isPresent() || use.isOptional()) {
+        objects.put(use.reference(), object);
+      }
+    }
+    Map<String, Run> byName = new HashMap<>(runs.getOrDefault(ObjectMeta.key(pod), Map.of()));
+    byName.put(
+        container.text("name").orElse(""),
+        new Run(ObjectMeta.uid(pod), restarts, Map.copyOf(objects)));
+    runs.put(ObjectMeta.key(pod), Map.copyOf(byName));
+  }
+
+  private ObjectValue shared(ObjectValue object) {
+    ObjectValue data = object.without("metadata");
+    synchronized (copies) {
+      ObjectValue known = copies.computeIfAbsent(data, WeakReference::new).get();
+      return known == null ? data : known;
+    }
+  }
+
+  public void forget(ObjectKey pod) {
+    runs.remove(pod);
+  }
+}

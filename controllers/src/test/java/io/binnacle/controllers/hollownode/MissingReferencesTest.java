@@ -1,0 +1,215 @@
+package io.binnacle.controllers.hollownode;
+
+import static io.binnacle.controllers.cluster.TestCluster.eventually;
+import static io.binnacle.controllers.cluster.TestCluster.remains;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.meta.Conditions;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The states and messages are those of kubelet 1.36.3.
+class MissingReferencesTest {
+  private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
+  private static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
+  private static final String MOUNT = "volumeMounts: [{name: v, mountPath: /v}]";
+
+  @TempDir static Path directory;
+  private static TestCluster cluster;
+
+  @BeforeAll
+  static void start() throws Exception {
+    cluster =
+        TestCluster.start(
+            directory,
+            Map.of("hollow-nodes", TestCluster.parse("{count: 1, require-references: true}")));
+    eventually("the node exists", () -> cluster.list(HollowNode.NODES).size() == 1);
+    var _ = cluster.create(CONFIG_MAPS, "{metadata: {name: cm}, binaryData: {bin: eA==}}");
+    var _ = cluster.create(SECRETS, "metadata: {name: s}");
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  private static void createPod(String metadata, String container, String spec) {
+    var _ =
+        cluster.create(
+            Pods.RESOURCE,
+            """
+            metadata: {name: %s}
+            spec: {nodeName: hollow-0, containers: [{name: main, image: 'app:1', %s}], %s}
+            """
+                .formatted(metadata, container, spec));
+  }
+
+  private static ObjectValue pod(String name) {
+    return cluster.get(Pods.RESOURCE, name);
+  }
+
+  /// Waits until the first container of a pod waits for a reason, and returns the message.
+  private static String awaitWaiting(String name, String reason) {
+    eventually(name + " has " + reason, () -> waiting(name).hasTextAt(reason, "reason"));
+    return waiting(name).text("message").orElse("");
+  }
+
+  private static ObjectValue waiting(String name) {
+    ObjectValue status = ContainerState.of(pod(name)).getFirst().status();
+    return status.object("state", "waiting").orElse(ObjectValue.empty());
+  }
+
+  private static void awaitReady(String name) {
+    eventually(name + " is ready", () -> Pods.isReady(pod(name)));
+  }
+
+  private static List<String> events(String name) {
+    return cluster.list(GroupVersionResource.core("events")).stream()
+        .filter(event -> event.hasTextAt(name, "involvedObject", "name"))
+        .map(
+            event ->
+                "%s %s x%d %s"
+                    .formatted(
+                        event.text("type").orElseThrow(),
+                        event.text("reason").orElseThrow(),
+                        event.integer("count").orElseThrow(),
+                        event.text("message").orElseThrow()))
+        .toList();
+  }
+
+  private static String awaitEvent(String name, String start) {
+    eventually(start, () -> events(name).stream().anyMatch(event -> event.startsWith(start)));
+    return events(name).stream().filter(event -> event.startsWith(start)).findFirst().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          e1 # envFrom: [{configMapRef: {name: none}}] # configmap "none" not found
+          e2 # envFrom: [{secretRef: {name: none}}] # secret "none" not found
+          e3 # env: [{name: A, valueFrom: {configMapKeyRef: {name: cm, key: bin}}}] # couldn't find key bin in ConfigMap default/cm
+          e4 # env: [{name: A, valueFrom: {secretKeyRef: {name: s, key: k}}}] # couldn't find key k in Secret default/s
+          """)
+  void aMissingVariableIsAConfigurationError(String name, String container, String message) {
+    createPod(name, container, "");
+    assertThat(awaitWaiting(name, "CreateContainerConfigError")).isEqualTo(message);
+    assertThat(Pods.phase(pod(name))).isEqualTo("Pending");
+    assertThat(pod(name).text("status", "podIP")).isPresent();
+    assertThat(awaitEvent(name, "Warning Failed"))
+        .contains("Error: " + message)
+        .contains("binnacle.io/require-references=false")
+        .contains("controllers.hollow-nodes.require-references");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      textBlock =
+          """
+          v1 # secret: {secretName: none} # secret "none" not found
+          v2 # configMap: {name: cm, items: [{key: k, path: k}]} # configmap references non-existent config key: k
+          v3 # projected: {sources: [{configMap: {name: none}}, {secret: {name: s, items: [{key: k, path: k}]}}]} # [configmap "none" not found, references non-existent secret key: k]
+          """)
+  void aMissingFileFailsTheMount(String name, String volume, String message) {
+    createPod(name, MOUNT, "volumes: [{name: v, " + volume + "}]");
+    assertThat(awaitEvent(name, "Warning FailedMount"))
+        .contains("MountVolume.SetUp failed for volume \"v\" : " + message + " (");
+    assertThat(awaitWaiting(name, "ContainerCreating")).isEmpty();
+    assertThat(pod(name).text("status", "podIP")).isEmpty();
+    assertThat(Conditions.isTrue(pod(name), "PodReadyToStartContainers")).isFalse();
+  }
+
+  @Test
+  void optionalAndUnusedReferencesDoNotCount() {
+    createPod(
+        "optional",
+        MOUNT
+            + ", envFrom: [{secretRef: {name: none, optional: true}}],"
+            + " env: [{name: A, valueFrom: {secretKeyRef: {name: s, key: k, optional: true}}}]",
+        "volumes: [{name: v, configMap: {name: cm, optional: true, items: [{key: k, path: k}]}},"
+            + " {name: unused, secret: {secretName: none}}]");
+    awaitReady("optional");
+  }
+
+  @Test
+  void aPodStartsWhenItsObjectsAppearAndOutlivesThem() {
+    createPod(
+        "late",
+        MOUNT,
+        "volumes: [{name: v, secret: {secretName: late}}], initContainers: [{name: init, image:"
+            + " 'app:1', env: [{name: A, valueFrom: {configMapKeyRef: {name: late, key: k}}}]}]");
+    var _ = awaitWaiting("late", "PodInitializing");
+    var _ = cluster.create(CONFIG_MAPS, "metadata: {name: late}");
+    var _ = cluster.create(SECRETS, "metadata: {name: late}");
+    assertThat(awaitWaiting("late", "CreateContainerConfigError")).startsWith("couldn't find key");
+    var _ = cluster.patch(CONFIG_MAPS, "late", "", "data: {k: v}");
+    awaitReady("late");
+
+    cluster.delete(SECRETS, "late", "");
+    cluster.delete(CONFIG_MAPS, "late", "");
+    var _ = cluster.patch(Pods.RESOURCE, "late", "", "metadata: {labels: {reconciled: again}}");
+    remains("the pod is ready", () -> Pods.isReady(pod("late")));
+  }
+
+  @Test
+  void aRestartNeedsTheObjectsAgain() {
+    var _ = cluster.create(SECRETS, "metadata: {name: gone}");
+    createPod(
+        "restart, annotations: {binnacle.io/duration: 5s}",
+        "envFrom: [{secretRef: {name: gone}}]",
+        "");
+    awaitReady("restart");
+    cluster.delete(SECRETS, "gone", "");
+    cluster.advance(Duration.ofSeconds(6));
+    assertThat(awaitWaiting("restart", "CreateContainerConfigError")).contains("\"gone\"");
+    assertThat(Pods.phase(pod("restart"))).isEqualTo("Running");
+  }
+
+  @Test
+  void anAnnotationStartsAWaitingPod() {
+    createPod("anyway", "envFrom: [{secretRef: {name: none}}]", "");
+    var _ = awaitWaiting("anyway", "CreateContainerConfigError");
+    String optOut = "metadata: {annotations: {binnacle.io/require-references: 'false'}}";
+    var _ = cluster.patch(Pods.RESOURCE, "anyway", "", optOut);
+    awaitReady("anyway");
+  }
+
+  @Test
+  void aHealthyPodHasEachEventOnce() {
+    createPod("healthy, annotations: {binnacle.io/termination-delay: 5s}", "", "");
+    awaitReady("healthy");
+    cluster.delete(Pods.RESOURCE, "healthy", "");
+    var _ = awaitEvent("healthy", "Normal Killing");
+    cluster.advance(Duration.ofSeconds(6));
+    eventually("it is gone", () -> cluster.find(Pods.RESOURCE, "healthy").isEmpty());
+    assertThat(events("healthy"))
+        .containsExactlyInAnyOrder(
+            "Normal Pulled x1 Container image \"app:1\" already present on machine and can be"
+                + " accessed by the pod",
+            "Normal Created x1 Container created",
+            "Normal Started x1 Container started",
+            "Normal Killing x1 Stopping container main");
+  }
+
+  @Test
+  void aFailedPullIsAWarning() {
+    createPod("pull, annotations: {binnacle.io/waiting-reason: ImagePullBackOff}", "", "");
+    assertThat(awaitEvent("pull", "Warning Failed x1 Error: Image")).endsWith("ImagePullBackOff");
+    assertThat(events("pull")).contains("Normal BackOff x1 Back-off pulling image \"app:1\"");
+  }
+}

@@ -1,0 +1,224 @@
+package io.binnacle.controllers.hollownode.kubelet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.hollownode.kubelet.Processes.Outcome;
+import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProcessesTest {
+  private static final ObjectValue POD =
+      TestCluster.parse(
+          """
+          metadata: {name: web, namespace: default, uid: u, labels: {app: shop}}
+          spec:
+            securityContext: {runAsUser: 1000}
+            containers:
+            - name: main
+              resources: {limits: {memory: 1Gi}}
+              envFrom: [{prefix: X_, configMapRef: {name: colors}}]
+              env:
+              - {name: WORD, valueFrom: {secretKeyRef: {name: login, key: word}}}
+              - {name: URL, value: '$(X_sky):$(WORD)$$(WORD)$(NONE)'}
+              - {name: APP, valueFrom: {fieldRef: {fieldPath: "metadata.labels['app']"}}}
+              - {name: MI, valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 1Mi}}}
+              - {name: LOOP, value: 'sh -c "$LOOP"; sh -c "$LOOP"'}
+              volumeMounts:
+              - {name: empty, mountPath: /all/hidden}
+              - {name: all, mountPath: /all/}
+              - {name: all, mountPath: /etc/sky, subPath: sky}
+            - {name: other, volumeMounts: [{name: whole, mountPath: /whole}]}
+            volumes:
+            - {name: empty, emptyDir: {}}
+            - {name: whole, secret: {secretName: login}}
+            - name: all
+              projected:
+                sources:
+                - configMap: {name: colors}
+                - downwardAPI: {items: [{path: labels, fieldRef: {fieldPath: metadata.labels}}]}
+                - secret:
+                    name: login
+                    items:
+                    - {key: word, path: d/word}
+                    - {key: word, path: d/root-only, mode: 256}
+                    - {key: word, path: hidden/word}
+          """);
+  private static final ObjectValue MAIN = POD.objects("spec", "containers").getFirst();
+
+  private final Map<String, ObjectValue> stored =
+      new HashMap<>(
+          Map.of(
+              "colors", TestCluster.parse("{data: {sky: blue}, binaryData: {bin: eA==}}"),
+              "login", TestCluster.parse("data: {word: cHc=, unused: bm8=}")));
+  private final ReferencedObjects objects =
+      new ReferencedObjects(reference -> Optional.ofNullable(stored.get(reference.key().name())));
+  private final List<ObjectKey> exited = new ArrayList<>();
+  private final Processes processes = new Processes(true, objects, exited::add);
+
+  private String exec(String script) throws IOException {
+    RecordingConsole console = new RecordingConsole();
+    var _ =
+        processes.shell(POD, MAIN, Clock.systemUTC()).start(List.of("sh", "-c", script), console);
+    return console.output().strip().replace('\n', '|');
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          echo $X_sky $X_bin $WORD $APP $MI # blue pw shop 1024
+          printenv URL # blue:pw$(WORD)$(NONE)
+          ls / # all|etc
+          ls -l all # bin|d|hidden|labels|sky
+          cat /all/bin /etc/sky /all/./d/../d/word /all/labels # xbluepwapp="shop"
+          cat /all/d/root-only # cat: can't open '/all/d/root-only': Permission denied
+          cat /all/unused # cat: can't open '/all/unused': No such file or directory
+          ls /all/hidden /whole # ls: /whole: No such file or directory
+          command -v bash >/dev/null && exec echo yes || exec echo no; echo never # yes
+          false; echo $? # 1
+          echo a > /dev/null; echo b >&2; nothing 2>/dev/null; nothing >/dev/null 2>&1 # b
+          echo a > /tmp/a # sh: the simulated shell does not support writing to files
+          env | grep X # sh: the simulated shell does not support '|'
+          sh -c "$LOOP" 2>/dev/null; echo $? # 2
+          """)
+  void execShowsOnlyWhatTheContainerHas(String script, String output) throws Exception {
+    assertThat(exec(script)).isEqualTo(output);
+  }
+
+  @Test
+  void onlyMountedFilesFollowChangesUntilARestart() throws Exception {
+    String script = "echo $X_sky; cat /etc/sky; echo; cat /all/sky; echo; cat /all/d/word";
+    objects.remember(POD, MAIN, 0);
+    stored.put("colors", TestCluster.parse("data: {sky: gray}"));
+    stored.remove("login");
+    objects.remember(POD, MAIN, 0);
+    assertThat(exec(script)).isEqualTo("blue|blue|gray|pw");
+    objects.remember(POD, MAIN, 1);
+    assertThat(exec("echo $X_sky")).isEqualTo("gray");
+  }
+
+  private static Container container(String policy, String spec) {
+    return Container.of(
+            TestCluster.parse(
+                """
+                metadata: {name: web, namespace: default}
+                spec:
+                  restartPolicy: %s
+                  containers: [{name: main, envFrom: [{secretRef: {name: login}}], %s}]
+                status: {containerStatuses: [{name: main, containerID: id}]}
+                """
+                    .formatted(policy, spec)))
+        .getFirst();
+  }
+
+  private static String describe(Outcome outcome) {
+    return "%s %d %s"
+        .formatted(
+            outcome.duration().map(Object::toString).orElse("forever"),
+            outcome.exitCode(),
+            outcome.output())
+        .strip();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          true  ~ Never     ~ command: [sh, -c, exit 42] ~ PT0S 42
+          true  ~ OnFailure ~ command: [bash], args: [-c, "# comment\\necho $(word) &&\\n sleep 5 && exit 3"] ~ PT5S 3 pw
+          true  ~ Never     ~ command: [sleep, infinity] ~ forever 0
+          true  ~ Always    ~ command: [echo, hi] ~ not simulated
+          true  ~ Never     ~ command: [nginx] ~ not simulated
+          true  ~ Never     ~ command: [sh, -c, "migrate || exit 1"] ~ not simulated
+          true  ~ Never     ~ command: [sh, -c, "while true; do sleep 1; done"] ~ not simulated
+          true  ~ Never     ~ command: [cat, /etc/os-release] ~ not simulated
+          true  ~ Never     ~ command: [sh, /run.sh] ~ not simulated
+          true  ~ Never     ~ command: [env, A=b, server] ~ not simulated
+          false ~ Never     ~ command: [sh, -c, exit 42] ~ not simulated
+          false ~ Never     ~ stdin: true, stdinOnce: true, args: [echo, hi] ~ PT0S 0 hi
+          false ~ Never     ~ stdin: true, stdinOnce: true, args: [curl] ~ PT0S 0
+          false ~ Never     ~ stdin: true, stdinOnce: true ~ forever 0
+          """)
+  void aCommandCountsOnlyIfTheShellKnowsAllOfIt(
+      boolean runsCommands, String policy, String spec, String outcome) {
+    Container container = container(policy, spec);
+    assertThat(
+            new Processes(runsCommands, objects, exited::add)
+                .outcome(container.pod(), container.spec(), Instant.EPOCH)
+                .map(ProcessesTest::describe)
+                .orElse("not simulated"))
+        .isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'command: [sh]', [pw]", "'command: [server]', []", "'', []"})
+  void attachRevealsSecretsOnlyIfTheProcessIsAShell(String command, String output)
+      throws Exception {
+    assertThat(attach(container("Always", "stdin: true, " + command), "echo [$word]"))
+        .isEqualTo(output + "\n");
+    assertThat(exited).isEmpty();
+  }
+
+  @Test
+  void aContainerEndsWithItsOnlyClient() throws Exception {
+    Container container = container("Never", "stdin: true, stdinOnce: true");
+    ObjectKey key = ObjectMeta.key(container.pod());
+    assertThat(attach(container, "exit 7")).isEmpty();
+    assertThat(exited).containsExactly(key);
+    assertThat(processes.exitCode(key, "id")).contains(7);
+  }
+
+  private String attach(Container container, String line) throws IOException {
+    RecordingConsole output = new RecordingConsole();
+    processes.attach(
+        container, new Typing(new ArrayDeque<>(List.of(line)), output), Clock.systemUTC());
+    return output.output();
+  }
+
+  private record Typing(Queue<String> lines, Console output) implements Console {
+    @Override
+    public boolean isTerminal() {
+      return false;
+    }
+
+    @Override
+    public void out(byte[] content) throws IOException {
+      output.out(content);
+    }
+
+    @Override
+    public void err(String text) throws IOException {
+      output.err(text);
+    }
+
+    @Override
+    public Optional<String> readLine() {
+      return Optional.ofNullable(lines.poll());
+    }
+
+    @Override
+    public boolean pause(Duration time) throws IOException {
+      return output.pause(time);
+    }
+  }
+}
