@@ -15,6 +15,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// - fabric8's `KubernetesClient` or the official client's `ApiClient`, of the administrator
 /// - `String` or `Path` with [Kubeconfig]
 ///
+/// Fields of these types receive the same objects before `@BeforeEach` methods run, unless they are
+/// final, are already set, or have an annotation of another framework. With [#shared], static
+/// fields are set before `@BeforeAll` methods run. The fields are null again afterwards.
+///
 /// An annotation on a method replaces that on its class. It can also be used as a meta-annotation.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,19 +1,29 @@
 package io.binnacle.test;
 
+import io.binnacle.embedded.ControlPlaneException;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Resolves the parameters of [BinnacleTest]. A control plane starts when the first such parameter
-/// of a test is resolved, and is closed after the test.
+/// Resolves the parameters and sets the fields of [BinnacleTest]. A control plane starts when a
+/// test first needs it, and is closed after the test.
 final class ControlPlaneExtension
-    implements ParameterResolver, AfterEachCallback, AfterAllCallback {
+    implements ParameterResolver,
+        BeforeAllCallback,
+        BeforeEachCallback,
+        AfterEachCallback,
+        AfterAllCallback {
   private static final Namespace NAMESPACE = Namespace.create(ControlPlaneExtension.class);
+  private static final Namespace FIELDS = Namespace.create(InjectedFields.class);
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -25,7 +35,45 @@ final class ControlPlaneExtension
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    Class<?> type = parameter.getParameter().getType();
+    return resolve(parameter.getParameter().getType(), context);
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    if (TestSettings.of(context).isShared()) {
+      fields(context)
+          .injectStatic(context.getRequiredTestClass(), field -> resolve(field.getType(), context));
+    }
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    InjectedFields fields = fields(context);
+    for (Object test : context.getRequiredTestInstances().getAllInstances()) {
+      fields.injectStatic(test.getClass(), field -> resolveStatic(field, context));
+      fields.injectInstance(test, field -> resolve(field.getType(), context));
+    }
+  }
+
+  private static Object resolveStatic(Field field, ExtensionContext test) {
+    if (test.getExecutionMode() == ExecutionMode.CONCURRENT) {
+      throw new ControlPlaneException(
+          "cannot set "
+              + field
+              + ": concurrent tests each have their own control plane: remove \"static\", or use"
+              + " @BinnacleTest(shared = true) to share one");
+    }
+    return resolve(field.getType(), test);
+  }
+
+  private static InjectedFields fields(ExtensionContext context) {
+    return context
+        .getStore(FIELDS)
+        .getOrComputeIfAbsent(
+            context.getUniqueId(), id -> new InjectedFields(), InjectedFields.class);
+  }
+
+  private static Object resolve(Class<?> type, ExtensionContext context) {
     TestSettings settings = TestSettings.of(context);
     if (!settings.isShared() && context.getTestMethod().isEmpty()) {
       throw new ParameterResolutionException(
@@ -73,6 +121,7 @@ final class ControlPlaneExtension
   /// Closes the control plane that this context owns. JUnit does that automatically only since
   /// version 5.13.
   private static void close(ExtensionContext owner) {
+    fields(owner).reset();
     TestControlPlane testControlPlane =
         owner.getStore(NAMESPACE).remove(owner.getUniqueId(), TestControlPlane.class);
     if (testControlPlane != null) {
