@@ -20,6 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// A node's silence is measured only while this server is running. Otherwise all nodes would seem
 /// to have failed after the server was suspended or its clock was changed.
 final class Heartbeats {
+  /// Kubelets renew their Leases every ten seconds.
+  private static final Duration OVERDUE = Duration.ofSeconds(20);
+
   private final NodeLifecycleSettings settings;
 
   /// A node that has been silent for less than this has not failed, whichever grace period it has.
@@ -47,6 +50,13 @@ final class Heartbeats {
   /// Whether a node has been silent for longer than its grace period.
   boolean isSilent(String node) {
     return silent.contains(node) && !heardSinceCheck.contains(node);
+  }
+
+  /// Whether a node has missed heartbeats, but its grace period has not ended yet.
+  boolean isAnyOverdue() {
+    return silences.entrySet().stream()
+        .anyMatch(
+            node -> node.getValue().compareTo(OVERDUE) > 0 && !silent.contains(node.getKey()));
   }
 
   /// Computes how long each node has been silent.

@@ -180,9 +180,14 @@ final class NodeLifecycleController implements Controller {
         queue.ifPresent(keys -> keys.add(ObjectMeta.key(node)));
       }
     }
-    return new Result.Again(
+    Duration untilNextPass =
         next.filter(delay -> delay.compareTo(settings.nodeMonitorPeriod()) < 0)
-            .orElse(settings.nodeMonitorPeriod()));
+            .orElse(settings.nodeMonitorPeriod());
+    if (next.isPresent() || heartbeats.isAnyOverdue()) {
+      // Makes the next pass a deadline. A test that advances the clock may skip routine passes.
+      queue.ifPresent(keys -> keys.addAfter(ALL_NODES, untilNextPass));
+    }
+    return new Result.Again(untilNextPass);
   }
 
   private Finding find(ObjectValue node) {

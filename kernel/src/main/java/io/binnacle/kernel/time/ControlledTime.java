@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A time that passes like the system's, and that a test can advance. It tracks which work the
@@ -31,8 +32,17 @@ public final class ControlledTime implements ServerTime {
   /// a change that nobody watches.
   private static final long CHECK_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
+  /// For this long after its start, an advance stops for all periodic work. That is long enough for
+  /// a heartbeat that the test has just stopped to be missed.
+  private static final Duration EXACT_PERIOD = Duration.ofMinutes(2);
+
+  /// After [#EXACT_PERIOD], periodic work may be late by the time advanced since, divided by this.
+  /// The number of stops for it then grows only with the logarithm of the duration.
+  private static final int LATENESS_DIVISOR = 4;
+
   private final WorkCount work = new WorkCount();
   private final List<TimedWork> timed = new CopyOnWriteArrayList<>();
+  private final List<TimedWork> periodic = new CopyOnWriteArrayList<>();
   private final List<StoreProgress> stores = new CopyOnWriteArrayList<>();
   private final IdleCondition.Polls polls = new IdleCondition.Polls();
   private final ReentrantLock pauseLock = new ReentrantLock();
@@ -96,6 +106,12 @@ public final class ControlledTime implements ServerTime {
   public Runnable register(TimedWork registered) {
     timed.add(registered);
     return () -> timed.remove(registered);
+  }
+
+  @Override
+  public Runnable registerPeriodic(TimedWork registered) {
+    periodic.add(registered);
+    return () -> periodic.remove(registered);
   }
 
   @Override
@@ -324,7 +340,8 @@ public final class ControlledTime implements ServerTime {
   }
 
   /// Advances the time. Stops at each moment at which something falls due, does it, and waits until
-  /// the work of that moment has ended.
+  /// the work of that moment has ended. Stops for [periodic work][#registerPeriodic] less and less
+  /// often, but leaves none overdue.
   ///
   /// @throws IllegalArgumentException if the duration is negative or longer than 200 years
   public void advance(Duration duration) {
@@ -336,20 +353,30 @@ public final class ControlledTime implements ServerTime {
     try {
       boolean isIdle = awaitIdle(MAX_WAIT_FOR_WORK.toNanos(), /* includesPostponed= */ false) > 0;
       // Only now, so that what the work under way postpones by this duration falls due too.
-      long target = nanoTime() + duration.toNanos();
-      Optional<Long> next = nextDue();
+      long start = nanoTime();
+      long target = start + duration.toNanos();
+      Optional<Long> next = nextStop(start, target);
       while (next.isPresent() && next.get() - target <= 0) {
         advanceTo(next.get());
         runDue();
         isIdle =
             awaitIdle(isIdle ? MAX_WAIT_FOR_WORK.toNanos() : 0, /* includesPostponed= */ false) > 0;
-        next = nextDue();
+        next = nextStop(start, target);
       }
       advanceTo(target);
       polls.expireAll();
     } finally {
       control.unlock();
     }
+  }
+
+  private Optional<Long> nextStop(long start, long target) {
+    long now = nanoTime();
+    long lateness = Math.max(0, now - start - EXACT_PERIOD.toNanos()) / LATENESS_DIVISOR;
+    long notBefore = now + Math.min(lateness, target - now);
+    Optional<Long> forPeriodic =
+        earliest(dueTimes(periodic)).map(due -> due - notBefore < 0 ? notBefore : due);
+    return earliest(Stream.concat(dueTimes(timed), forPeriodic.stream()));
   }
 
   private void advanceTo(long moment) {
@@ -360,11 +387,18 @@ public final class ControlledTime implements ServerTime {
 
   /// Returns when postponed work is due next, as a value of [#nanoTime]; empty if there is none.
   public Optional<Long> nextDue() {
-    return timed.stream()
+    return earliest(Stream.concat(dueTimes(timed), dueTimes(periodic)));
+  }
+
+  private static Stream<Long> dueTimes(List<TimedWork> candidates) {
+    return candidates.stream()
         .map(TimedWork::nextDue)
         .filter(OptionalLong::isPresent)
-        .map(OptionalLong::getAsLong)
-        .reduce((first, second) -> first - second <= 0 ? first : second);
+        .map(OptionalLong::getAsLong);
+  }
+
+  private static Optional<Long> earliest(Stream<Long> moments) {
+    return moments.reduce((first, second) -> first - second <= 0 ? first : second);
   }
 
   private boolean isDue(TimedWork candidate) {
@@ -373,7 +407,7 @@ public final class ControlledTime implements ServerTime {
   }
 
   private void runDue() {
-    timed.stream().filter(this::isDue).forEach(TimedWork::runDue);
+    Stream.concat(timed.stream(), periodic.stream()).filter(this::isDue).forEach(TimedWork::runDue);
   }
 
   /// Waits until no work is left, not even work that was only postponed for a moment, such as a

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.time;
 
 import io.binnacle.spi.Ticker;
+import io.binnacle.spi.TimedWork;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
@@ -15,6 +16,13 @@ import java.util.concurrent.locks.ReentrantLock;
 public interface ServerTime extends Ticker {
 
   Clock clock();
+
+  /// Like [#register], for work that repeats forever and has no deadline, such as a heartbeat.
+  /// While a test advances the time by a lot, such work runs late, and once for all the times that
+  /// it has missed.
+  default Runnable registerPeriodic(TimedWork work) {
+    return register(work);
+  }
 
   /// Returns a condition on which threads wait while they have no work. A wait with a timeout may
   /// end early, so the thread must check by itself whether there is work.

@@ -323,6 +323,8 @@ final class ControllerRunner {
     queue.finish(key);
     switch (result) {
       case Result.Done() -> {}
+      case Result.Again(Duration after) when PeriodicKeys.isPeriodic(enabled.name(), key, after) ->
+          queue.addPeriodic(key, after);
       case Result.Again(Duration after) -> queue.addAfter(key, after);
       case Result.GiveUp(String why) ->
           LOG.atDebug()

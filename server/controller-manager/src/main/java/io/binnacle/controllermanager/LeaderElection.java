@@ -92,7 +92,7 @@ final class LeaderElection {
               .addKeyValue("lease", lease.name())
               .addKeyValue("cause", e.toString())
               .log("cannot read or write a controller Lease; retrying");
-          endIfExpiring();
+          endIfExpiring(time.nanoTime());
         }
         awaitNextStep();
       }
@@ -187,12 +187,13 @@ final class LeaderElection {
     } else if (now - renewedAt >= RENEWAL_INTERVAL.toNanos() && lease.renew(state)) {
       renewedAt = now;
     } else {
-      endIfExpiring();
+      // Not by a later reading of the clock, which a test may have advanced in the meantime.
+      endIfExpiring(now);
     }
   }
 
-  private void endIfExpiring() {
-    if (term.isPresent() && time.nanoTime() - renewedAt > RENEWAL_DEADLINE.toNanos()) {
+  private void endIfExpiring(long now) {
+    if (term.isPresent() && now - renewedAt > RENEWAL_DEADLINE.toNanos()) {
       end("the Lease could not be renewed");
     }
   }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -37,7 +38,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed;
   private final ServerTime time;
-  private final Runnable registration;
+  private final List<Runnable> registrations;
   private final Recorder metrics;
 
   /// The keys that wait for a worker, with the time at which they were added.
@@ -64,7 +65,15 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   private @Nullable Thread timekeeper;
 
   /// @param brief whether the delay was shorter than [#BRIEF_DELAY]
-  private record Delayed(ObjectKey key, long due, boolean brief) implements Comparable<Delayed> {
+  /// @param periodic whether the key was only added by [#addPeriodic]
+  private record Delayed(ObjectKey key, long due, boolean brief, boolean periodic)
+      implements Comparable<Delayed> {
+    /// Combines two entries of a key: the earlier time applies, and a deadline stays one.
+    Delayed merge(Delayed other) {
+      Delayed first = compareTo(other) <= 0 ? this : other;
+      return new Delayed(key, first.due, first.brief, periodic && other.periodic);
+    }
+
     @Override
     public int compareTo(Delayed other) {
       int byTime = Long.signum(due - other.due);
@@ -77,7 +86,19 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     this.metrics = metrics;
     this.time = time;
     this.changed = time.idleCondition(lock);
-    this.registration = time.register(this);
+    this.registrations = List.of(time.register(this), time.registerPeriodic(new PeriodicWork()));
+  }
+
+  private final class PeriodicWork implements TimedWork {
+    @Override
+    public OptionalLong nextDue() {
+      return firstDue(/* periodic= */ true);
+    }
+
+    @Override
+    public void runDue() {
+      WorkQueue.this.runDue();
+    }
   }
 
   @Override
@@ -115,6 +136,15 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
 
   @Override
   public void addAfter(ObjectKey key, Duration delay) {
+    addDelayed(key, delay, /* periodic= */ false);
+  }
+
+  /// Like [#addAfter], for a heartbeat or a poll: see [ServerTime#registerPeriodic].
+  void addPeriodic(ObjectKey key, Duration delay) {
+    addDelayed(key, delay, /* periodic= */ true);
+  }
+
+  private void addDelayed(ObjectKey key, Duration delay, boolean periodic) {
     lock.lock();
     try {
       if (!delay.isPositive()) {
@@ -125,10 +155,15 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
         return;
       }
       Duration limited = delay.compareTo(LONGEST_DELAY) < 0 ? delay : LONGEST_DELAY;
-      Delayed next =
-          new Delayed(key, time.nanoTime() + limited.toNanos(), limited.compareTo(BRIEF_DELAY) < 0);
+      Delayed added =
+          new Delayed(
+              key,
+              time.nanoTime() + limited.toNanos(),
+              limited.compareTo(BRIEF_DELAY) < 0,
+              periodic);
       Delayed existing = delayedByKey.get(key);
-      if (existing == null || next.compareTo(existing) < 0) {
+      Delayed next = existing == null ? added : existing.merge(added);
+      if (!next.equals(existing)) {
         removeDelayed(key);
         delayedByKey.put(key, next);
         delayed.add(next);
@@ -197,9 +232,18 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
 
   @Override
   public OptionalLong nextDue() {
+    return firstDue(/* periodic= */ false);
+  }
+
+  private OptionalLong firstDue(boolean periodic) {
     lock.lock();
     try {
-      return delayed.isEmpty() ? OptionalLong.empty() : OptionalLong.of(delayed.first().due());
+      for (Delayed entry : delayed) {
+        if (entry.periodic() == periodic) {
+          return OptionalLong.of(entry.due());
+        }
+      }
+      return OptionalLong.empty();
     } finally {
       lock.unlock();
     }
@@ -302,7 +346,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
 
   /// Ends all calls of [#take].
   void close() {
-    registration.run();
+    registrations.forEach(Runnable::run);
     lock.lock();
     try {
       closed = true;

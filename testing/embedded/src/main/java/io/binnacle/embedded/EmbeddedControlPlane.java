@@ -36,8 +36,10 @@ public interface EmbeddedControlPlane extends AutoCloseable {
   /// result of the last.
   ///
   /// Timeouts of requests and connections are real time. The certificate in [#kubeconfig] is valid
-  /// for a year by this clock; [#send] needs none. Nodes and controllers have something to do every
-  /// few seconds, so an hour with them takes seconds, and without them milliseconds.
+  /// for a year by this clock; [#send] needs none.
+  ///
+  /// After the first two minutes, the heartbeats of hollow nodes and the polls of controllers, such
+  /// as the autoscaler's, happen less and less often, so that a month takes seconds.
   ///
   /// @param duration not negative, and 200 years at most
   void advance(Duration duration);

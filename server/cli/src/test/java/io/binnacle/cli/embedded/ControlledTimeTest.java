@@ -2,15 +2,19 @@ package io.binnacle.cli.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
+import io.binnacle.embedded.Manifest;
+import io.binnacle.embedded.ObjectChange;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -27,6 +31,18 @@ class ControlledTimeTest {
   private static final String JOB_TEMPLATE =
       """
       {"template": {"spec": {"restartPolicy": "Never", "containers": [{"name": "a", "image": "a"}]}}}
+      """;
+
+  private static final String MONTH =
+      """
+      ---
+      {apiVersion: batch/v1, kind: CronJob, metadata: {name: daily, namespace: default},
+        spec: {schedule: "0 0 * * *", timeZone: UTC, jobTemplate: {spec: %s}}}
+      ---
+      {apiVersion: batch/v1, kind: Job, metadata: {name: expiring, namespace: default}, spec: %s}
+      ---
+      {apiVersion: v1, kind: Node, metadata: {name: dead}, spec: {unschedulable: true},
+        status: {conditions: [{type: Ready, status: "True"}]}}
       """;
 
   private static EmbeddedControlPlane controlPlane;
@@ -68,6 +84,42 @@ class ControlledTimeTest {
         .as(controlPlane::timeline)
         .containsPattern("(?s)(\"name\":\"often-.*){3}");
     assertThat(controlPlane.timeline()).doesNotContain("NodeNotReady");
+  }
+
+  @Test
+  void aMonthKeepsItsDeadlinesAndSkipsMostHeartbeats() throws Exception {
+    try (EmbeddedControlPlane own =
+        ServiceLoader.load(ControlPlaneProvider.class)
+            .findFirst()
+            .orElseThrow()
+            .start(List.of("--controllers=*", "--scheduler", "--nodes=1"))) {
+      String expiring = JOB_TEMPLATE.replaceFirst("\\{", "{ttlSecondsAfterFinished: 864000, ");
+      own.apply(List.of(new Manifest("month", MONTH.formatted(JOB_TEMPLATE, expiring))));
+      assertThat(own.awaitQuiescence(PATIENCE)).isTrue();
+      Instant start = own.now();
+      own.advance(Duration.ofDays(30));
+      assertThat(own.awaitQuiescence(PATIENCE)).isTrue();
+
+      assertThat(own.timeline().lines().filter(line -> line.contains("Created job daily-")))
+          .hasSizeBetween(30, 31)
+          .allMatch(line -> line.contains("T00:0"));
+      ObjectChange last = own.history("/apis/batch/v1/namespaces/default/jobs/expiring").getLast();
+      assertThat(last.verb()).isEqualTo("delete");
+      assertThat(last.time())
+          .isCloseTo(start.plus(Duration.ofDays(10)), within(1, ChronoUnit.HOURS));
+      assertThat(own.history("/api/v1/nodes/dead").getLast().object()).contains("NoExecute");
+      assertThat(own.history("/api/v1/nodes/hollow-0"))
+          .noneMatch(change -> change.object().contains("NodeStatusUnknown"));
+      String leases = "/apis/coordination.k8s.io/v1/namespaces/";
+      List<ObjectChange> renewals = own.history(leases + "kube-node-lease/leases/hollow-0");
+      assertThat(renewals).hasSizeLessThan(2_000);
+      assertThat(renewals.getLast().time())
+          .isAfter(start.plus(Duration.ofDays(30)).minusSeconds(11));
+      assertThat(own.history(leases + "kube-system/leases/kube-controller-manager"))
+          .extracting(
+              change -> change.object().replaceFirst(".*\"acquireTime\":\"([^\"]+).*", "$1"))
+          .allMatch(acquired -> Instant.parse(acquired).isBefore(start));
+    }
   }
 
   @Test

@@ -1,0 +1,25 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.spi.model.ObjectKey;
+import java.time.Duration;
+
+/// Tells the heartbeats and polls of the built-in controllers from their deadlines. It matters only
+/// when a test advances the clock, which stops at every deadline but may skip periodic work.
+final class PeriodicKeys {
+  /// Shorter delays of the controllers that resync are checks after a change.
+  private static final Duration SHORTEST_RESYNC = Duration.ofMinutes(5);
+
+  private PeriodicKeys() {}
+
+  /// Whether a reconciliation that asks to be repeated after a delay would ask so forever.
+  static boolean isPeriodic(String controller, ObjectKey key, Duration delay) {
+    return switch (controller) {
+      // Nodes and the groups of their Leases. The other keys are pods, which have deadlines.
+      case "hollow-nodes" -> key.namespace().isEmpty() || key.namespace().contains(" ");
+      case "node-lifecycle-controller", "horizontal-pod-autoscaler-controller" -> true;
+      case "resourcequota-controller", "persistentvolume-binder-controller" ->
+          delay.compareTo(SHORTEST_RESYNC) >= 0;
+      default -> false;
+    };
+  }
+}
