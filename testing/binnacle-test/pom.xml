@@ -151,6 +151,7 @@
             <excludes>
               <!-- New annotation elements with a default, which japicmp takes for abstract methods. -->
               <exclude>io.binnacle.test.BinnacleTest#guardDefaultClient()</exclude>
+              <exclude>io.binnacle.test.BinnacleTest#failOnUnmatchedRules()</exclude>
             </excludes>
           </parameter>
         </configuration>

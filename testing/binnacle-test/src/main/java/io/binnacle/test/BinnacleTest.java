@@ -41,4 +41,9 @@ public @interface BinnacleTest {
   /// while the test runs. Its requests then fail with status 403. The guard sets system properties,
   /// so it also applies to other tests that run at the same time in the same JVM.
   boolean guardDefaultClient() default true;
+
+  /// Whether a test fails if no request has matched one of its [fault rules][ControlPlane#when].
+  /// Otherwise it prints a warning. The JUnit configuration parameter
+  /// `binnacle.test.failOnUnmatchedRules=true` enables this for all tests.
+  boolean failOnUnmatchedRules() default false;
 }

@@ -6,6 +6,7 @@ import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.ObjectChange;
+import io.binnacle.embedded.WebhookCertificate;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,9 @@ public final class ControlPlane implements AutoCloseable {
   private static final Duration QUIESCENCE_TIMEOUT = Duration.ofSeconds(30);
 
   private final EmbeddedControlPlane server;
+
+  /// False before the first rule and after the stop, when the server need not or cannot be asked.
+  private volatile boolean mayHaveRules;
 
   private ControlPlane(EmbeddedControlPlane server) {
     this.server = server;
@@ -107,20 +111,55 @@ public final class ControlPlane implements AutoCloseable {
   }
 
   /// Begins a rule by which requests fail or are delayed, for example `when("update",
-  /// "configmaps").refuse(409)`.
+  /// "configmaps").refuse(409)`. The rule's last call throws an `IllegalArgumentException` if the
+  /// verb or the resource is unknown. The resource of a CRD may be installed later.
   ///
   /// @param verb as in RBAC, for example `create`, `watch` or `*`; `webhook` for calls of admission
   ///   webhooks
   /// @param resource as in RBAC, with its group, for example `pods`, `deployments.apps`,
   ///   `pods/status` or `*`; for calls of webhooks the webhook's name
   public FaultRule when(String verb, String resource) {
+    mayHaveRules = true;
     return new FaultRule(server, verb, resource);
+  }
+
+  /// Describes each rule of [#when] that no request has matched so far, with the likely reason.
+  /// Leaves out the rules whose `matched()` the test has read.
+  public List<String> unmatchedRules() {
+    return mayHaveRules ? server.unmatchedFaults() : List.of();
+  }
+
+  /// Returns the certificate with which to serve [redirected webhooks][#redirectWebhooks(int)].
+  public WebhookCertificate webhookCertificate() {
+    return server.webhookCertificate();
+  }
+
+  /// Points the loaded admission and conversion webhooks that refer to a Service at a port of
+  /// 127.0.0.1, where the test serves them with [#webhookCertificate]. Their paths stay the same.
+  /// Changes their `clientConfig` as envtest does, and fails if there is no such webhook.
+  ///
+  /// ```java
+  /// server.setHttpsConfigurator(new HttpsConfigurator(plane.webhookCertificate().sslContext()));
+  /// server.start();
+  /// plane.redirectWebhooks(server.getAddress().getPort());
+  /// ```
+  public void redirectWebhooks(int port) {
+    redirectWebhooks("*", port);
+  }
+
+  /// Like [#redirectWebhooks(int)], for the webhooks of one Service.
+  ///
+  /// @param service `NAMESPACE/NAME`
+  public void redirectWebhooks(String service, int port) {
+    server.redirectWebhooks(service, port);
   }
 
   /// Returns all changes of an object since the start or the fork, oldest first, even if it has
   /// been deleted.
   ///
   /// @param path for example `/api/v1/namespaces/default/configmaps/settings`
+  /// @throws IllegalArgumentException if no object can have this path, for example because its
+  ///   resource is unknown
   public List<ObjectChange> history(String path) {
     return server.history(path);
   }
@@ -131,9 +170,24 @@ public final class ControlPlane implements AutoCloseable {
     return server.timeline();
   }
 
-  /// Stops the control plane. No thread, port or file is left.
+  String clientTimeline() {
+    return server.clientTimeline();
+  }
+
+  /// Stops the control plane. No thread, port or file is left. Prints a warning to standard error
+  /// if there are [#unmatchedRules].
   @Override
   public void close() {
+    try {
+      UnmatchedRules.warn(unmatchedRules());
+    } finally {
+      stop();
+    }
+  }
+
+  /// Stops the control plane without a warning.
+  void stop() {
+    mayHaveRules = false;
     server.close();
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.test;
 import io.binnacle.embedded.ControlPlaneException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Resolves the parameters and sets the fields of [BinnacleTest]. A control plane starts when a
@@ -20,10 +22,12 @@ final class ControlPlaneExtension
     implements ParameterResolver,
         BeforeAllCallback,
         BeforeEachCallback,
+        TestExecutionExceptionHandler,
         AfterEachCallback,
         AfterAllCallback {
   private static final Namespace NAMESPACE = Namespace.create(ControlPlaneExtension.class);
   private static final Namespace FIELDS = Namespace.create(InjectedFields.class);
+  private static final Namespace REPORTS = Namespace.create(FailureReport.class);
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -100,22 +104,56 @@ final class ControlPlaneExtension
   }
 
   @Override
+  public void handleTestExecutionException(ExtensionContext context, Throwable failure)
+      throws Throwable {
+    throw find(context).isPresent() ? report(context).nameInMessage(failure) : failure;
+  }
+
+  @Override
   public void afterEach(ExtensionContext context) {
-    String owner = TestSettings.of(context).owner().getUniqueId();
-    TestControlPlane testControlPlane =
-        context.getStore(NAMESPACE).get(owner, TestControlPlane.class);
-    if (testControlPlane != null) {
-      context
-          .getExecutionException()
-          .ifPresent(
-              failure -> FailureReport.add(failure, context, testControlPlane.controlPlane()));
+    try {
+      context.getExecutionException().ifPresent(failure -> addReport(failure, context));
+      checkRules(context);
+    } catch (AssertionError unmatched) {
+      addReport(unmatched, context);
+      throw unmatched;
+    } finally {
+      close(context);
     }
-    close(context);
   }
 
   @Override
   public void afterAll(ExtensionContext context) {
-    close(context);
+    try {
+      checkRules(context);
+    } finally {
+      close(context);
+    }
+  }
+
+  private static void addReport(Throwable failure, ExtensionContext test) {
+    find(test).ifPresent(controlPlane -> report(test).add(failure, controlPlane));
+  }
+
+  private static FailureReport report(ExtensionContext test) {
+    return test.getStore(REPORTS)
+        .getOrComputeIfAbsent(
+            test.getUniqueId(), id -> new FailureReport(test), FailureReport.class);
+  }
+
+  private static void checkRules(ExtensionContext context) {
+    ownedBy(context).ifPresent(controlPlane -> UnmatchedRules.check(controlPlane, context));
+  }
+
+  /// Returns the control plane of a test, its own or a shared one, if it was started.
+  private static Optional<ControlPlane> find(ExtensionContext test) {
+    return ownedBy(TestSettings.of(test).owner());
+  }
+
+  private static Optional<ControlPlane> ownedBy(ExtensionContext owner) {
+    return Optional.ofNullable(
+            owner.getStore(NAMESPACE).get(owner.getUniqueId(), TestControlPlane.class))
+        .map(TestControlPlane::controlPlane);
   }
 
   /// Closes the control plane that this context owns. JUnit does that automatically only since

@@ -4,36 +4,83 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
 
-/// Writes the requests and events of a failed test to a file. An instance is the suppressed
-/// exception by which the printed failure names that file.
-final class FailureReport extends Exception {
-  private static final long serialVersionUID = 1;
-
+/// The file with the requests and events of a failed test. Not thread-safe.
+final class FailureReport {
   private static final String NAME = "binnacle-test";
+  private static final String CONTENT = "requests and events of this test: ";
 
-  /// The exception by which a running test tells JUnit that it is skipped.
-  private static final String ABORTED = "org.opentest4j.TestAbortedException";
+  private final ExtensionContext test;
+  private Optional<Path> file = Optional.empty();
 
-  private FailureReport(String message) {
-    super(message, null, false, false);
+  /// The suppressed exception by which a printed failure names the file.
+  private static final class Location extends Exception {
+    private static final long serialVersionUID = 1;
+
+    Location(String message) {
+      super(message, null, false, false);
+    }
   }
 
-  static void add(Throwable failure, ExtensionContext test, ControlPlane controlPlane) {
-    if (failure.getClass().getName().equals(ABORTED)) {
+  FailureReport(ExtensionContext test) {
+    this.test = test;
+  }
+
+  /// Returns a copy of a failed assertion whose message names the file, since Maven's summary shows
+  /// nothing but the message. Returns other failures as they are: they cannot be copied faithfully.
+  Throwable nameInMessage(Throwable failure) {
+    if (failure.getClass() != AssertionError.class
+        && failure.getClass() != AssertionFailedError.class) {
+      return failure;
+    }
+    String message;
+    try {
+      message = Objects.toString(failure.getMessage(), "") + "\n" + CONTENT + file();
+    } catch (IOException e) {
+      // [#add] reports this.
+      return failure;
+    }
+    Throwable copy = withMessage(failure, message);
+    copy.setStackTrace(failure.getStackTrace());
+    Stream.of(failure.getSuppressed()).forEach(copy::addSuppressed);
+    return copy;
+  }
+
+  private static Throwable withMessage(Throwable failure, String message) {
+    if (!(failure instanceof AssertionFailedError failed)) {
+      return new AssertionError(message, failure.getCause());
+    }
+    return failed.isExpectedDefined() && failed.isActualDefined()
+        ? new AssertionFailedError(
+            message, failed.getExpected(), failed.getActual(), failed.getCause())
+        : new AssertionFailedError(message, failed.getCause());
+  }
+
+  /// Writes the file, and adds its name to a failure.
+  void add(Throwable failure, ControlPlane controlPlane) {
+    if (failure instanceof TestAbortedException) {
       return;
     }
-    FailureReport report;
     try {
-      Path file = folder().resolve(name(test));
-      Files.createDirectories(file.getParent());
-      Files.writeString(file, controlPlane.timeline());
-      report = new FailureReport("requests and events of this test: " + file.toAbsolutePath());
+      Files.createDirectories(file().getParent());
+      Files.writeString(file(), controlPlane.clientTimeline());
+      failure.addSuppressed(new Location(CONTENT + file()));
     } catch (IOException | RuntimeException e) {
-      report = new FailureReport("cannot write the requests and events of this test: " + e);
+      failure.addSuppressed(new Location("cannot write the " + CONTENT + e));
     }
-    failure.addSuppressed(report);
+  }
+
+  private Path file() throws IOException {
+    if (file.isEmpty()) {
+      file = Optional.of(folder().resolve(name(test)).toAbsolutePath());
+    }
+    return file.get();
   }
 
   /// Returns a folder in the build's output, which CI jobs keep and `clean` deletes. If there is

@@ -9,7 +9,8 @@ import java.time.Duration;
 
 /// Builds a rule by which requests fail or are delayed. The last call, for example [#refuse], puts
 /// the rule into force; it ends when the returned handle or the control plane is closed. If several
-/// rules match a request, the newest applies.
+/// rules match a request, the newest applies. A rule does not apply to a watch that is already
+/// open.
 public final class FaultRule {
   private final EmbeddedControlPlane server;
   private final RequestMatch requests;

@@ -17,7 +17,7 @@ final class TestControlPlane implements AutoCloseable {
   TestControlPlane(ControlPlane controlPlane) {
     this.controlPlane = controlPlane;
     byType.put(ControlPlane.class, controlPlane);
-    resources.push(controlPlane);
+    resources.push(controlPlane::stop);
   }
 
   ControlPlane controlPlane() {

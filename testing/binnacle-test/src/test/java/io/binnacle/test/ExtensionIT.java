@@ -128,7 +128,7 @@ class ExtensionIT {
   void aFailureNamesTheFileWithTheRequests() throws Exception {
     TestExecutionSummary summary = JUnitRun.of(Map.of(), Failing.class);
     Throwable failure = summary.getFailures().get(0).getException();
-    assertThat(failure).hasMessage("on purpose");
+    assertThat(failure).hasMessageStartingWith("on purpose\n");
     String message = String.valueOf(failure.getSuppressed()[0].getMessage());
     assertThat(message).startsWith("requests and events of this test: ");
     assertThat(Files.readString(Path.of(message.substring(message.indexOf(": ") + 2))))

@@ -57,18 +57,53 @@ public interface EmbeddedControlPlane extends AutoCloseable {
   /// Makes requests fail or wait, as a rule specifies. The newest rule that matches a request
   /// applies.
   ///
+  /// A rule applies to requests that start later, so not to a watch that is already open.
+  ///
   /// @return a handle that removes the rule when it is closed
+  /// @throws IllegalArgumentException if the verb or the resource is unknown; a resource that a CRD
+  ///   could add later, such as `websites.example.com`, is accepted
   FaultHandle inject(Fault fault);
+
+  /// Describes each injected rule, removed or not, that no request has matched, with the likely
+  /// reason. Leaves out the rules whose [FaultHandle#matched] the caller has read.
+  default List<String> unmatchedFaults() {
+    throw new UnsupportedOperationException("unmatchedFaults");
+  }
+
+  /// The certificate with which to serve [redirected webhooks][#redirectWebhooks]; the same on each
+  /// call.
+  default WebhookCertificate webhookCertificate() {
+    throw new UnsupportedOperationException("webhookCertificate");
+  }
+
+  /// Changes the existing admission webhook configurations and CRD conversion webhooks that refer
+  /// to a Service, so that they call `https://127.0.0.1:PORT` with the same path, and trust
+  /// [#webhookCertificate]. Returns when the change is in effect. Fails if there is no such
+  /// webhook.
+  ///
+  /// @param service `NAMESPACE/NAME`, or `*` for all
+  default void redirectWebhooks(String service, int port) {
+    throw new UnsupportedOperationException("redirectWebhooks");
+  }
 
   /// All changes of an object since the start or the fork, oldest first, even if the object has
   /// been deleted. When the changes of all objects exceed 16 MiB, the oldest are forgotten.
   ///
   /// @param path the object's path, for example `/api/v1/namespaces/default/configmaps/settings`
+  /// @throws IllegalArgumentException if no object can have this path, for example because its
+  ///   resource is unknown
   List<ObjectChange> history(String path);
 
   /// The last 20,000 requests and Events since the start or the fork, as text for people: a line
-  /// each, oldest first, with time, status, verb, path, user and duration.
+  /// each, oldest first, with time, status, verb, path, user, duration and the message of a
+  /// failure.
   String timeline();
+
+  /// Like [#timeline], without the requests of the server and its controllers, unless a fault
+  /// applied to them.
+  default String clientTimeline() {
+    return timeline();
+  }
 
   /// Stops the control plane. Afterwards none of its threads, ports and files is left.
   @Override

@@ -26,6 +26,7 @@ final class ControlledWatch implements WatchBody {
   private final Optional<WorkSource> workSource;
 
   private final Optional<Effect> effect;
+  private final Runnable onClose;
 
   /// The events that are delivered later.
   private final Queue<Delayed> delayed = new ConcurrentLinkedQueue<>();
@@ -41,11 +42,16 @@ final class ControlledWatch implements WatchBody {
 
   /// @param countsAsWork whether events that are not written yet count as unfinished work
   ControlledWatch(
-      WatchBody body, ControlledTime time, Optional<Effect> effect, boolean countsAsWork) {
+      WatchBody body,
+      ControlledTime time,
+      Optional<Effect> effect,
+      boolean countsAsWork,
+      Runnable onClose) {
     this.body = body;
     this.time = time;
     this.workSource = countsAsWork ? Optional.of(time.newWorkSource()) : Optional.empty();
     this.effect = effect;
+    this.onClose = onClose;
   }
 
   @Override
@@ -142,6 +148,7 @@ final class ControlledWatch implements WatchBody {
   @Override
   public void close() {
     closed = true;
+    onClose.run();
     body.close();
     endDelays();
     workSource.ifPresent(WorkSource::end);

@@ -7,22 +7,31 @@ import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.ObjectChange;
+import io.binnacle.embedded.WebhookCertificate;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.options.ServerEnvironment;
 import io.binnacle.spi.SpiException;
+import io.binnacle.transport.tls.LoopbackCertificate;
 import java.net.URI;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A control plane in this process. Thread-safe.
 final class EmbeddedServer implements EmbeddedControlPlane {
+  /// How long to wait for the server's caches to receive a change. A busy server is never idle.
+  private static final Duration MAX_WAIT_FOR_CACHES = Duration.ofSeconds(10);
+
   private final SharedSettings settings;
   private final BinnacleServer server;
   private final TestInstrumentation instruments;
   private final RequestSender requests;
+  private final ToolRequests toolRequests;
   private final AtomicBoolean closed = new AtomicBoolean();
+  private Optional<WebhookCertificate> webhookCertificate = Optional.empty();
 
   private EmbeddedServer(
       SharedSettings settings, BinnacleServer server, TestInstrumentation instruments) {
@@ -30,6 +39,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
     this.server = server;
     this.instruments = instruments;
     this.requests = new RequestSender(server);
+    this.toolRequests = new ToolRequests(requests);
   }
 
   /// Starts a server for this program.
@@ -119,12 +129,55 @@ final class EmbeddedServer implements EmbeddedControlPlane {
 
   @Override
   public FaultHandle inject(Fault fault) {
+    RequestMatchCheck.check(fault.requests(), servedResources());
     return instruments.inject(fault);
   }
 
   @Override
+  public List<String> unmatchedFaults() {
+    List<FaultRules.Unmatched> unmatched = instruments.unmatchedFaults();
+    if (unmatched.isEmpty() || closed.get()) {
+      return List.of();
+    }
+    ServedResources served = servedResources();
+    return unmatched.stream().map(fault -> fault.describe(served)).toList();
+  }
+
+  private ServedResources servedResources() {
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      return new ServedResources(toolRequests);
+    }
+  }
+
+  @Override
+  public synchronized WebhookCertificate webhookCertificate() {
+    if (webhookCertificate.isEmpty()) {
+      // TLS checks certificates by the system's clock.
+      LoopbackCertificate created =
+          SeparateThread.call(() -> LoopbackCertificate.create("webhooks", Clock.systemUTC()));
+      webhookCertificate =
+          Optional.of(
+              new WebhookCertificate(created.caPem(), created.certificatePem(), created.keyPem()));
+    }
+    return webhookCertificate.get();
+  }
+
+  @Override
+  public void redirectWebhooks(String service, int port) {
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      new WebhookRedirection(toolRequests, service, port, webhookCertificate()).run();
+      instruments.awaitIdle(MAX_WAIT_FOR_CACHES);
+    }
+  }
+
+  @Override
+  public String clientTimeline() {
+    return instruments.clientTimeline();
+  }
+
+  @Override
   public List<ObjectChange> history(String path) {
-    return instruments.history(path);
+    return instruments.history(path, this::servedResources);
   }
 
   @Override

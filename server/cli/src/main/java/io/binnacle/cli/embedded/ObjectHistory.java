@@ -2,10 +2,7 @@ package io.binnacle.cli.embedded;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.embedded.ObjectChange;
-import io.binnacle.kernel.registry.StorageKeys;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
@@ -13,12 +10,11 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The recorded changes of all objects. The oldest are dropped when their objects take more than
 /// [#MAX_BYTES]. Thread-safe.
@@ -85,8 +81,10 @@ final class ObjectHistory {
   /// Returns the changes of an object, the oldest first.
   ///
   /// @param path the object's path in the API
-  List<ObjectChange> of(String path) {
-    Bytes key = Bytes.utf8(keyOf(path));
+  /// @param served read only if there are no changes, since the CRD of an object may be gone
+  List<ObjectChange> of(String path, Supplier<ServedResources> served) {
+    ObjectPath object = ObjectPath.parse(path);
+    Bytes key = Bytes.utf8(object.storageKey());
     List<RecordedChange> found;
     synchronized (this) {
       // Concurrent commits may be recorded in the wrong order.
@@ -95,6 +93,9 @@ final class ObjectHistory {
               .filter(change -> change.key().equals(key))
               .sorted(Comparator.comparingLong(RecordedChange::revision))
               .toList();
+    }
+    if (found.isEmpty()) {
+      object.check(served.get());
     }
     return found.stream().map(ObjectHistory::describe).toList();
   }
@@ -111,29 +112,5 @@ final class ObjectHistory {
         change.origin().user(),
         change.origin().fieldManager(),
         JsonWriter.text(object));
-  }
-
-  /// Returns the key of an object in the store.
-  private static String keyOf(String path) {
-    List<String> parts = new ArrayList<>(Arrays.asList(path.replaceFirst("^/", "").split("/")));
-    boolean isCore = parts.getFirst().equals("api");
-    if (parts.size() < (isCore ? 4 : 5) || !(isCore || parts.getFirst().equals("apis"))) {
-      throw new IllegalArgumentException(
-          path
-              + ": is not the path of an object, such as"
-              + " /api/v1/namespaces/default/configmaps/settings");
-    }
-    String group = isCore ? "" : parts.get(1);
-    String version = parts.get(isCore ? 1 : 2);
-    List<String> rest = parts.subList(isCore ? 2 : 3, parts.size());
-    boolean isInNamespace = rest.getFirst().equals("namespaces") && rest.size() >= 4;
-    String namespace = isInNamespace ? rest.get(1) + "/" : "";
-    String resource = rest.get(isInNamespace ? 2 : 0);
-    String directory =
-        BuiltInApis.catalog()
-            .find(new GroupVersionResource(group, version, resource))
-            .map(definition -> definition.storagePath())
-            .orElse(group + "/" + resource);
-    return StorageKeys.ROOT + directory + "/" + namespace + rest.get(isInNamespace ? 3 : 1);
   }
 }

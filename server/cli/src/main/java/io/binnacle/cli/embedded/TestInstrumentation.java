@@ -6,6 +6,8 @@ import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.ObjectChange;
+import io.binnacle.kernel.exchange.AuditObject;
+import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.WrappedBackend;
@@ -19,6 +21,7 @@ import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,6 +33,9 @@ import java.util.function.Supplier;
 final class TestInstrumentation implements RequestInterceptor {
   private static final Bytes EVENTS = Bytes.utf8("/registry/events/");
 
+  /// The type of the connections by which the server and its controllers send requests.
+  private static final Class<?> OWN_CONNECTION = ClientConnection.permanent().getClass();
+
   /// The origin of the changes that this thread makes.
   private static final ScopedValue<ChangeOrigin> ORIGIN = ScopedValue.newInstance();
 
@@ -37,6 +43,10 @@ final class TestInstrumentation implements RequestInterceptor {
   private final FaultRules faults = new FaultRules();
   private final ObjectHistory history = new ObjectHistory();
   private final Timeline timeline = new Timeline();
+
+  /// Kept apart, so that the server's own requests do not push out those of the test.
+  private final Timeline clientTimeline = new Timeline();
+
   private final StatusRendering statuses = new StatusRendering(BuiltInApis.catalog().schemas());
 
   TestInstrumentation() {
@@ -66,30 +76,50 @@ final class TestInstrumentation implements RequestInterceptor {
   @Override
   public Response intercept(
       UserInfo user, RequestInfo info, RawRequest request, Supplier<Response> next) {
+    if (ToolRequests.isSending()) {
+      return next.get();
+    }
     Instant began = now();
     long start = System.nanoTime();
-    Optional<Effect> effect =
-        faults.isEmpty() ? Optional.empty() : faults.match(Subject.of(user.name(), info));
+    Subject subject = Subject.of(user.name(), info);
+    Optional<Effect> effect = faults.isEmpty() ? Optional.empty() : faults.match(subject);
     Response response =
         ScopedValue.where(ORIGIN, ChangeOrigin.of(user.name(), info, request))
-            .call(() -> respond(effect, info, request, next));
+            .call(() -> respond(effect, subject, info, request, next));
     // The server's own reads are left out, since they only clutter the timeline.
     if (!user.name().equals(FaultRules.SERVER) || !request.method().equals("GET")) {
       String query = request.query().text();
-      timeline.addRequest(
-          began,
-          user.name(),
-          info.verbWord(),
-          request.path() + (query.isEmpty() ? "" : "?" + query),
-          response.status(),
-          Duration.ofNanos(System.nanoTime() - start),
-          effect.map(met -> "  (fault: " + met + ")").orElse(""));
+      Timeline.Request line =
+          new Timeline.Request(
+              began,
+              user.name(),
+              info.verbWord(),
+              request.path() + (query.isEmpty() ? "" : "?" + query),
+              response.status(),
+              Duration.ofNanos(System.nanoTime() - start),
+              effect.map(met -> "  (fault: " + met + ")").orElse("") + failureMessage(response));
+      timeline.add(line);
+      if (effect.isPresent() || !OWN_CONNECTION.isInstance(request.client())) {
+        clientTimeline.add(line);
+      }
     }
     return response;
   }
 
+  private static String failureMessage(Response response) {
+    return response.status() >= 400
+            && response instanceof Response.Content content
+            && content.auditObject() instanceof AuditObject.StatusObject(ObjectValue status)
+        ? status.text("message").map(text -> "  " + text.replaceAll("\\R", " ")).orElse("")
+        : "";
+  }
+
   private Response respond(
-      Optional<Effect> effect, RequestInfo info, RawRequest request, Supplier<Response> next) {
+      Optional<Effect> effect,
+      Subject subject,
+      RequestInfo info,
+      RawRequest request,
+      Supplier<Response> next) {
     return switch (effect.orElse(null)) {
       case Effect.Refuse(int status) -> refuse(status, info, request);
       case Effect.FailAfterCommit(int status) -> {
@@ -107,9 +137,9 @@ final class TestInstrumentation implements RequestInterceptor {
           Thread.currentThread().interrupt();
           yield refuse(503, info, request);
         }
-        yield controlled(next.get(), Optional.empty(), request);
+        yield controlled(next.get(), Optional.empty(), subject, request);
       }
-      case null, default -> controlled(next.get(), effect, request);
+      case null, default -> controlled(next.get(), effect, subject, request);
     };
   }
 
@@ -128,15 +158,17 @@ final class TestInstrumentation implements RequestInterceptor {
         InjectedErrors.of(status, info, request), request.headers(), request.query());
   }
 
-  private Response controlled(Response response, Optional<Effect> effect, RawRequest request) {
+  private Response controlled(
+      Response response, Optional<Effect> effect, Subject subject, RawRequest request) {
     // Without a network connection it is unknown when the program reads the events of a watch.
     boolean countsAsWork = !(request.client() instanceof ProgramConnection);
-    return response instanceof Response.Watch watch && (countsAsWork || effect.isPresent())
+    return response instanceof Response.Watch watch
         ? new Response.Watch(
             watch.status(),
             watch.contentType(),
             watch.headers(),
-            new ControlledWatch(watch.body(), time, effect, countsAsWork))
+            new ControlledWatch(
+                watch.body(), time, effect, countsAsWork, faults.noteWatch(watch.body(), subject)))
         : response;
   }
 
@@ -151,6 +183,7 @@ final class TestInstrumentation implements RequestInterceptor {
     for (Change change : commit.changes()) {
       if (change instanceof Change.Put put && put.key().startsWith(EVENTS)) {
         timeline.addEvent(now, put.value());
+        clientTimeline.addEvent(now, put.value());
       }
     }
   }
@@ -159,6 +192,7 @@ final class TestInstrumentation implements RequestInterceptor {
   /// the start.
   void started() {
     timeline.clear();
+    clientTimeline.clear();
   }
 
   /// Returns the instrumentation for a fork of the control plane. Its clock continues from the
@@ -179,8 +213,21 @@ final class TestInstrumentation implements RequestInterceptor {
     return faults.add(fault);
   }
 
-  List<ObjectChange> history(String path) {
-    return history.of(path);
+  List<FaultRules.Unmatched> unmatchedFaults() {
+    return faults.unmatched();
+  }
+
+  /// Waits until the caches have all changes, but not longer than the timeout.
+  void awaitIdle(Duration timeout) {
+    var _ = time.awaitIdle(timeout);
+  }
+
+  String clientTimeline() {
+    return clientTimeline.toString();
+  }
+
+  List<ObjectChange> history(String path, Supplier<ServedResources> served) {
+    return history.of(path, served);
   }
 
   String timeline() {

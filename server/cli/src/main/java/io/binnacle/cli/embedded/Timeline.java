@@ -22,14 +22,14 @@ final class Timeline {
   private long forgotten;
 
   /// Something that happened.
-  private sealed interface Line {
+  sealed interface Line {
     Instant time();
 
     String text();
   }
 
   /// @param time when the request came
-  private record Request(
+  record Request(
       Instant time,
       String user,
       String verb,
@@ -73,23 +73,12 @@ final class Timeline {
     }
   }
 
-  void addRequest(
-      Instant time,
-      String user,
-      String verb,
-      String target,
-      int status,
-      Duration duration,
-      String note) {
-    add(new Request(time, user, verb, target, status, duration, note));
-  }
-
   /// @param object an Event as the store has it
   void addEvent(Instant time, Bytes object) {
     add(new Event(time, object));
   }
 
-  private synchronized void add(Line line) {
+  synchronized void add(Line line) {
     lines.add(line);
     if (lines.size() > MAX_LINES) {
       lines.remove();

@@ -1,0 +1,49 @@
+package io.binnacle.test;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/// Reports the fault rules of a test that never matched a request.
+final class UnmatchedRules {
+  /// The JUnit configuration parameter that makes them a failure in all tests.
+  private static final String FAIL = "binnacle.test.failOnUnmatchedRules";
+
+  private UnmatchedRules() {}
+
+  /// Prints a warning, or fails if the test asks for that.
+  ///
+  /// @param owner the test or class at whose end the control plane is closed
+  static void check(ControlPlane controlPlane, ExtensionContext owner) {
+    Optional<String> message = message(controlPlane.unmatchedRules());
+    if (message.isEmpty()) {
+      return;
+    }
+    boolean fails =
+        TestSettings.of(owner).annotation().failOnUnmatchedRules()
+            || owner.getConfigurationParameter(FAIL, Boolean::parseBoolean).orElse(false);
+    // A test that has failed or was skipped may not have reached its requests.
+    if (fails && owner.getExecutionException().isEmpty()) {
+      throw new AssertionError(message.get());
+    }
+    warn(
+        owner.getRequiredTestClass().getSimpleName()
+            + owner.getTestMethod().map(method -> "." + method.getName()).orElse(""),
+        message.get());
+  }
+
+  /// Prints a warning if there are such rules.
+  static void warn(List<String> rules) {
+    message(rules).ifPresent(message -> warn("ControlPlane", message));
+  }
+
+  private static void warn(String source, String message) {
+    System.err.println("WARNING: " + source + ": " + message);
+  }
+
+  private static Optional<String> message(List<String> rules) {
+    return rules.isEmpty()
+        ? Optional.empty()
+        : Optional.of("no request matched the fault rule " + String.join("\nor the rule ", rules));
+  }
+}
