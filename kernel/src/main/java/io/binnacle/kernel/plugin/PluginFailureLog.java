@@ -47,15 +47,12 @@ public final class PluginFailureLog {
   private record History(long failures, long loggedAt) {}
 
   /// Marks a reported exception. It cannot be wrapped instead: callers depend on its class.
-  private static final class Reported extends Exception {
+  private static final class Reported extends SpiException {
     private static final long serialVersionUID = 1;
 
     Reported() {
-      super(
-          "reported as a plugin failure",
-          null,
-          /* enableSuppression= */ false,
-          /* writableStackTrace= */ false);
+      super(ErrorKind.INTERNAL, "REPORTED", "reported as a plugin failure");
+      setStackTrace(new StackTraceElement[0]);
     }
   }
 

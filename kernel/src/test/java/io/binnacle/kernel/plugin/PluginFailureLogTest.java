@@ -47,7 +47,8 @@ class PluginFailureLogTest {
   @Test
   void anExceptionThatIsThrownAgainDoesNotGrow() {
     RuntimeException constant = new IllegalStateException();
-    assertThat(reports("get", constant) && reports("get", constant)).isTrue();
+    assertThat(reports("get", constant)).isTrue();
+    assertThat(reports("list", constant)).isTrue();
     assertThat(constant.getSuppressed()).hasSize(1);
   }
 }

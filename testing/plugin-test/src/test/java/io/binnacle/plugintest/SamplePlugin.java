@@ -3,6 +3,7 @@ package io.binnacle.plugintest;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.ExtensionFactory;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -33,11 +34,13 @@ public final class SamplePlugin implements Plugin {
   /// @param watches the resource of the controller's trigger
   public record Config(@Default("Namespaced") String scope, @Default("widgets") String watches) {}
 
-  private abstract static class Factory {
+  private abstract static class Factory<T> implements ExtensionFactory<Config, T> {
+    @Override
     public String name() {
       return "sample";
     }
 
+    @Override
     public Class<Config> configType() {
       return Config.class;
     }
@@ -45,7 +48,7 @@ public final class SamplePlugin implements Plugin {
 
   @Override
   public List<AdmissionFactory<?>> admission() {
-    final class Admission extends Factory implements AdmissionFactory<Config> {
+    final class Admission extends Factory<AdmissionPlugin> implements AdmissionFactory<Config> {
       @Override
       public AdmissionPlugin create(Config config, PluginContext context) {
         return new ByName();
@@ -56,7 +59,7 @@ public final class SamplePlugin implements Plugin {
 
   @Override
   public List<AuditSinkFactory<?>> auditSinks() {
-    final class Sink extends Factory implements AuditSinkFactory<Config> {
+    final class Sink extends Factory<AuditSink> implements AuditSinkFactory<Config> {
       @Override
       public AuditSink create(Config config, PluginContext context) {
         return _ -> {
@@ -69,7 +72,7 @@ public final class SamplePlugin implements Plugin {
 
   @Override
   public List<ControllerFactory<?>> controllers() {
-    final class Widgets extends Factory implements ControllerFactory<Config> {
+    final class Widgets extends Factory<Controller> implements ControllerFactory<Config> {
       @Override
       public Controller create(Config config, PluginContext context) throws SpiException {
         return new WidgetController(
