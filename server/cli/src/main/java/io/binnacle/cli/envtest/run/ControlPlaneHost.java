@@ -3,8 +3,7 @@ package io.binnacle.cli.envtest.run;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// Does the work of the scripts `etcd` and `kube-apiserver`. The implementation is a service,
-/// because it reads flags with the command line, which depends on this package.
+/// Does the work of the scripts `etcd` and `kube-apiserver`.
 public interface ControlPlaneHost {
   /// Starts to serve the scripts, and continues until the process ends.
   ///

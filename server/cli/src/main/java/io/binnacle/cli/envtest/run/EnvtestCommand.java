@@ -15,12 +15,14 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.ServiceLoader;
 
 /// Runs a command with `KUBEBUILDER_ASSETS` set, and hosts the control planes that it starts.
 public final class EnvtestCommand {
   public static final Parameter COMMAND =
       Parameter.remainingWords("COMMAND", "Command to run, followed by its arguments.");
+
+  // A name instead of a class literal: the host depends on the command line, which uses this class.
+  private static final String HOST_CLASS = "io.binnacle.cli.envtest.SharedHost";
 
   private EnvtestCommand() {}
 
@@ -42,10 +44,7 @@ public final class EnvtestCommand {
       var _ =
           AssetsFolder.callingHost(workspace.requests())
               .write(workspace.assets(), variables.getOrDefault("PATH", ""));
-      ServiceLoader.load(ControlPlaneHost.class)
-          .findFirst()
-          .orElseThrow()
-          .start(workspace.createQueue());
+      newHost().start(workspace.createQueue());
       return command.run(workspace);
     } catch (IOException e) {
       throw new StartException(
@@ -59,6 +58,17 @@ public final class EnvtestCommand {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitStatus.FAILURE;
+    }
+  }
+
+  private static ControlPlaneHost newHost() {
+    try {
+      return Class.forName(HOST_CLASS)
+          .asSubclass(ControlPlaneHost.class)
+          .getConstructor()
+          .newInstance();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot create " + HOST_CLASS, e);
     }
   }
 }
