@@ -99,6 +99,7 @@ class DocumentedCommandsTest {
     String path = command.path();
     Set<String> flags = flagsOf(command);
     return words.stream()
+        .takeWhile(word -> !word.equals("--"))
         .map(word -> word.replaceFirst("=.*", ""))
         .filter(word -> FLAG.matcher(word).matches() && !flags.contains(word))
         .map(flag -> path + " has no flag " + flag)
