@@ -96,7 +96,7 @@ public final class Environment {
     if (values.isPresent() && !values.get().containsKey(key) && !use.get().isOptional()) {
       errors.add(use.get().reference().noKeyForVariable(key));
     }
-    return values.map(all -> all.get(key)).map(this::text);
+    return values.flatMap(all -> Optional.ofNullable(all.get(key))).map(this::text);
   }
 
   private Optional<Map<String, byte[]>> dataOf(Use use) {
