@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A kubeconfig for one server and one user.
+/// A kubeconfig for one server and one user. Its context sets the namespace, because some clients,
+/// such as fabric8, have no default.
 ///
 /// @param server the server
 /// @param user the name of the user in the file
@@ -65,6 +66,7 @@ record Kubeconfig(Target server, String user, String certificate, String key) {
       context:
         cluster: binnacle
         user: %s
+        namespace: default
     current-context: %s
     """
         .formatted(

@@ -47,6 +47,8 @@ class CredentialCommandsTest {
     ObjectValue kubeconfig =
         (ObjectValue) YamlReader.parse(Files.readString(data.resolve("kc"))).value();
     assertThat(kubeconfig.text("current-context")).contains("true@binnacle");
+    assertThat(kubeconfig.objects("contexts").getFirst().text("context", "namespace"))
+        .contains("default");
     ObjectValue cluster = (ObjectValue) kubeconfig.items("clusters").getFirst();
     assertThat(cluster.text("cluster", "server")).contains("https://127.0.0.1:6443");
     assertThat(cluster.text("cluster", "tls-server-name")).contains("own.name");
