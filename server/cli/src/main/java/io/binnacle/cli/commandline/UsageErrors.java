@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
@@ -18,6 +19,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /// Describes an error in the command line, in one line that names the wrong word and what to write
 /// instead.
 final class UsageErrors {
+  /// The flags with which kube-apiserver, kind and minikube select another API.
+  private static final Set<String> API_SELECTION_FLAGS =
+      Set.of("--feature-gates", "--runtime-config", "--kubernetes-version", "--emulated-version");
+
   private UsageErrors() {}
 
   static String of(ParameterException failure) {
@@ -59,12 +64,23 @@ final class UsageErrors {
     if (word.startsWith("-")) {
       return unknownFlag(word.replaceFirst("=.*", ""), command);
     }
-    return command.subcommands().isEmpty()
-        ? "unknown argument " + word
-        : "unknown command " + word + Suggestion.of(word, command.subcommands().keySet());
+    if (!command.subcommands().isEmpty()) {
+      return "unknown command " + word + Suggestion.of(word, command.subcommands().keySet());
+    }
+    OptionSpec name = command.findOption(Setting.NAME.flag());
+    boolean takesName = name != null && !name.hidden();
+    return "unknown argument "
+        + word
+        + (takesName ? "; did you mean \"--name " + word + "\"?" : "");
   }
 
   private static String unknownFlag(String flag, CommandSpec command) {
+    if (API_SELECTION_FLAGS.contains(flag)) {
+      return flag
+          + ": is not supported; Binnacle serves only Kubernetes "
+          + VersionCommand.KUBERNETES
+          + " with its default feature gates and API versions";
+    }
     List<String> knownFlags = new ArrayList<>();
     // The settings come last, in the order of their declaration, which begins with the more common
     // ones.

@@ -8,7 +8,7 @@ import io.binnacle.spi.SpiVersion;
 /// Prints the version.
 final class VersionCommand {
   /// The Kubernetes version of the API.
-  private static final String KUBERNETES = "1.36";
+  static final String KUBERNETES = "1.36";
 
   private VersionCommand() {}
 

@@ -41,6 +41,10 @@ class CommandLineInterfaceTest {
         mistake("--store: is specified more than once", "--store", "h2", "--store", "memory"),
         mistake("SHELL is missing: binnacle completion SHELL", "completion"),
         mistake("SHELL: \"fish\" is not supported; use one of: bash, zsh", "completion", "fish"),
+        mistake(
+            "--feature-gates: is not supported; Binnacle serves only", "--feature-gates=A=true"),
+        mistake("--runtime-config: is not supported", "server", "--runtime-config", "api/all=true"),
+        mistake("--kubernetes-version: is not supported", "--kubernetes-version", "1.33"),
         mistake("unknown argument more", "backup", "b", "more"),
         mistake("binnacle member needs one of these commands: list, promote", "member"),
         mistake("unknown command sever; did you mean \"server\"?", "sever"),
