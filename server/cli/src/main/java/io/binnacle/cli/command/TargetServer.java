@@ -30,18 +30,29 @@ public final class TargetServer {
       return ApiClient.of(kubeconfig.get());
     }
     Path ownKubeconfig = adminKubeconfig(configuration);
-    List<Path> kubeconfigsFromVariable =
-        Stream.of(
-                environment
-                    .variables()
-                    .getOrDefault(VARIABLE, "")
-                    .split(Pattern.quote(File.pathSeparator)))
-            .filter(name -> !name.isEmpty())
-            .map(Path::of)
-            .toList();
-    return Files.exists(ownKubeconfig) || kubeconfigsFromVariable.isEmpty()
-        ? ApiClient.of(ownKubeconfig)
-        : ApiClient.of(kubeconfigsFromVariable);
+    if (Files.exists(ownKubeconfig)) {
+      return ApiClient.of(ownKubeconfig);
+    }
+    List<Path> kubeconfigsFromVariable = kubeconfigsInVariable(environment);
+    if (kubeconfigsFromVariable.isEmpty()) {
+      throw SpiException.misconfigured(
+          ownKubeconfig
+              + ": kubeconfig not found; start a server, or select one with --data-dir,"
+              + " --kubeconfig or KUBECONFIG");
+    }
+    return ApiClient.of(kubeconfigsFromVariable);
+  }
+
+  /// Returns the files that the variable `KUBECONFIG` lists.
+  public static List<Path> kubeconfigsInVariable(CommandEnvironment environment) {
+    return Stream.of(
+            environment
+                .variables()
+                .getOrDefault(VARIABLE, "")
+                .split(Pattern.quote(File.pathSeparator)))
+        .filter(name -> !name.isEmpty())
+        .map(Path::of)
+        .toList();
   }
 
   public static Path adminKubeconfig(Configuration configuration) {
