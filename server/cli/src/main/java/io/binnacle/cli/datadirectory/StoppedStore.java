@@ -4,6 +4,7 @@ import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.settings.EnabledExtensions;
 import io.binnacle.cluster.maintenance.BackupIdentity;
+import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -21,10 +22,12 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
-/// The store of a data directory that no server uses, for the commands that replace it by a new one
-/// with the same state. Holds the directory's lock. Confined to one thread.
+/// The store of a data directory that no server uses, for the commands that replace it by a new
+/// one. Holds the directory's lock. Confined to one thread.
 public final class StoppedStore implements AutoCloseable {
   private final DataDirectory directory;
   private final Path data;
@@ -97,22 +100,49 @@ public final class StoppedStore implements AutoCloseable {
   /// @param revisionBump by how much the new store's revision is higher
   public Replaced replace(ExtensionChoice target, long revisionBump, Precondition precondition)
       throws SpiException {
+    AtomicReference<Salvage> copied = new AtomicReference<>();
+    Path previous =
+        swap(
+            target,
+            staging -> {
+              Path snapshot = staging.resolve("snapshot");
+              Salvage state = copyTo(snapshot);
+              precondition.check(state);
+              fill(staging, target, snapshot, state, revisionBump);
+              if (state.replica().isPresent()) {
+                // The backups of the former cluster may have writes that this member lacks.
+                new BackupIdentity(data).forgetIds();
+              }
+              copied.set(state);
+            });
+    return new Replaced(Objects.requireNonNull(copied.get()), previous);
+  }
+
+  /// Exchanges the store for one of the same kind with other contents, and deletes the old one. The
+  /// other files of the data directory, such as the PKI, stay.
+  public void overwrite(StagedRestore.Contents contents) throws IOException, SpiException {
+    Path previous =
+        swap(
+            store,
+            staging -> {
+              contents.writeTo(staging);
+              // The scheduled backups so far have writes that the new store lacks.
+              new BackupIdentity(data).forgetIds();
+            });
+    DurableDirectory.deleteTree(previous);
+  }
+
+  /// Returns the directory in which the old store is kept.
+  private Path swap(ExtensionChoice target, StagedRestore.Contents contents) throws SpiException {
     StoreSwap swap = new StoreSwap(data);
     boolean isDecided = false;
     try {
       Path staging = swap.begin();
       requireReplaceable(staging);
-      Path snapshot = staging.resolve("snapshot");
-      Salvage state = copyTo(snapshot);
-      precondition.check(state);
-      fill(staging, target, snapshot, state, revisionBump);
-      if (state.replica().isPresent()) {
-        // The backups of the former cluster may have writes that this member lacks.
-        new BackupIdentity(data).forgetIds();
-      }
+      contents.writeTo(staging);
       swap.decide(store.name(), target.name());
       isDecided = true;
-      return new Replaced(state, swap.settle().orElseThrow());
+      return swap.settle().orElseThrow();
     } catch (IOException e) {
       String reason = FileErrors.reason(e, data);
       throw isDecided || swap.isDecided()

@@ -8,6 +8,7 @@ import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cluster.backup.BackupException;
+import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.BackupOutput;
@@ -61,6 +62,15 @@ public final class BackupCommand {
       return ExitStatus.CLEAN;
     } catch (IOException e) {
       throw BackupException.of(name, e);
+    }
+  }
+
+  /// Writes an unencrypted backup to a regular file, which appears only when it is complete.
+  public static void download(ApiClient client, Path file) throws SpiException {
+    try (BackupInput input = openBackup(client)) {
+      BackupFile.write(file, out -> copy(client.server(), input, out, Optional.empty()));
+    } catch (IOException e) {
+      throw BackupException.of(file.toString(), e);
     }
   }
 

@@ -24,15 +24,16 @@ import java.nio.file.Path;
 public final class RestoreCommand {
   static final String BUMP = "--revision-bump";
 
-  /// The default is more than the number of revisions that a store can have written since any
-  /// useful backup.
+  /// More than the number of revisions that a store can have written since any useful backup.
+  public static final long DEFAULT_BUMP = 1_000_000_000;
+
   public static final Parameter BUMP_PARAMETER =
       Parameter.flag(
           BUMP,
           "N",
           "Amount to add to the revision, so that it exceeds any that clients have seen and their"
               + " watches relist.",
-          "1000000000");
+          Long.toString(DEFAULT_BUMP));
 
   private RestoreCommand() {}
 

@@ -17,12 +17,13 @@ import java.util.Optional;
 /// A backup file that has been read and verified completely.
 ///
 /// @param revision the revision of the store in the backup
-record VerifiedBackup(Path file, Optional<BackupKey> key, BackupHeader header, long revision) {
+public record VerifiedBackup(
+    Path file, Optional<BackupKey> key, BackupHeader header, long revision) {
 
   /// Reads and verifies the whole file.
   ///
   /// @throws BackupException naming the file and the error
-  static VerifiedBackup read(Path file, Optional<BackupKey> key) throws BackupException {
+  public static VerifiedBackup read(Path file, Optional<BackupKey> key) throws BackupException {
     try (BackupInput in = BackupFile.open(file, key)) {
       in.verifyRest();
       return new VerifiedBackup(file, key, in.header(), in.revision());
@@ -32,7 +33,8 @@ record VerifiedBackup(Path file, Optional<BackupKey> key, BackupHeader header, l
   }
 
   /// Restores the backup into the empty store of a data directory.
-  void restore(Path dataDirectory, ExtensionChoice store, PluginRegistry plugins, long revisionBump)
+  public void restore(
+      Path dataDirectory, ExtensionChoice store, PluginRegistry plugins, long revisionBump)
       throws SpiException {
     try (BackupInput in = BackupFile.open(file, key);
         OfflineStore emptyStore = OfflineStore.of(dataDirectory, store, plugins)) {
