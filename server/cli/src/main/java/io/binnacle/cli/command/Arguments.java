@@ -31,6 +31,16 @@ public record Arguments(Map<String, String> values, Set<String> explicitFlags) {
     return value;
   }
 
+  /// Returns the value of a toggle.
+  ///
+  /// @throws ConfigurationException when the value is not a boolean
+  public boolean isTrue(String name) throws ConfigurationException {
+    if (!List.of("true", "false").contains(get(name))) {
+      throw new ConfigurationException(name, "\"" + get(name) + "\" is not true or false");
+    }
+    return Boolean.parseBoolean(get(name));
+  }
+
   /// Returns the values of a flag that may be given several times; a comma separates them too.
   public List<String> list(String name) {
     return Stream.of(get(name).split(",", -1))

@@ -7,7 +7,7 @@ import java.util.Optional;
 /// argument.
 ///
 /// @param name the flag, such as `--ttl`, or the placeholder of an argument, such as `FILE`
-/// @param label the placeholder for a flag's value; empty for an argument
+/// @param label the placeholder for a flag's value; empty for an argument or a toggle
 /// @param defaultValue the default, or `NO_DEFAULT`; an argument without a default is required
 /// @param repeatable whether the flag may be given several times
 /// @param shortName another name of the flag, such as `-o`
@@ -27,6 +27,12 @@ public record Parameter(
 
   public static Parameter flag(String name, String label, String description, String defaultValue) {
     return new Parameter(name, label, description, defaultValue, /* repeatable= */ false);
+  }
+
+  /// Returns a flag that needs no value. [Arguments#isTrue] returns whether it is set.
+  public static Parameter toggle(String name, String description) {
+    String noLabel = "";
+    return flag(name, noLabel, description, "false");
   }
 
   /// Returns a flag that may be given several times. [Arguments#list] returns its values.
@@ -58,6 +64,10 @@ public record Parameter(
   /// Returns the names of a flag, the short one first.
   public List<String> names() {
     return shortName.map(other -> List.of(other, name)).orElse(List.of(name));
+  }
+
+  public boolean isToggle() {
+    return isFlag() && label.isEmpty();
   }
 
   public boolean isFlag() {

@@ -31,8 +31,11 @@ final class CommandSpecs {
     spec.addOption(
         OptionSpec.builder(SettingFlags.CONFIG).paramLabel("FILE").type(String.class).build());
     for (Setting setting : Setting.values()) {
-      boolean hidden = !listedSettings.lists(setting);
-      spec.addOption(option(setting, hidden));
+      // A command can declare the flag itself, to give it another description and default.
+      if (spec.findOption(setting.flag()) == null) {
+        boolean hidden = !listedSettings.lists(setting);
+        spec.addOption(option(setting, hidden));
+      }
     }
     addHelp(spec);
   }
@@ -52,6 +55,9 @@ final class CommandSpecs {
               .paramLabel(parameter.label());
       if (parameter.repeatable()) {
         option.type(List.class).auxiliaryTypes(String.class).arity("1");
+      }
+      if (parameter.isToggle()) {
+        option.arity("0..1").fallbackValue("true");
       }
       spec.addOption(option.build());
       return;

@@ -23,6 +23,7 @@ final class CommandTable {
   /// @param completeParser returns a parser in which all commands have all their flags
   static CommandDefinition root(ServerStarter starter, Supplier<CommandLine> completeParser) {
     List<CommandDefinition> all = new ArrayList<>(servers(starter));
+    all.add(LocalClusterCommandTable.cluster());
     all.addAll(CredentialCommandTable.credentials());
     all.add(CredentialCommandTable.certs());
     all.addAll(ClusterCommandTable.maintenance());
@@ -60,7 +61,7 @@ final class CommandTable {
                 "Run a single server with controllers, a scheduler and a hollow node. This is the"
                     + " default command.",
                 CommandSettings.SINGLE_SERVER,
-                new DevCommand(starter))
+                LocalClusterCommandTable.withNamedClusters(new DevCommand(starter)))
             .withExample(
                 "Start a local cluster that keeps its data in ./binnacle-data", "binnacle dev")
             .withExample(

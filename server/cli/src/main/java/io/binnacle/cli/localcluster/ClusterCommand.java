@@ -1,0 +1,42 @@
+package io.binnacle.cli.localcluster;
+
+import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.files.FileErrors;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/// A command for named clusters.
+@FunctionalInterface
+public interface ClusterCommand {
+  Parameter NAME =
+      Parameter.flag("--name", "NAME", "Name of the cluster.", LocalCluster.DEFAULT_NAME);
+
+  void run(ClusterRequest request) throws IOException, SpiException, InterruptedException;
+
+  /// Returns a command that runs `action` in the directory of the clusters.
+  static Command of(ClusterCommand action) {
+    return (configuration, arguments, environment) -> {
+      if (File.separatorChar != '/') {
+        throw SpiException.misconfigured(
+            "named clusters need Linux or macOS; use WSL, or \"binnacle dev\"");
+      }
+      Path location = ClusterHome.location(environment);
+      try (ClusterHome home = ClusterHome.open(location)) {
+        action.run(new ClusterRequest(home, configuration, arguments, environment));
+        return ExitStatus.CLEAN;
+      } catch (IOException e) {
+        throw new StartException(
+            ErrorKind.UNAVAILABLE, location + ": " + FileErrors.reason(e, location), e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return ExitStatus.FAILURE;
+      }
+    };
+  }
+}

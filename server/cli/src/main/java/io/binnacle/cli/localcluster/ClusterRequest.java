@@ -1,0 +1,52 @@
+package io.binnacle.cli.localcluster;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.util.List;
+
+/// One run of a [ClusterCommand].
+public record ClusterRequest(
+    ClusterHome home,
+    Configuration configuration,
+    Arguments arguments,
+    CommandEnvironment environment) {
+
+  /// Returns the cluster that `--name` selects, which need not exist.
+  LocalCluster cluster() throws SpiException {
+    String flag = ClusterCommand.NAME.name();
+    return home.cluster(LocalCluster.requireValidName(flag, arguments.get(flag)));
+  }
+
+  LocalCluster existingCluster() throws IOException, SpiException {
+    LocalCluster cluster = cluster();
+    home.requireExists(cluster);
+    return cluster;
+  }
+
+  /// Returns an existing cluster that no other command changes until this one ends.
+  LocalCluster lockedCluster() throws IOException, SpiException {
+    home.lock(cluster(), environment);
+    return existingCluster();
+  }
+
+  /// Rejects server flags, which every command accepts, where they would be silently ignored.
+  void rejectServerFlags(Setting... allowed) throws ConfigurationException {
+    for (Setting setting : Setting.values()) {
+      if (configuration.value(setting).origin().equals(setting.flag())
+          && setting != Setting.NAME
+          && !List.of(allowed).contains(setting)) {
+        throw new ConfigurationException(
+            setting.flag(), "has no effect here; a cluster keeps the flags of \"cluster create\"");
+      }
+    }
+  }
+
+  void print(String line) {
+    environment.out().println(line);
+  }
+}

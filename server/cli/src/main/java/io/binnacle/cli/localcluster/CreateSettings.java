@@ -1,0 +1,92 @@
+package io.binnacle.cli.localcluster;
+
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Selects what `cluster create` passes on to the server.
+public final class CreateSettings {
+  /// The settings that do not fit a single server whose data outlives a restart.
+  private static final Set<Setting> UNSUPPORTED =
+      EnumSet.of(
+          Setting.EPHEMERAL,
+          Setting.STORE_ONLY,
+          Setting.PEER_PORT,
+          Setting.INIT,
+          Setting.JOIN,
+          Setting.TOKEN,
+          Setting.CA_HASH,
+          Setting.LEARNER);
+
+  /// The settings that the command itself uses or sets.
+  private static final Set<Setting> OWN =
+      EnumSet.of(Setting.NAME, Setting.KUBECONFIG, Setting.DATA_DIR);
+
+  private CreateSettings() {}
+
+  public static boolean isPassedOn(Setting setting) {
+    return !UNSUPPORTED.contains(setting) && !OWN.contains(setting);
+  }
+
+  /// Returns the definition of a new cluster. A port that is yet to be chosen is 0.
+  static ClusterDefinition definition(Configuration configuration, Optional<Path> kubeconfig)
+      throws ConfigurationException {
+    check(configuration);
+    Map<Setting, String> settings = new EnumMap<>(Setting.class);
+    for (Setting setting : Setting.values()) {
+      String origin = configuration.value(setting).origin();
+      boolean isGiven = origin.equals(setting.flag()) || origin.equals(setting.variable());
+      boolean isPort = setting.kind() == Setting.Kind.PORT && configuration.isSet(setting);
+      if (isPassedOn(setting) && (isGiven || isPort)) {
+        settings.put(setting, configuration.text(setting));
+      }
+    }
+    settings.putIfAbsent(Setting.SECURE_PORT, "0");
+    return new ClusterDefinition(
+        settings,
+        Path.of("").toAbsolutePath(),
+        configuration.fileName(),
+        jvmOptions(),
+        kubeconfig,
+        /* restoredRevision= */ 0);
+  }
+
+  private static void check(Configuration configuration) throws ConfigurationException {
+    for (Setting setting : UNSUPPORTED) {
+      if (configuration.isChanged(setting)) {
+        throw new ConfigurationException(
+            configuration.sourceOf(setting),
+            "is not supported for a named cluster; use \"binnacle dev\" or \"binnacle server\"");
+      }
+    }
+    if (configuration.value(Setting.DATA_DIR).origin().equals(Setting.DATA_DIR.flag())) {
+      throw new ConfigurationException(
+          Setting.DATA_DIR.flag(),
+          "is not supported for a named cluster; set "
+              + ClusterHome.VARIABLE
+              + " to keep clusters in another directory");
+    }
+    if (configuration.text(Setting.STORE).equals("memory")) {
+      throw new ConfigurationException(
+          configuration.sourceOf(Setting.STORE),
+          "memory would lose the cluster's objects at each restart; use raft-mapdb or h2");
+    }
+  }
+
+  /// Returns the options of this JVM that suit a server, such as `-Xmx`. An agent's port would be
+  /// in use, and the launcher's process ID would make the server exit with this command.
+  private static List<String> jvmOptions() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.startsWith("-X") || option.startsWith("-D"))
+        .filter(option -> !option.startsWith("-Dbinnacle.launcher."))
+        .toList();
+  }
+}

@@ -1,0 +1,88 @@
+package io.binnacle.cli.localcluster;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.cli.client.OwnedContext;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.Value;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/// The name and the files of a cluster, which need not exist.
+///
+/// @param directory an absolute path
+record LocalCluster(String name, Path directory) {
+  static final String DEFAULT_NAME = "default";
+
+  private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9_.]{0,61}[a-z0-9])?");
+
+  static boolean isValidName(String name) {
+    return NAME.matcher(name).matches();
+  }
+
+  /// Checks the name of a cluster or snapshot, which becomes a part of paths and commands.
+  ///
+  /// @param source the flag or argument, for the message
+  static String requireValidName(String source, String name) throws SpiException {
+    if (!isValidName(name)) {
+      throw SpiException.misconfigured(
+          source
+              + ": "
+              + JsonWriter.text(Value.of(name))
+              + " is not a valid name; use at most 63 lowercase letters, digits, \"-\", \"_\" and"
+              + " \".\", and start and end with a letter or digit");
+    }
+    return name;
+  }
+
+  boolean exists() {
+    return Files.exists(definitionFile());
+  }
+
+  Path definitionFile() {
+    return directory.resolve("cluster.json");
+  }
+
+  /// Returns the file that exists until the first startup has succeeded.
+  Path incompleteMarker() {
+    return directory.resolve("incomplete");
+  }
+
+  Path data() {
+    return directory.resolve("data");
+  }
+
+  Path adminKubeconfig() {
+    return data().resolve(TargetServer.ADMIN_KUBECONFIG);
+  }
+
+  Path log() {
+    return directory.resolve("server.log");
+  }
+
+  Path pidFile() {
+    return directory.resolve("server.pid");
+  }
+
+  Path snapshots() {
+    return directory.resolve("snapshots");
+  }
+
+  OwnedContext context() {
+    return new OwnedContext("binnacle-" + name, directory.toString());
+  }
+
+  /// Returns a command line for this cluster, in quotes for a message.
+  String command(String words) {
+    return "\"binnacle cluster "
+        + words
+        + (name.equals(DEFAULT_NAME) ? "" : " --name " + name)
+        + "\"";
+  }
+
+  @Override
+  public String toString() {
+    return "cluster \"" + name + "\"";
+  }
+}

@@ -1,0 +1,155 @@
+package io.binnacle.cli.localcluster;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TextTable;
+import io.binnacle.cli.command.data.BackupCommand;
+import io.binnacle.cli.command.data.RestoreCommand;
+import io.binnacle.cli.command.data.VerifiedBackup;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.datadirectory.StoppedStore;
+import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.cluster.backup.BackupFile;
+import io.binnacle.files.DurableDirectory;
+import io.binnacle.files.DurableFile;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/// The commands for the snapshots of a named cluster. A snapshot is an ordinary backup file.
+public final class SnapshotCommands {
+  public static final Parameter SNAPSHOT =
+      Parameter.positional("SNAPSHOT", "Name of the snapshot.");
+
+  private static final String SUFFIX = ".backup";
+
+  private SnapshotCommands() {}
+
+  public static void save(ClusterRequest request) throws IOException, SpiException {
+    request.rejectServerFlags();
+    String name = name(request);
+    LocalCluster cluster = request.lockedCluster();
+    Path file = file(cluster, name);
+    if (Files.exists(file)) {
+      throw SpiException.misconfigured(
+          "%s already has a snapshot \"%s\"; choose another name, or run %s"
+              .formatted(cluster, name, cluster.command("snapshot delete " + name)));
+    }
+    if (!new BackgroundServer(cluster).isRunning()) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, cluster + " is stopped; run " + cluster.command("start"));
+    }
+    DurableDirectory.make(cluster.snapshots(), ReadAccess.OWNER);
+    try (ApiClient client = ApiClient.of(cluster.adminKubeconfig())) {
+      BackupCommand.download(client, file);
+    }
+    request.print("saved snapshot \"" + name + "\" of " + cluster);
+  }
+
+  /// Exchanges the store while the server is stopped. The restart closes all watches, and the
+  /// higher revision makes their clients list again.
+  public static void restore(ClusterRequest request)
+      throws IOException, SpiException, InterruptedException {
+    request.rejectServerFlags();
+    String name = name(request);
+    LocalCluster cluster = request.lockedCluster();
+    VerifiedBackup backup = VerifiedBackup.read(existingFile(cluster, name), Optional.empty());
+    ClusterDefinition before = ClusterDefinition.read(cluster);
+    // Counting from the snapshot alone would repeat revisions if it is restored twice.
+    long revision =
+        Math.max(before.restoredRevision(), backup.revision()) + RestoreCommand.DEFAULT_BUMP;
+    ClusterDefinition definition = before.withRestoredRevision(revision);
+    Configuration configuration = definition.configuration(cluster);
+    boolean wasRunning;
+    try (PluginRegistry plugins = PluginFolder.load(configuration, request.environment())) {
+      definition.write(cluster);
+      wasRunning = new BackgroundServer(cluster).stop();
+      try (StoppedStore store = StoppedStore.open(configuration, plugins)) {
+        store.overwrite(
+            staging ->
+                backup.restore(staging, store.store(), plugins, revision - backup.revision()));
+      } catch (SpiException e) {
+        throw new StartException(e.kind(), e.getMessage() + "; " + cluster + " is stopped", e);
+      }
+    }
+    if (wasRunning) {
+      LifecycleCommands.resume(request, cluster, definition);
+    }
+    request.print(
+        "restored snapshot \""
+            + name
+            + "\" of "
+            + cluster
+            + (wasRunning ? "" : ", which is stopped"));
+  }
+
+  public static void list(ClusterRequest request) throws IOException, SpiException {
+    request.rejectServerFlags();
+    LocalCluster cluster = request.existingCluster();
+    List<String> names = names(cluster);
+    if (names.isEmpty()) {
+      request.environment().err().println(cluster + " has no snapshots");
+      return;
+    }
+    TextTable table = new TextTable();
+    table.add("NAME", "CREATED", "BYTES");
+    for (String name : names) {
+      Path file = file(cluster, name);
+      table.add(name, created(file), Long.toString(Files.size(file)));
+    }
+    table.print(request.environment().out());
+  }
+
+  private static String created(Path file) {
+    try {
+      return BackupFile.readHeader(file).created().truncatedTo(ChronoUnit.SECONDS).toString();
+    } catch (IOException e) {
+      return "(damaged)";
+    }
+  }
+
+  public static void delete(ClusterRequest request) throws IOException, SpiException {
+    request.rejectServerFlags();
+    String name = name(request);
+    LocalCluster cluster = request.lockedCluster();
+    DurableFile.delete(existingFile(cluster, name));
+    request.print("deleted snapshot \"" + name + "\" of " + cluster);
+  }
+
+  private static String name(ClusterRequest request) throws SpiException {
+    return LocalCluster.requireValidName(SNAPSHOT.name(), request.arguments().get(SNAPSHOT.name()));
+  }
+
+  private static Path file(LocalCluster cluster, String name) {
+    return cluster.snapshots().resolve(name + SUFFIX);
+  }
+
+  private static Path existingFile(LocalCluster cluster, String name)
+      throws IOException, SpiException {
+    List<String> names = names(cluster);
+    if (!names.contains(name)) {
+      throw SpiException.misconfigured(
+          "%s has no snapshot \"%s\"%s"
+              .formatted(cluster, name, names.isEmpty() ? "" : Suggestion.of(name, names)));
+    }
+    return file(cluster, name);
+  }
+
+  private static List<String> names(LocalCluster cluster) throws IOException {
+    return DurableDirectory.list(cluster.snapshots()).stream()
+        .map(file -> String.valueOf(file.getFileName()))
+        .filter(name -> name.endsWith(SUFFIX))
+        .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+        .filter(LocalCluster::isValidName)
+        .toList();
+  }
+}
