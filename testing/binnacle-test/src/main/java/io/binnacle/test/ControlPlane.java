@@ -11,6 +11,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 
 /// A running Kubernetes control plane. Thread-safe. Methods throw a [ControlPlaneException] when
 /// they fail.
@@ -134,12 +135,17 @@ public final class ControlPlane implements AutoCloseable {
     return server.webhookCertificate();
   }
 
+  /// Returns a context for a TLS server that presents [#webhookCertificate].
+  public SSLContext webhookSslContext() {
+    return WebhookTls.context(webhookCertificate());
+  }
+
   /// Points the loaded admission and conversion webhooks that refer to a Service at a port of
   /// 127.0.0.1, where the test serves them with [#webhookCertificate]. Their paths stay the same.
   /// Changes their `clientConfig` as envtest does, and fails if there is no such webhook.
   ///
   /// ```java
-  /// server.setHttpsConfigurator(new HttpsConfigurator(plane.webhookCertificate().sslContext()));
+  /// server.setHttpsConfigurator(new HttpsConfigurator(plane.webhookSslContext()));
   /// server.start();
   /// plane.redirectWebhooks(server.getAddress().getPort());
   /// ```

@@ -10,6 +10,7 @@ import io.binnacle.embedded.HttpReply;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,8 +34,9 @@ class WebhooksIT {
   @Manifests("webhooks.yaml")
   void admissionAndConversionCallTheTest(ControlPlane plane, KubernetesClient client)
       throws Exception {
-    HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(plane.webhookCertificate().sslContext()));
+    HttpsServer server =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(plane.webhookSslContext()));
     serve(server, "/validate", review -> "\"allowed\": false, \"status\": {\"message\": \"no\"}");
     serve(
         server,

@@ -33,18 +33,6 @@ class ControlledTimeTest {
       {"template": {"spec": {"restartPolicy": "Never", "containers": [{"name": "a", "image": "a"}]}}}
       """;
 
-  private static final String MONTH =
-      """
-      ---
-      {apiVersion: batch/v1, kind: CronJob, metadata: {name: daily, namespace: default},
-        spec: {schedule: "0 0 * * *", timeZone: UTC, jobTemplate: {spec: %s}}}
-      ---
-      {apiVersion: batch/v1, kind: Job, metadata: {name: expiring, namespace: default}, spec: %s}
-      ---
-      {apiVersion: v1, kind: Node, metadata: {name: dead}, spec: {unschedulable: true},
-        status: {conditions: [{type: Ready, status: "True"}]}}
-      """;
-
   private static EmbeddedControlPlane controlPlane;
 
   @BeforeAll
@@ -94,7 +82,19 @@ class ControlledTimeTest {
             .orElseThrow()
             .start(List.of("--controllers=*", "--scheduler", "--nodes=1"))) {
       String expiring = JOB_TEMPLATE.replaceFirst("\\{", "{ttlSecondsAfterFinished: 864000, ");
-      own.apply(List.of(new Manifest("month", MONTH.formatted(JOB_TEMPLATE, expiring))));
+      String objects =
+          """
+      ---
+      {apiVersion: batch/v1, kind: CronJob, metadata: {name: daily, namespace: default},
+        spec: {schedule: "0 0 * * *", timeZone: UTC, jobTemplate: {spec: %s}}}
+      ---
+      {apiVersion: batch/v1, kind: Job, metadata: {name: expiring, namespace: default}, spec: %s}
+      ---
+      {apiVersion: v1, kind: Node, metadata: {name: dead}, spec: {unschedulable: true},
+        status: {conditions: [{type: Ready, status: "True"}]}}
+      """
+              .formatted(JOB_TEMPLATE, expiring);
+      own.apply(List.of(new Manifest("month", objects)));
       assertThat(own.awaitQuiescence(PATIENCE)).isTrue();
       Instant start = own.now();
       own.advance(Duration.ofDays(30));
