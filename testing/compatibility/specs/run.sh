@@ -80,7 +80,8 @@ mkdir -p "$TMPDIR"
 ip link set lo up
 ip address add $ADDRESS/32 dev lo
 
-CONTROLLERS='*,bootstrap-signer-controller,token-cleaner-controller'
+# The cluster with kube-apiserver has neither a default StorageClass nor the Metrics API.
+CONTROLLERS='*,bootstrap-signer-controller,token-cleaner-controller,-default-storage-class-controller,-hollow-metrics-controller'
 case $server in
   binnacle)
     # Specs take the kubelet's usual port for granted.

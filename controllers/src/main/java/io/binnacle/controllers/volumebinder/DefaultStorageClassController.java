@@ -48,10 +48,10 @@ final class DefaultStorageClassController implements Controller, RoleOwner {
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    if (client.get(CONFIG_MAPS, key).isPresent()) {
+    if (client.fetch(CONFIG_MAPS, key, "").isPresent()) {
       return new Result.Done();
     }
-    if (client.list(StorageFields.CLASSES, "").stream().noneMatch(this::takesPrecedence)) {
+    if (client.fetchAll(StorageFields.CLASSES, "", "").stream().noneMatch(this::takesPrecedence)) {
       var _ = client.create(StorageFields.CLASSES, "", storageClass);
     }
     var _ = client.create(CONFIG_MAPS, key.namespace(), marker);

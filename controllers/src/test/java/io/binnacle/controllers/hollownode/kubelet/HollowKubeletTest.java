@@ -115,12 +115,25 @@ class HollowKubeletTest {
   }
 
   @Test
+  void aForwardedPortSaysThatThePodIsSimulated() throws Exception {
+    assertThat(kubelet.forward("/portForward/default/web?port=80", "GET / HTTP/1.1\r\n\r\n"))
+        .startsWith("0:P\0" + "1:P\0" + "0:HTTP/1.1 200 OK")
+        .contains("Pod default/web is simulated");
+    assertThat(kubelet.get("/portForward/default/web").body()).contains("only over WebSocket");
+    assertThat(kubelet.get("/portForward/default/none").statusCode()).isEqualTo(404);
+  }
+
+  @Test
   void measuresThePodsOfItsNode() throws Exception {
     assertThat(kubelet.get("/metrics/resource").body())
         .contains(
             "container_memory_working_set_bytes{container=\"main\",namespace=\"default\",pod=\"web\"}"
                 + " 67108864 ")
         .contains("\nnode_cpu_usage_seconds_total ");
+    assertThat(kubelet.get("/metrics").body()).contains("kubelet_node_name{node=\"hollow-0\"} 1");
+    assertThat(kubelet.get("/metrics/cadvisor").body())
+        .containsPattern("container_memory_rss\\{container=\"main\",.*pod=\"web\"} 67108864 ")
+        .contains("\nmachine_cpu_cores 32");
     assertThat(kubelet.get("/stats/summary").body())
         .contains("\"nodeName\":\"hollow-0\"")
         .contains("\"workingSetBytes\":67108864");

@@ -93,17 +93,27 @@ public final class KubeletClient implements AutoCloseable {
   /// @return the messages of the channels in order, each with its channel
   String exec(String path, String input) throws Exception {
     Transcript transcript = new Transcript();
-    WebSocket socket =
-        client
-            .newWebSocketBuilder()
-            .subprotocols("v5.channel.k8s.io", "v4.channel.k8s.io")
-            .buildAsync(URI.create("wss://" + address + path), transcript)
-            .get(60, TimeUnit.SECONDS);
+    WebSocket socket = connect(path, transcript);
     if (!input.isEmpty()) { // A command that reads nothing may have ended already.
       send(socket, 0, input.getBytes(StandardCharsets.UTF_8));
       send(socket, CLOSE, new byte[] {0});
     }
     return transcript.complete.get(60, TimeUnit.SECONDS);
+  }
+
+  /// Sends a request to the first forwarded port, and returns the messages as [#exec] does.
+  String forward(String path, String request) throws Exception {
+    Transcript transcript = new Transcript();
+    send(connect(path, transcript), 0, request.getBytes(StandardCharsets.UTF_8));
+    return transcript.complete.get(60, TimeUnit.SECONDS);
+  }
+
+  private WebSocket connect(String path, Transcript transcript) throws Exception {
+    return client
+        .newWebSocketBuilder()
+        .subprotocols("v5.channel.k8s.io", "v4.channel.k8s.io")
+        .buildAsync(URI.create("wss://" + address + path), transcript)
+        .get(60, TimeUnit.SECONDS);
   }
 
   private static void send(WebSocket socket, int channel, byte[] content) throws Exception {

@@ -1,0 +1,50 @@
+package io.binnacle.controllers.volumebinder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DefaultStorageClassControllerTest {
+  private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
+
+  /// The name is in the stores of users, so it must never change.
+  private static final ObjectKey MARKER =
+      new ObjectKey("kube-system", "binnacle-default-storage-class");
+
+  @TempDir private Path directory;
+
+  @Test
+  void theClassIsCreatedOnceAndNeverBesideAnotherDefault() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, "default-storage-class-controller")) {
+      ObjectValue standard = cluster.get(StorageFields.CLASSES, "standard");
+      assertThat(StorageObjects.isDefault(standard)).isTrue();
+      assertThat(standard.text("provisioner")).contains("binnacle.io/simulated");
+
+      cluster.delete(StorageFields.CLASSES, "standard", "");
+      cluster.assertResyncWritesNothing();
+      assertThat(cluster.list(StorageFields.CLASSES)).isEmpty();
+
+      var _ =
+          cluster.create(
+              StorageFields.CLASSES,
+              """
+              metadata:
+                name: own
+                annotations: {storageclass.kubernetes.io/is-default-class: "true"}
+              provisioner: example.com/disk
+              """);
+      cluster.client().delete(CONFIG_MAPS, MARKER, ObjectValue.empty());
+      var _ = new DefaultStorageClassController().reconcile(MARKER, cluster.client());
+
+      assertThat(cluster.list(StorageFields.CLASSES)).map(ObjectMeta::name).containsExactly("own");
+      assertThat(cluster.client().fetch(CONFIG_MAPS, MARKER, "")).isPresent();
+    }
+  }
+}
