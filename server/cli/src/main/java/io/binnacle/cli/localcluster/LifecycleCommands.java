@@ -148,10 +148,11 @@ public final class LifecycleCommands {
     request.home().remove(cluster);
   }
 
-  /// Starts the server again after a command has stopped it for a moment.
+  /// Starts the server again after a command has stopped it for a moment. Manifests are left out,
+  /// since changed ones would alter the objects that the user expects to find.
   static void resume(ClusterRequest request, LocalCluster cluster, ClusterDefinition definition)
       throws IOException, SpiException, InterruptedException {
-    startServer(request, cluster, definition);
+    startServer(request, cluster, definition.with(Setting.MANIFESTS, ""));
     refreshKubeconfig(request, cluster, definition);
   }
 
