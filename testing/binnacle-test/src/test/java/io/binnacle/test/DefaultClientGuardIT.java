@@ -210,6 +210,10 @@ class DefaultClientGuardIT {
     @Override
     public void beforeAll(ExtensionContext context) {
       assertGuarded("before-all-callback");
+      // The SDK deletes its CRDs when JUnit closes the store, after all callbacks.
+      context
+          .getStore(ExtensionContext.Namespace.GLOBAL)
+          .put("cleanup", (AutoCloseable) () -> assertGuarded("store"));
     }
 
     @Override
