@@ -113,6 +113,7 @@ class HollowMetricsTest {
     "/nodes?labelSelector=kubernetes.io/hostname%3Dhollow-1, hollow-1",
     "/pods, odd web",
     "/namespaces/default/pods?labelSelector=app%3Dweb, web",
+    "/pods?fieldSelector=metadata.name%3Dweb, web",
     "/pods?fieldSelector=metadata.name!%3Dweb, odd",
     "/pods?fieldSelector=metadata.namespace%3Dother, ''",
     "/namespaces/other/pods, ''"
@@ -201,6 +202,20 @@ class HollowMetricsTest {
     cluster.client().delete(API_SERVICES, ObjectMeta.key(apiService), ObjectValue.empty());
     eventually("it is back", () -> send("GET", API + "/nodes", JSON).status() == 200);
     eventually("discovery follows", () -> discoveredVersion().objects("resources").size() == 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hollow-0, containerLogs/default/web/a, 200",
+    "hollow-1, containerLogs/default/web/a, 404",
+    "hollow-1, exec/default/web/a, 404",
+    "hollow-1, portForward/default/web, 404"
+  })
+  void theProxyOfANodeReachesOnlyItsOwnPods(String node, String path, int status) throws Exception {
+    Response response = send("GET", "/api/v1/nodes/" + node + "/proxy/" + path, "*/*");
+    ((Response.Proxied) response).body().close();
+
+    assertThat(response.status()).isEqualTo(status);
   }
 
   @Test

@@ -62,13 +62,19 @@ public final class HollowKubelet implements RequestHandler {
       exchange.respond(500, PLAIN, "Authorization error: " + e.getMessage());
       return;
     }
+    // `nodes/NAME/proxy` connects as the API server, which may access the pods of every node.
+    Optional<ObjectValue> ownPod = pod.filter(found -> isOnAny(found, nodes));
     if (isPortForward) {
-      forwardPorts(exchange, pod);
+      forwardPorts(exchange, ownPod);
     } else if (path.size() >= 4) {
-      answerAboutContainer(exchange, path, pod);
+      answerAboutContainer(exchange, path, ownPod);
     } else {
       answerAboutNodes(exchange, nodes);
     }
+  }
+
+  private static boolean isOnAny(ObjectValue pod, List<ObjectValue> nodes) {
+    return nodes.stream().map(ObjectMeta::name).anyMatch(Pods.node(pod)::equals);
   }
 
   /// Returns the name of the node that a request is about. If several nodes share the port, returns
