@@ -89,11 +89,14 @@ public final class Processes {
       return Optional.empty();
     }
     RecordingConsole console = new RecordingConsole();
-    Shell shell = shell(pod, container, Clock.fixed(start, ZoneOffset.UTC));
+    // The command runs again for each status and log, which must not show later values of files.
+    Lookup atStart = objects.atStart(pod, container);
+    Shell shell = shellWith(atStart, pod, container, Clock.fixed(start, ZoneOffset.UTC));
     try {
       int code = shell.start(expand(pod, container, command), console).orElse(0);
-      if (console.wasRead() && container.flag("stdin")) {
-        return Optional.of(new Outcome("", Optional.empty(), 0, /* readsInput= */ true));
+      // The input of a terminal never ends, so `cat` with `tty` keeps a container running.
+      if (console.wasRead() && (container.flag("stdin") || container.flag("tty"))) {
+        return Optional.of(new Outcome("", Optional.empty(), 0, container.flag("stdin")));
       }
       return shell.isFaithful()
           ? Optional.of(
@@ -149,10 +152,15 @@ public final class Processes {
   /// The real process may be no shell. Permission to attach must then not reveal the Secrets that
   /// only `exec` could read.
   private static Shell shellWithoutObjects(ObjectValue pod, ObjectValue container, Clock clock) {
-    Lookup none = _ -> Optional.empty();
+    return shellWith(_ -> Optional.empty(), pod, container, clock);
+  }
+
+  /// Returns a shell whose variables and files all come from the same objects.
+  private static Shell shellWith(
+      Lookup objects, ObjectValue pod, ObjectValue container, Clock clock) {
     return new Shell(
-        new Environment(pod, container, none).variables(),
-        () -> new ContainerFiles(pod, container, none, none),
+        new Environment(pod, container, objects).variables(),
+        () -> new ContainerFiles(pod, container, objects, objects),
         clock);
   }
 

@@ -116,6 +116,22 @@ class ProcessesTest {
     assertThat(exec("echo $X_sky")).isEqualTo("gray");
   }
 
+  @Test
+  void theLogOfACommandKeepsTheFilesOfItsStart() {
+    ObjectValue reader =
+        TestCluster.parse(
+            """
+            name: reader
+            restartPolicy: Never
+            command: [cat, /whole/word]
+            volumeMounts: [{name: whole, mountPath: /whole}]
+            """);
+    objects.remember(POD, reader, 0);
+    stored.put("login", TestCluster.parse("data: {word: bmV3}"));
+
+    assertThat(processes.outcome(POD, reader, Instant.EPOCH).map(Outcome::output)).contains("pw");
+  }
+
   private static Container container(String policy, String spec) {
     return Container.of(
             TestCluster.parse(
@@ -147,6 +163,8 @@ class ProcessesTest {
           true  ~ Never     ~ command: [sh, -c, exit 42] ~ PT0S 42
           true  ~ OnFailure ~ command: [bash], args: [-c, "# comment\\necho $(word) &&\\n sleep 5 && exit 3"] ~ PT5S 3 pw
           true  ~ Never     ~ command: [sleep, infinity] ~ forever 0
+          true  ~ Never     ~ command: [cat] ~ PT0S 0
+          true  ~ Never     ~ command: [cat], tty: true ~ forever 0
           true  ~ Always    ~ command: [echo, hi] ~ not simulated
           true  ~ Never     ~ command: [nginx] ~ not simulated
           true  ~ Never     ~ command: [sh, -c, "migrate || exit 1"] ~ not simulated
