@@ -162,6 +162,15 @@ class EnvtestCommandIT {
   }
 
   @Test
+  void theCommandGetsASignalThatArrivesAsItStarts() throws Exception {
+    String script = "trap 'exit 42' TERM; kill $PPID; while :; do sleep 1; done";
+    Process process = envtest(directory, "sh", "-c", script).start();
+    started.add(process.toHandle());
+
+    assertThat(exitStatus(process)).isEqualTo(42);
+  }
+
+  @Test
   void aMissingCommandIs127() throws Exception {
     assertThat(exitStatus(envtest(directory, "no-such-command").start())).isEqualTo(127);
     assertThat(directory).isEmptyDirectory();

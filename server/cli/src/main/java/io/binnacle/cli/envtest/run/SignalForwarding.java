@@ -9,6 +9,7 @@ import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Passes SIGHUP, SIGINT and SIGTERM on to a child process, which decides whether and when to exit.
@@ -16,26 +17,35 @@ import java.util.concurrent.atomic.AtomicBoolean;
 ///
 /// A shutdown hook cannot tell the signals apart, and the JDK has no other API than `sun.misc`.
 final class SignalForwarding {
-  private final Process child;
+  private final CompletableFuture<Target> target = new CompletableFuture<>();
   private final AtomicBoolean interrupted = new AtomicBoolean();
 
-  private SignalForwarding(Process child) {
-    this.child = child;
+  private record Target(Process child, Runnable first) {}
+
+  private SignalForwarding() {}
+
+  /// Holds signals back until [#forwardTo]. Call this before the child starts, since a signal that
+  /// arrives during the setup ends this process.
+  static SignalForwarding install() {
+    SignalForwarding forwarding = new SignalForwarding();
+    for (String name : List.of("HUP", "INT", "TERM")) {
+      handle(name, () -> forwarding.forward(name));
+    }
+    return forwarding;
   }
 
   /// @param first runs before each signal is passed on
-  static void start(Process child, Runnable first) {
-    SignalForwarding forwarding = new SignalForwarding(child);
-    for (String name : List.of("HUP", "INT", "TERM")) {
-      handle(
-          name,
-          () -> {
-            boolean isNews = !forwarding.hasReachedChild(name);
-            first.run();
-            if (isNews) {
-              forwarding.send(name);
-            }
-          });
+  void forwardTo(Process child, Runnable first) {
+    target.complete(new Target(child, first));
+  }
+
+  /// Runs in a thread of its own for each signal.
+  private void forward(String signal) {
+    boolean isNews = !hasReachedChild(signal);
+    Target started = target.join();
+    started.first().run();
+    if (isNews) {
+      send(signal, started.child());
     }
   }
 
@@ -78,7 +88,7 @@ final class SignalForwarding {
     }
   }
 
-  private void send(String signal) {
+  private static void send(String signal, Process child) {
     if (!child.isAlive()) {
       return;
     }

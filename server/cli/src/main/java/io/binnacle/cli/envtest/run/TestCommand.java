@@ -56,6 +56,7 @@ final class TestCommand {
   int run(Workspace workspace) throws InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
     builder.environment().put("KUBEBUILDER_ASSETS", workspace.assets().toString());
+    SignalForwarding signals = SignalForwarding.install();
     Process process;
     try {
       process = builder.start();
@@ -67,7 +68,7 @@ final class TestCommand {
     }
     ProcessTree tree = new ProcessTree(process.toHandle());
     workspace.setRunning(List.of(process.toHandle()));
-    SignalForwarding.start(process, tree::refresh);
+    signals.forwardTo(process, tree::refresh);
     while (!process.waitFor(REFRESH_INTERVAL)) {
       workspace.setRunning(tree.refresh());
     }
