@@ -67,9 +67,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
             each -> (each.kind() == Reference.Kind.SECRET ? secrets : configMaps).get(each.key()));
     Processes processes =
         new Processes(
-            settings.runCommands().orElse(settings.requireReferences()),
-            objects,
-            pod -> queue.ifPresent(keys -> keys.add(pod)));
+            settings.runCommands(), objects, pod -> queue.ifPresent(keys -> keys.add(pod)));
     this.cluster = new InformerCluster(nodes, allPods, processes);
     this.hollowNode = new HollowNode(settings, node -> ports.orElseThrow().of(node));
     this.leases = new NodeLeases(nodes, clock);

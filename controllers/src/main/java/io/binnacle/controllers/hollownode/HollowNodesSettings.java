@@ -3,7 +3,6 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.spi.Default;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// The settings of the controller `hollow-nodes`.
 ///
@@ -19,7 +18,7 @@ import java.util.Optional;
 /// @param requireReferences whether Pods wait for the ConfigMaps, Secrets and keys that they use;
 ///   true in new `dev` clusters
 /// @param runCommands whether Pods that may finish run the commands that the simulated shell knows,
-///   such as `exit 42`; by default the value of `require-references`
+///   such as `exit 42`; true in new `dev` clusters
 public record HollowNodesSettings(
     @Default("0") int count,
     Map<String, String> labels,
@@ -30,7 +29,7 @@ public record HollowNodesSettings(
     @Default("0") int port,
     @Default("false") boolean yieldToRealNodes,
     @Default("false") boolean requireReferences,
-    Optional<Boolean> runCommands) {
+    @Default("false") boolean runCommands) {
   public HollowNodesSettings {
     labels = Map.copyOf(labels);
     zones = List.copyOf(zones);

@@ -35,7 +35,7 @@ class ChartsIT {
     // Several charts mount Secrets that only a running hook or operator would create.
     Files.writeString(
         folder.resolve("binnacle.yaml"),
-        "controllers: {hollow-nodes: {require-references: false}}");
+        "controllers: {hollow-nodes: {require-references: false, run-commands: false}}");
     server = IsolatedServer.start(folder, "--nodes", "3", "--config", "binnacle.yaml");
   }
 

@@ -99,7 +99,10 @@ final class ControllerSettings {
     }
     List<ExtensionChoice> choices = new ArrayList<>();
     if (nodes > 0 && plugins.names(ExtensionPoint.CONTROLLERS).contains(HOLLOW_NODES)) {
-      ObjectValue settings = hollowNodeSettings(nodes).with("require-references", Value.of(true));
+      ObjectValue settings =
+          hollowNodeSettings(nodes)
+              .with("require-references", Value.of(true))
+              .with("run-commands", Value.of(true));
       choices.add(choice(Setting.NODES, HOLLOW_NODES, settings));
       for (String name : selectedControllers(_ -> true)) {
         if (WITH_HOLLOW_NODES.contains(name)) {

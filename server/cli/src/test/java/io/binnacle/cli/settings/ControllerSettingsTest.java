@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.ConfigurationFile;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -11,11 +12,14 @@ import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ControllerSettingsTest {
   private static final String STORAGE = "default-storage-class-controller";
@@ -82,6 +86,25 @@ class ControllerSettingsTest {
         .isEmpty();
     assertThat(select(Map.of(Setting.NAME, "a", Setting.NODES, "1")).simulation()).isEmpty();
     assertThat(names(inNewCluster(Map.of(Setting.NODES, "0")))).doesNotContain(STORAGE, METRICS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"require-references, run-commands", "run-commands, require-references"})
+  void disablingOneBehaviorOfHollowPodsKeepsTheOther(String disabled, String other)
+      throws Exception {
+    ObjectValue content =
+        ObjectValue.empty().withAt(Value.of(false), "controllers", "hollow-nodes", disabled);
+    Configuration configuration =
+        Configuration.of(
+            Map.of(), Map.of(), Optional.of(ConfigurationFile.of("binnacle.yaml", content)));
+
+    List<ExtensionChoice> choices =
+        ControllerSettings.of(configuration, PLUGINS)
+            .inCluster(/* runsDefaults= */ true, /* simulates= */ true);
+
+    assertThat(hollowNodes(choices))
+        .singleElement()
+        .matches(it -> !it.flag(disabled) && it.flag(other));
   }
 
   @Test
