@@ -56,7 +56,7 @@ public final class ManifestReader {
       for (String document : isJson(part) ? JSON_SEPARATOR.split(part, -1) : new String[] {part}) {
         if (!NO_CONTENT.matcher(document).find()) {
           // As kubectl does, send 80.0 as 80.
-          Value value = NumberNormalizer.normalizeKeepingText(parse(document, line));
+          Value value = NumberNormalizer.normalize(parse(document, line));
           add(value, new SourceLocation(file, document, line, ""));
         }
         line += (int) document.chars().filter(character -> character == '\n').count();
@@ -119,8 +119,8 @@ public final class ManifestReader {
 
   private void add(Value value, SourceLocation location) throws ManifestException {
     if (!(value instanceof ObjectValue object)
-        || object.text("apiVersion").isEmpty()
-        || object.text("kind").isEmpty()) {
+        || object.text("apiVersion").orElse("").isEmpty()
+        || object.text("kind").orElse("").isEmpty()) {
       throw new ManifestException(
           location.of(""),
           "a document is not a Kubernetes object: it has no apiVersion or no kind");

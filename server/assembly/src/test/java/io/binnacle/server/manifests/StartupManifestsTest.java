@@ -40,6 +40,7 @@ class StartupManifestsTest {
     return Stream.of(
         new Mistake("a: b\nc: d: e\n", 6, "yaml: line 6: mapping values are not allowed"),
         new Mistake("# comment\nname: b\n", 6, "it has no apiVersion or no kind"),
+        new Mistake(FIRST.replace("ConfigMap", "''"), 5, "it has no apiVersion or no kind"),
         new Mistake(FIRST + FIRST, 8, "is a \"---\" missing"),
         new Mistake(FIRST + "data: {k: v}\n", 5, "is already defined differently at "),
         new Mistake("apiVersion: v1\nkind: Secret\n", 5, "metadata.name is required"),
@@ -85,6 +86,18 @@ class StartupManifestsTest {
         {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "n"}}
         """);
     assertThat(names(StartupManifests.read(List.of(folder)))).containsExactly("n", "a", "b");
+  }
+
+  @Test
+  void aWholeNumberInJsonMayHaveAPoint() throws Exception {
+    StartupManifests manifests =
+        read(
+            """
+            {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "s"},
+             "spec": {"ports": [{"port": 80.0}]}}
+            """);
+    ObjectValue port = manifests.objects().getFirst().value().objects("spec", "ports").getFirst();
+    assertThat(port.integer("port")).contains(80L);
   }
 
   @Test
