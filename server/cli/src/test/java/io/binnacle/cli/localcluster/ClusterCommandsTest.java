@@ -10,13 +10,11 @@ import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.files.DurableDirectory;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
@@ -175,23 +173,6 @@ class ClusterCommandsTest {
             "--secure-port=0",
             "--token-auth-file=my tokens.csv",
             "--nodes=4");
-  }
-
-  @Test
-  void theFirstFormatIsRead() throws Exception {
-    LocalCluster cluster = new LocalCluster("a", folder);
-    try (InputStream sample = getClass().getResourceAsStream("cluster-format-1.json")) {
-      Files.copy(Objects.requireNonNull(sample), cluster.definitionFile());
-    }
-    assertThat(ClusterDefinition.read(cluster))
-        .isEqualTo(
-            new ClusterDefinition(
-                Map.of(Setting.NODES, "3", Setting.SECURE_PORT, "20328"),
-                Path.of("/home/ada/shop"),
-                "",
-                List.of("-Xmx1g"),
-                Optional.of(Path.of("/home/ada/.kube/config")),
-                1_000_000_293));
   }
 
   @Test

@@ -1,0 +1,84 @@
+package io.binnacle.cli.localcluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.cli.command.CommandRun;
+import io.binnacle.cli.configuration.Setting;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Users keep named clusters across upgrades, so the samples and file names here never change.
+class StoredClusterTest {
+  @TempDir private Path temporary;
+  private Path home;
+  private LocalCluster cluster;
+
+  @BeforeEach
+  void copySamples() throws IOException {
+    home = temporary.toRealPath();
+    cluster = new LocalCluster("shop", home.resolve(".local/share/binnacle/clusters/shop"));
+    Files.createDirectories(cluster.directory().resolve("snapshots"));
+    Files.createFile(cluster.directory().resolve("snapshots/baseline.backup"));
+    Files.writeString(cluster.directory().resolve("server.log"), "last words\n");
+    copy("cluster-format-1.json", cluster.directory().resolve("cluster.json"));
+    copy(
+        "kubeconfig-format-1.yaml", Files.createDirectory(home.resolve(".kube")).resolve("config"));
+  }
+
+  private void copy(String name, Path target) throws IOException {
+    try (InputStream sample = Objects.requireNonNull(getClass().getResourceAsStream(name))) {
+      String text = new String(sample.readAllBytes(), StandardCharsets.UTF_8);
+      Files.writeString(target, text.replace("/home/ada", home.toString()));
+    }
+  }
+
+  private String run(String words) {
+    CommandRun run =
+        CommandRun.of(home, Map.of("HOME", home.toString()), ("cluster " + words).split(" ", -1));
+    assertThat(run.status()).as(run.err()).isZero();
+    return run.out();
+  }
+
+  @Test
+  void theDefinitionIsRead() throws Exception {
+    assertThat(ClusterDefinition.read(cluster))
+        .isEqualTo(
+            new ClusterDefinition(
+                Map.of(Setting.NODES, "3", Setting.SECURE_PORT, "20328"),
+                home.resolve("shop"),
+                "",
+                List.of("-Xmx1g"),
+                Optional.of(home.resolve(".kube/config")),
+                1_000_000_293));
+  }
+
+  @Test
+  void theFilesAreFound() throws Exception {
+    assertThat(run("list")).containsPattern("shop +Stopped +3 +20328 +binnacle-shop");
+    assertThat(run("snapshot list --name shop")).contains("baseline");
+    assertThat(run("logs --name shop")).contains("last words");
+    assertThat(ClusterDefinition.read(cluster).serverArguments(cluster))
+        .contains("--data-dir=" + cluster.directory().resolve("data"));
+    Files.createFile(cluster.directory().resolve("incomplete"));
+    assertThat(run("list")).containsPattern("shop +Incomplete");
+  }
+
+  @Test
+  void theEntriesInTheKubeconfigAreRecognized() throws Exception {
+    assertThat(run("delete --name shop")).contains("deleted");
+    assertThat(home.resolve(".kube/config"))
+        .content()
+        .contains("kind: Config")
+        .doesNotContain("shop");
+  }
+}
