@@ -44,6 +44,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
   private final HollowNodesSettings settings;
   private final Informer nodes;
   private final RealNodes realNodes;
+  private final ExportedNodes exportedNodes;
   private final InformerCluster cluster;
   private final HollowNode hollowNode;
   private final NodeLeases leases;
@@ -58,6 +59,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
     this.settings = settings;
     this.nodes = context.informer(HollowNode.NODES);
     this.realNodes = new RealNodes(nodes);
+    this.exportedNodes = new ExportedNodes(nodes);
     this.clock = context.clock();
     Informer allPods = context.informer(Pods.RESOURCE);
     Informer configMaps = context.informer(CONFIG_MAPS);
@@ -155,7 +157,9 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
       keys.add(NodeLeases.key(name));
       cluster.podsOn(name).forEach(pod -> keys.add(ObjectMeta.key(pod)));
     }
-    if (settings.yieldToRealNodes() && becomes(RealNodes::isReal, before, after)) {
+    if (settings.yieldToRealNodes()
+        && (becomes(RealNodes::isReal, before, after)
+            || becomes(ExportedNodes::isExported, before, after))) {
       keys.addAll(ownNodes());
     }
     return keys;
@@ -185,10 +189,13 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
     Optional<Integer> index = HollowNode.index(key.name());
     Optional<String> replacement =
         settings.yieldToRealNodes() && index.isPresent() ? realNodes.any() : Optional.empty();
+    boolean yieldsToDump =
+        settings.yieldToRealNodes() && index.isPresent() && exportedNodes.exist();
+    int count = yieldsToDump ? 0 : settings.count();
     Instant now = clock.instant();
     if (found.isEmpty()) {
       leases.forget(key.name());
-      if (index.filter(number -> number < settings.count()).isPresent() && replacement.isEmpty()) {
+      if (index.filter(number -> number < count).isPresent() && replacement.isEmpty()) {
         var _ = client.create(HollowNode.NODES, "", hollowNode.create(index.get(), now));
       }
       return new Result.Done();
@@ -200,7 +207,9 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
     boolean isRetired = NodeRetirement.isRetired(node);
     // Deleting a retired node that the user now asks for brings it back as a new one.
     boolean isWantedAgain = isRetired && !settings.yieldToRealNodes();
-    if (index.filter(number -> number >= settings.count() || isWantedAgain).isPresent()) {
+    // The dump of a Binnacle cluster has numbered nodes, which only `--nodes` removes.
+    boolean isKept = settings.yieldToRealNodes() && ExportedNodes.isExported(node);
+    if (!isKept && index.filter(number -> number >= count || isWantedAgain).isPresent()) {
       client.delete(HollowNode.NODES, key, ObjectValue.empty());
       return new Result.Done();
     }

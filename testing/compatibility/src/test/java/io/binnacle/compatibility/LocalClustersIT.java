@@ -179,6 +179,23 @@ class LocalClustersIT {
   }
 
   @Test
+  void theNodesOfADumpReplaceTheDefaultNodeAlsoAfterARestore() throws Exception {
+    Files.writeString(
+        project.resolve("dump.yaml"),
+        """
+        apiVersion: v1
+        kind: Node
+        metadata: {name: hollow-2, uid: u1, creationTimestamp: "2024-01-01T00:00:00Z"}
+        """);
+    ProcessResult created = create("--manifests dump.yaml");
+    assertThat(succeeded(created)).contains("is ready at");
+    assertThat(created.err()).doesNotContain("warning");
+    cluster("snapshot save baseline");
+    cluster("snapshot restore baseline");
+    assertThat(kubectl("get nodes -o name").lines()).containsExactly("node/hollow-2");
+  }
+
+  @Test
   void aFailedCreateShowsTheErrorOfTheServerAndLeavesNothing() throws Exception {
     ProcessResult result = create("--token-auth-file missing.csv");
     assertThat(result.status()).isEqualTo(2);

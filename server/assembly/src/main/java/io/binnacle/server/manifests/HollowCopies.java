@@ -22,13 +22,14 @@ final class HollowCopies {
 
   private HollowCopies() {}
 
-  /// A Node that was not ready gets no kubelet, and so stays as it was.
+  /// A Node that was not ready gets no kubelet, and so stays as it was. The annotation `exported`
+  /// keeps the default hollow node away, also after a restart without the dump.
   static ObjectValue node(ObjectValue node) {
     boolean wasDown =
         node.objects("status", "conditions").stream()
             .anyMatch(
                 ready -> ready.hasTextAt("Ready", "type") && !ready.hasTextAt("True", "status"));
-    return annotated(node, "hollow", Boolean.toString(!wasDown));
+    return annotated(annotated(node, "exported", "true"), "hollow", Boolean.toString(!wasDown));
   }
 
   static ObjectValue pod(ObjectValue exported) {

@@ -52,7 +52,6 @@ final class ManifestCheck {
   }
 
   private void check(ManifestObject object) throws ManifestException {
-
     Optional<ServedResource> resource =
         builtIn.ofKind(object.type()).flatMap(found -> builtIn.findServed(found.address()));
     String group = object.type().group();

@@ -52,11 +52,9 @@ public final class StartupManifests {
     return warnings;
   }
 
-  /// The names of the Nodes that come from another cluster.
-  public List<String> exportedNodes() {
-    return objects.stream()
-        .filter(object -> object.isExported() && object.is("Node"))
-        .map(ManifestObject::name)
-        .toList();
+  /// Whether the manifests reproduce another cluster: they have its Nodes, or Pods that ran on
+  /// them.
+  public boolean hasExportedNodes() {
+    return objects.stream().anyMatch(object -> object.isExported() && object.is("Node"));
   }
 }

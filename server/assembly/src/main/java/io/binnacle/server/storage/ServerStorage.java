@@ -47,6 +47,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.Store;
 import io.binnacle.transport.outbound.OutboundClient;
 import io.binnacle.transport.outbound.Proxy;
 import io.binnacle.transport.webhook.CertificateDefectReporter;
@@ -139,8 +140,7 @@ public final class ServerStorage implements AutoCloseable {
               () -> ClusterDefault.CONTROLLERS.enableIfNew(storage.store()));
       simulatesByDefault =
           server.options().controllers().simulation().isPresent()
-              && StoreRetries.whileUnavailable(
-                  () -> ClusterDefault.SIMULATION.enableIfNew(storage.store()));
+              && StoreRetries.whileUnavailable(() -> hasSimulationDefault(storage.store()));
       components.nodeAuthorization().followCluster(storage.store());
     }
     ObjectStore store = startObjectStore(current.storageForObjects());
@@ -150,6 +150,14 @@ public final class ServerStorage implements AutoCloseable {
         storage.membership().isPresent()
             ? new CustomResourceGate(dispatcher, new ClusterFeatures(storage))
             : dispatcher;
+  }
+
+  /// A copy of another cluster does not get the default: a default StorageClass would bind its
+  /// pending claims, and its Pods would wait for the Secrets that a partial dump lacks.
+  private boolean hasSimulationDefault(Store store) throws StorageException {
+    return server.options().manifests().hasExportedNodes()
+        ? ClusterDefault.SIMULATION.isEnabled(store)
+        : ClusterDefault.SIMULATION.enableIfNew(store);
   }
 
   /// Whether the default controllers run on this store.

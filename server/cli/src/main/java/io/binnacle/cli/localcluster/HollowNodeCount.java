@@ -45,6 +45,10 @@ final class HollowNodeCount {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (System.nanoTime() - deadline < 0) {
       List<ObjectValue> nodes = client.get(NODES).object().objects("items");
+      // The Nodes of a dump take the place of the default node.
+      if (isDefault && nodes.stream().anyMatch(HollowNodeCount::isExported)) {
+        return true;
+      }
       List<ObjectValue> extra =
           nodes.stream().filter(node -> index(node) >= count && isRemovable(node)).toList();
       long present = nodes.stream().filter(node -> index(node) >= 0 && index(node) < count).count();
@@ -77,6 +81,10 @@ final class HollowNodeCount {
 
   private static boolean isHollow(ObjectValue node) {
     return node.hasTextAt("true", "metadata", "annotations", "binnacle.io/hollow");
+  }
+
+  private static boolean isExported(ObjectValue node) {
+    return node.hasTextAt("true", "metadata", "annotations", "binnacle.io/exported");
   }
 
   private static boolean isRemovable(ObjectValue node) {

@@ -59,7 +59,7 @@ public final class ServerSettings {
         extensions.authorizers(),
         AuthorizerSettings.file(configuration),
         extensions.admission(),
-        ExportedNodes.replaceDefaultNode(ControllerSettings.of(configuration, plugins), manifests),
+        ControllerSettings.of(configuration, plugins),
         FlowControlSettings.of(configuration),
         MaintenanceSettings.of(configuration),
         EncryptionSettings.of(configuration),

@@ -98,6 +98,18 @@ class ManifestsTest {
       assertThat(get(server, APPS + "deployments/web").integer("spec", "replicas")).contains(4L);
       assertThat(server.admin().get(SHOP).status()).isEqualTo(404);
     }
+    // Without the dump, the cluster gets neither the default node nor the defaults for tutorials.
+    try (ServerHere server = ServerHere.start(folder.resolve("data"))) {
+      var _ =
+          server
+              .admin()
+              .send("PATCH", APPS + "deployments/web", MERGE, "{\"spec\":{\"replicas\":5}}");
+      eventually(() -> get(server, PODS).objects("items").size() == 5);
+      assertThat(uids(get(server, "/api/v1/nodes").objects("items")))
+          .isEqualTo(uids(exported("Node")));
+      assertThat(server.admin().get("/apis/storage.k8s.io/v1/storageclasses/standard").status())
+          .isEqualTo(404);
+    }
   }
 
   @Test
