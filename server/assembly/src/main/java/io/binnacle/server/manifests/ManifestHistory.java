@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Records in the store which manifests the cluster has loaded, so that a restart, or another
 /// server with the same files, does not undo later changes. Each object has a key
@@ -43,7 +44,7 @@ final class ManifestHistory {
 
   /// Whether the object was loaded as it is written now.
   boolean isLoaded(ManifestObject object) {
-    return content(object).equals(entries.get(key(object)));
+    return Objects.equals(content(object), entries.get(key(object)));
   }
 
   /// Whether the object was never loaded, not even with other content.

@@ -34,7 +34,7 @@ class StartupManifestsTest {
   @TempDir Path folder;
 
   /// @param text what follows a valid document of four lines, its separator included
-  private record Mistake(String text, int line, String problem) {}
+  record Mistake(String text, int line, String problem) {}
 
   private static Stream<Mistake> mistakes() {
     return Stream.of(

@@ -27,7 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 
 /// Changes a user's kubeconfig under the lock file that kubectl, kind and other users of client-go
@@ -102,7 +102,8 @@ public final class KubeconfigEditor {
         throw new FileSystemException(file.toString(), null, "it is not a regular file");
       }
       // kubectl locks the name that it was given, which can be the link or the target.
-      SortedSet<Path> names = new TreeSet<>(List.of(path.target()));
+      // Sorted, so that two commands take the locks in the same order.
+      Set<Path> names = new TreeSet<>(List.of(path.target()));
       path.links().stream().filter(KubeconfigEditor::canLock).forEach(names::add);
       List<Path> locks = new ArrayList<>();
       try {
