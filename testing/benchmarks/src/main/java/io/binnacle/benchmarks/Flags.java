@@ -99,6 +99,17 @@ public final class Flags {
         .collect(Collectors.toUnmodifiableSet());
   }
 
+  /// The names after `--only`, or all `known` names without the flag.
+  public Set<String> only(String... known) {
+    Set<String> only = only();
+    for (String name : only) {
+      if (!List.of(known).contains(name)) {
+        throw new IllegalArgumentException("--only: unknown name " + name);
+      }
+    }
+    return only.isEmpty() ? Set.of(known) : only;
+  }
+
   /// The flags for the server's JVM.
   public List<String> jvmFlags() {
     return all("--server-flag");

@@ -12,6 +12,7 @@ import io.binnacle.benchmarks.load.DefinitionsBenchmark;
 import io.binnacle.benchmarks.load.FairnessBenchmark;
 import io.binnacle.benchmarks.load.LoadBenchmark;
 import io.binnacle.benchmarks.load.MemoryBenchmark;
+import io.binnacle.benchmarks.load.ScaleBenchmark;
 import io.binnacle.benchmarks.load.ScrapeBenchmark;
 import io.binnacle.benchmarks.load.StartBenchmark;
 import io.binnacle.benchmarks.restart.RestartBenchmark;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 /// Runs the benchmark that the first argument names:
 ///
 /// - `load`: how much processor time the server in `binnacle.jar` needs for a request
+/// - `scale`: how one server handles 5,000 nodes and 150,000 pods
 /// - `compare`: how fast the replicated store is, compared with etcd
 /// - `etcd`: how fast etcd's protocol is served, compared with etcd
 /// - `restart`: how long a server takes to start with a full store
@@ -40,7 +42,13 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) throws Exception {
-    if (arguments.length > 0 && arguments[0].equals("load")) {
+    // An interrupted benchmark must not leave its servers running.
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
+    if (arguments.length > 0 && arguments[0].equals("scale")) {
+      ScaleBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+    } else if (arguments.length > 0 && arguments[0].equals("load")) {
       LoadBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("compare")) {
       StoreComparison.main(Arrays.copyOfRange(arguments, 1, arguments.length));

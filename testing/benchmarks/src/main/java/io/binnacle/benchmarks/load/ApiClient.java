@@ -17,12 +17,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /// An HTTP/2 client with one TLS connection. Thread-safe.
 final class ApiClient implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String JSON = "application/json";
+  private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
 
   private final HttpClient http;
   private final String server;
@@ -47,6 +49,28 @@ final class ApiClient implements AutoCloseable {
   /// Sends a request and returns the response's body. An error response throws an exception.
   String send(String method, String path, String body) {
     return send(request(method, path, body));
+  }
+
+  /// Lists objects as the rows that kubectl prints, without the objects themselves.
+  ///
+  /// @param path has a query
+  String table(String path) {
+    return send(request(path + "&includeObject=None", TABLE).timeout(TIMEOUT).build());
+  }
+
+  String text(String path) {
+    return send(request(path, "text/plain").timeout(TIMEOUT).build());
+  }
+
+  /// Returns the lines of a response as they arrive, such as the events of a watch.
+  Stream<String> lines(String path) {
+    HttpResponse<Stream<String>> response =
+        await(request(path, JSON).build(), BodyHandlers.ofLines());
+    if (response.statusCode() != 200) {
+      response.body().close();
+      throw new IllegalStateException("GET " + path + ": " + response.statusCode());
+    }
+    return response.body();
   }
 
   private String send(HttpRequest request) {

@@ -10,11 +10,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,17 +26,18 @@ import java.util.stream.Stream;
 
 /// Runs the server as a child process with a data directory of its own, and measures its processor
 /// time and heap.
-final class ServerProcess implements AutoCloseable {
-  private static final long STOP_SECONDS = 15;
+final class ServerProcess implements ControlPlane {
+  private static final Duration START_LIMIT = Duration.ofMinutes(5);
+  private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
   private static final long TRAINING_MINUTES = 3;
   private static final long POLL_MILLIS = 200;
   private static final Pattern READY = Pattern.compile("binnacle is ready at (\\S+) .*");
 
-  private final List<String> command;
+  private final ProcessBuilder command;
   private final Path directory;
   private RunningServer running;
 
-  private ServerProcess(List<String> command, Path directory, RunningServer running) {
+  private ServerProcess(ProcessBuilder command, Path directory, RunningServer running) {
     this.command = command;
     this.directory = directory;
     this.running = running;
@@ -49,6 +54,24 @@ final class ServerProcess implements AutoCloseable {
   static ServerProcess start(
       Path jar, String store, List<String> jvmFlags, List<String> serverArguments)
       throws IOException {
+    return start(jar, store, jvmFlags, serverArguments, Map.of());
+  }
+
+  /// Starts the server as on its first start, but without the process that would create an AOT
+  /// cache during the measurement.
+  static ServerProcess startWithoutAotCache(
+      Path jar, String store, List<String> jvmFlags, List<String> serverArguments)
+      throws IOException {
+    return start(jar, store, jvmFlags, serverArguments, Map.of("XDG_CACHE_HOME", "/dev/null"));
+  }
+
+  private static ServerProcess start(
+      Path jar,
+      String store,
+      List<String> jvmFlags,
+      List<String> serverArguments,
+      Map<String, String> environment)
+      throws IOException {
     Path directory = Files.createTempDirectory("binnacle-load-");
     List<String> command = new ArrayList<>();
     command.add(tool("java"));
@@ -57,8 +80,12 @@ final class ServerProcess implements AutoCloseable {
     command.addAll(
         List.of("--secure-port", "0", "--data-dir", directory.resolve("data").toString()));
     command.addAll(serverArguments);
+    ProcessBuilder builder =
+        ServerEnvironment.withoutControllers(command)
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
+    builder.environment().putAll(environment);
     try {
-      return new ServerProcess(command, directory, launch(command));
+      return new ServerProcess(builder, directory, launch(builder, START_LIMIT));
     } catch (IOException e) {
       delete(directory);
       throw e;
@@ -94,27 +121,46 @@ final class ServerProcess implements AutoCloseable {
         .findFirst();
   }
 
-  private static RunningServer launch(List<String> command) throws IOException {
+  private static RunningServer launch(ProcessBuilder command, Duration limit) throws IOException {
     long began = System.nanoTime();
-    Process process =
-        ServerEnvironment.withoutControllers(command)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
-    for (String line = out.readLine(); line != null; line = out.readLine()) {
-      Matcher ready = READY.matcher(line);
-      if (ready.matches()) {
-        return new RunningServer(
-            process, ready.group(1), Duration.ofNanos(System.nanoTime() - began));
+    Process process = command.start();
+    CompletableFuture<Void> timeout =
+        CompletableFuture.runAsync(
+            process::destroyForcibly,
+            CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS));
+    try {
+      BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
+      for (String line = out.readLine(); line != null; line = out.readLine()) {
+        Matcher ready = READY.matcher(line);
+        if (ready.matches()) {
+          return new RunningServer(
+              process, ready.group(1), Duration.ofNanos(System.nanoTime() - began));
+        }
       }
+      throw new IOException("the server exited, or was not ready in " + limit.toSeconds() + " s");
+    } finally {
+      timeout.cancel(false);
     }
-    throw new IOException("the server ended before it was ready");
   }
 
   /// Stops the server if it runs, and starts it again with the same data, on another port.
   void restart() throws IOException {
     stop();
-    running = launch(command);
+    startAgain(START_LIMIT);
+  }
+
+  /// Starts the stopped server with the same data, on another port.
+  void startAgain(Duration limit) throws IOException {
+    running = launch(command, limit);
+  }
+
+  @Override
+  public ApiClient connect(ExecutorService threads) {
+    try {
+      return new ApiClient(AdminTlsContext.of(kubeconfig()), address(), threads);
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalStateException("cannot read " + kubeconfig(), e);
+    }
   }
 
   /// The server's URL.
@@ -131,13 +177,13 @@ final class ServerProcess implements AutoCloseable {
     return running.startTime();
   }
 
-  /// The processor time used since the start, in user and in kernel mode, in milliseconds.
-  double cpuMillis() {
+  @Override
+  public double cpuMillis() {
     return ProcessorTime.millis(running.process());
   }
 
-  /// The memory that the process has in use, in MiB, as Linux reports it.
-  double residentMebibytes() throws IOException {
+  @Override
+  public double residentMebibytes() throws IOException {
     return ProcessMemory.residentMebibytes(running.process());
   }
 
@@ -159,16 +205,23 @@ final class ServerProcess implements AutoCloseable {
   }
 
   void stop() {
+    stop(STOP_LIMIT);
+  }
+
+  /// Sends SIGTERM. Returns false if the server had to be killed after the limit.
+  boolean stop(Duration limit) {
     Process process = running.process();
     process.destroy();
     try {
-      if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-        process.destroyForcibly().waitFor();
+      if (process.waitFor(limit)) {
+        return true;
       }
+      process.destroyForcibly().waitFor();
     } catch (InterruptedException e) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
     }
+    return false;
   }
 
   static void delete(Path directory) throws IOException {
