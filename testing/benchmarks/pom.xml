@@ -10,42 +10,14 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>benchmarks</artifactId>
-  <description>Load on the built jar, and microbenchmarks of its parts</description>
-
-  <properties>
-    <jmh.version>1.37</jmh.version>
-  </properties>
+  <description>Load on the built jar, compared with upstream Kubernetes</description>
 
   <dependencies>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>assembly</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>backend-h2-single</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>backend-raft-mapdb</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>mvcc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>binnacle-test</artifactId>
-      <version>${project.version}</version>
-    </dependency>
+    <!-- For a constant, which the compiler inlines: the benchmarks need only the JDK to run. -->
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>launcher</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-      <version>${jmh.version}</version>
+      <scope>provided</scope>
     </dependency>
     <!-- For the order of the build alone: the load drives its jar. -->
     <dependency>
@@ -71,80 +43,14 @@
     <finalName>benchmarks</finalName>
     <plugins>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>org.openjdk.jmh</groupId>
-                  <artifactId>jmh-generator-annprocess</artifactId>
-                  <version>${jmh.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <filters>
-                <!-- The benchmark names the jar that it measures. -->
-                <filter>
-                  <artifact>io.binnacle:binnacle-test</artifact>
-                  <excludes>
-                    <exclude>io/binnacle/test/binnacle.jar</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/*.SF</exclude>
-                    <exclude>META-INF/*.DSA</exclude>
-                    <exclude>META-INF/*.RSA</exclude>
-                    <exclude>META-INF/*.EC</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/INDEX.LIST</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                    <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
-                  </excludes>
-                </filter>
-                <!-- Replaced by the class in backend-raft-mapdb. -->
-                <filter>
-                  <artifact>org.apache.ratis:ratis-common</artifact>
-                  <excludes>
-                    <exclude>org/apache/ratis/util/AwaitForSignal.class</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
-                  <addHeader>false</addHeader>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>io.binnacle.benchmarks.Main</mainClass>
-                  <manifestEntries>
-                    <Multi-Release>true</Multi-Release>
-                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                  </manifestEntries>
-                </transformer>
-              </transformers>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifest>
+              <mainClass>io.binnacle.benchmarks.Main</mainClass>
+            </manifest>
+          </archive>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>

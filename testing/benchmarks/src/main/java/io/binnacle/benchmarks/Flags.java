@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 /// The flags of a benchmark's command line, each with a value. Each flag can be read once; of a
 /// repeated one the last counts, unless all are asked for. Used by one thread.
 public final class Flags {
-  private static final int USAGE_ERROR = 2;
+  static final int USAGE_ERROR = 2;
 
   private final Map<String, List<String>> unread = new LinkedHashMap<>();
 
@@ -77,6 +78,17 @@ public final class Flags {
     return text(name).map(value -> Path.of(value).toAbsolutePath());
   }
 
+  /// Returns a directory that must contain these programs.
+  public Optional<Path> programs(String name, List<String> programs) {
+    Optional<Path> directory = path(name);
+    for (String program : programs) {
+      if (directory.isPresent() && !Files.isExecutable(directory.get().resolve(program))) {
+        throw new IllegalArgumentException(name + ": " + directory.get() + " has no " + program);
+      }
+    }
+    return directory;
+  }
+
   /// The server's jar: `--jar`, or the one that the build has made.
   public Path jar() {
     return path("--jar").orElse(Path.of("distribution", "target", "binnacle.jar").toAbsolutePath());
@@ -92,16 +104,12 @@ public final class Flags {
     return path("--directory").orElse(Path.of(System.getProperty("java.io.tmpdir")));
   }
 
-  /// The names after `--only`, separated by commas; empty without the flag.
-  public Set<String> only() {
-    return all("--only").stream()
-        .flatMap(names -> Stream.of(names.toLowerCase(Locale.ROOT).split(",", -1)))
-        .collect(Collectors.toUnmodifiableSet());
-  }
-
-  /// The names after `--only`, or all `known` names without the flag.
+  /// The comma-separated names after `--only`, or all `known` names without the flag.
   public Set<String> only(String... known) {
-    Set<String> only = only();
+    Set<String> only =
+        all("--only").stream()
+            .flatMap(names -> Stream.of(names.toLowerCase(Locale.ROOT).split(",", -1)))
+            .collect(Collectors.toUnmodifiableSet());
     for (String name : only) {
       if (!List.of(known).contains(name)) {
         throw new IllegalArgumentException("--only: unknown name " + name);

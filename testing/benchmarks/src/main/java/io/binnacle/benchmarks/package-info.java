@@ -1,4 +1,4 @@
-/// Microbenchmarks of the server's parts, and the command that runs all benchmarks.
+/// The command that runs the benchmarks.
 @NullMarked
 package io.binnacle.benchmarks;
 

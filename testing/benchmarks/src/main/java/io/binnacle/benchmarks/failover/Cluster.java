@@ -17,13 +17,13 @@ final class Cluster implements AutoCloseable {
   private static final long POLL_MILLIS = 20;
 
   private final Path folder;
-  private final ClusterNode.Program program;
+  private final Path jar;
   private final List<ClusterNode> nodes = new ArrayList<>();
 
   /// @param folder gets a directory for each node
-  Cluster(Path folder, ClusterNode.Program program) {
+  Cluster(Path folder, Path jar) {
     this.folder = folder;
-    this.program = program;
+    this.jar = jar;
   }
 
   void start() throws IOException, InterruptedException, GeneralSecurityException {
@@ -34,7 +34,7 @@ final class Cluster implements AutoCloseable {
   }
 
   private ClusterNode add(String name) throws IOException {
-    ClusterNode node = new ClusterNode(name, folder.resolve(name), program, freePort(), freePort());
+    ClusterNode node = new ClusterNode(name, folder.resolve(name), jar, freePort(), freePort());
     nodes.add(node);
     return node;
   }

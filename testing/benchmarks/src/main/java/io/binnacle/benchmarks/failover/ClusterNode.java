@@ -1,10 +1,7 @@
 package io.binnacle.benchmarks.failover;
 
-import io.binnacle.benchmarks.ProcessMemory;
-import io.binnacle.benchmarks.ServerEnvironment;
 import io.binnacle.benchmarks.load.AdminTlsContext;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,14 +12,12 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the built jar as a node of a cluster, and sends it requests as the administrator. One
@@ -37,7 +32,7 @@ final class ClusterNode implements AutoCloseable {
 
   private final String name;
   private final Path directory;
-  private final Program program;
+  private final Path jar;
   private final List<String> arguments;
   private @Nullable Process process;
   private int starts;
@@ -45,18 +40,15 @@ final class ClusterNode implements AutoCloseable {
 
   private record Connection(HttpClient http, String address) {}
 
-  /// What a node runs.
-  ///
-  /// @param heap the maximum heap, as `-Xmx` takes it
-  record Program(Path jar, String heap, boolean runsControllers) {}
-
-  ClusterNode(String name, Path directory, Program program, int port, int peerPort) {
+  ClusterNode(String name, Path directory, Path jar, int port, int peerPort) {
     this.name = name;
     this.directory = directory;
-    this.program = program;
+    this.jar = jar;
     this.arguments =
         List.of(
             "server",
+            "--controllers=-*",
+            "--scheduler=false",
             "--name",
             name,
             "--data-dir",
@@ -90,7 +82,7 @@ final class ClusterNode implements AutoCloseable {
   private List<String> command(List<String> subcommand) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx" + program.heap(), "-jar", program.jar().toString()));
+    command.addAll(List.of("-Xmx384m", "-jar", jar.toString()));
     command.addAll(subcommand);
     return command;
   }
@@ -104,12 +96,8 @@ final class ClusterNode implements AutoCloseable {
     Path out = directory.resolve("out-" + ++starts + ".txt");
     List<String> allArguments = new ArrayList<>(arguments);
     allArguments.addAll(List.of(extraArguments));
-    ProcessBuilder builder =
-        program.runsControllers()
-            ? new ProcessBuilder(command(allArguments))
-            : ServerEnvironment.withoutControllers(command(allArguments));
     Process started =
-        builder
+        new ProcessBuilder(command(allArguments))
             .redirectOutput(out.toFile())
             .redirectError(directory.resolve("log-" + starts + ".txt").toFile())
             .start();
@@ -180,27 +168,6 @@ final class ClusterNode implements AutoCloseable {
     }
   }
 
-  /// Sends a GET request, and returns the body of its response while that arrives.
-  InputStream open(String path) throws IOException, InterruptedException {
-    Connection server = connection();
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(server.address() + path))
-            .header("Accept", "application/json")
-            .build();
-    HttpResponse<InputStream> response =
-        server.http().send(request, HttpResponse.BodyHandlers.ofInputStream());
-    if (response.statusCode() != 200) {
-      response.body().close();
-      throw new IOException("GET " + path + " at " + name + ": " + response.statusCode());
-    }
-    return response.body();
-  }
-
-  /// The heap in use right after a full collection, in MiB.
-  double heapAfterCollection() throws IOException {
-    return ProcessMemory.heapAfterCollection(running());
-  }
-
   private Process running() throws IOException {
     if (process == null || !process.isAlive()) {
       throw new IOException(name + " has ended; see " + directory);
@@ -213,26 +180,6 @@ final class ClusterNode implements AutoCloseable {
     String pid = Long.toString(running().pid());
     if (new ProcessBuilder("kill", "-" + signal, pid).inheritIO().start().waitFor() != 0) {
       throw new IOException("cannot send SIG" + signal + " to " + name);
-    }
-  }
-
-  /// Sends SIGTERM, and waits for the end of the process.
-  void stop() throws IOException, InterruptedException {
-    Process stopped = running();
-    stopped.destroy();
-    if (stopped.waitFor() != 0) {
-      throw new IOException(name + " did not stop cleanly; see " + directory);
-    }
-  }
-
-  /// Kills the server, and deletes its data and its logs.
-  void destroy() throws IOException, InterruptedException {
-    kill();
-    awaitEnd();
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 

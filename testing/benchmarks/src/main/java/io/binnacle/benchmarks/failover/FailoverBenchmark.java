@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Kills or freezes the leader of a cluster of three nodes repeatedly, and measures how long it
 /// takes until a write through one of the survivors is acknowledged, and until writes through both
@@ -33,11 +34,13 @@ public final class FailoverBenchmark {
   public static void main(String... arguments) throws Exception {
     FailoverOptions options =
         Flags.parseOrExit(arguments, FailoverOptions::parse, FailoverOptions.USAGE);
+    run(options, System.out::println);
+  }
+
+  static void run(FailoverOptions options, Consumer<String> out) throws Exception {
     Path folder =
         Files.createTempDirectory(Files.createDirectories(options.directory()), "failover-");
-    ClusterNode.Program program =
-        new ClusterNode.Program(options.jar(), "384m", /* runsControllers= */ false);
-    try (Cluster cluster = new Cluster(folder, program);
+    try (Cluster cluster = new Cluster(folder, options.jar());
         ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster.start();
       boolean losesQuorum = options.fault() == Fault.QUORUM;
@@ -53,17 +56,18 @@ public final class FailoverBenchmark {
                 : loseLeader(cluster, options.fault(), round, clients);
         firstTimes.add(nanos.getFirst());
         lastTimes.add(nanos.getLast());
-        System.out.printf(
-            Locale.ROOT,
-            "round %d: %s %d ms, %s %d ms%n",
-            round,
-            first,
-            nanos.getFirst() / 1_000_000,
-            last,
-            nanos.getLast() / 1_000_000);
+        out.accept(
+            String.format(
+                Locale.ROOT,
+                "round %d: %s %d ms, %s %d ms",
+                round,
+                first,
+                nanos.getFirst() / 1_000_000,
+                last,
+                nanos.getLast() / 1_000_000));
       }
-      System.out.println(summary(first, firstTimes));
-      System.out.println(summary(last, lastTimes));
+      out.accept(summary(first, firstTimes));
+      out.accept(summary(last, lastTimes));
     }
   }
 

@@ -1,5 +1,4 @@
-/// Measures a cluster that loses its leader: how long it accepts no writes, and how much data it
-/// holds meanwhile.
+/// Measures how long a cluster that loses its leader or its quorum accepts no writes.
 @NullMarked
 package io.binnacle.benchmarks.failover;
 

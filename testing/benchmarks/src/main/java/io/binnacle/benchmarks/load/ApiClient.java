@@ -111,6 +111,15 @@ final class ApiClient implements AutoCloseable {
     return response.body();
   }
 
+  void mergePatch(String path, String patch) {
+    exchange(
+        "PATCH",
+        path,
+        "application/merge-patch+json",
+        patch.getBytes(StandardCharsets.UTF_8),
+        JSON);
+  }
+
   /// Reads a response until it contains the given text, and abandons the rest.
   void drainUntil(String path, String accept, String text) {
     HttpRequest request = request(path, accept).GET().build();
@@ -154,11 +163,6 @@ final class ApiClient implements AutoCloseable {
     return drain(path, request(path, accept));
   }
 
-  /// Reads a response to a request of another user and discards it.
-  long drainAs(String user, String path) {
-    return drain(path, request(path, JSON).header("Impersonate-User", user));
-  }
-
   /// Reads a compressed response in JSON and discards it.
   ///
   /// @return the number of bytes received, before decompression
@@ -187,21 +191,6 @@ final class ApiClient implements AutoCloseable {
   /// Sends a request, discards the response's body, and returns its status code.
   int status(String method, String path, String body) {
     return await(request(method, path, body), BodyHandlers.discarding()).statusCode();
-  }
-
-  /// Sends a request of another user, discards the response's body, and returns its status code.
-  int statusAs(String user, String method, String path, String body) {
-    return await(as(user, request(method, path, body)), BodyHandlers.discarding()).statusCode();
-  }
-
-  /// Sends a request of another user and returns the response's body. An error response throws an
-  /// exception.
-  String sendAs(String user, String method, String path, String body) {
-    return send(as(user, request(method, path, body)));
-  }
-
-  private static HttpRequest as(String user, HttpRequest request) {
-    return HttpRequest.newBuilder(request, (_, _) -> true).header("Impersonate-User", user).build();
   }
 
   /// Begins a watch.

@@ -1,6 +1,6 @@
 package io.binnacle.benchmarks.load;
 
-import io.binnacle.benchmarks.load.CostTable.Aim;
+import io.binnacle.benchmarks.load.ComparisonTable.Column;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -13,10 +13,10 @@ final class ApplyLoad {
   private static final int INTS_PER_CACHE_LINE = 16;
 
   private final ClosedLoop loop;
-  private final CostTable costs;
+  private final Column costs;
   private final List<ApiClient> clients;
 
-  ApplyLoad(ClosedLoop loop, CostTable costs, List<ApiClient> clients) {
+  ApplyLoad(ClosedLoop loop, Column costs, List<ApiClient> clients) {
     this.loop = loop;
     this.costs = costs;
     this.clients = clients;
@@ -24,14 +24,12 @@ final class ApplyLoad {
 
   void measureAll() throws InterruptedException {
     int[] versions = new int[clients.size() * INTS_PER_CACHE_LINE];
-    costs.add(
-        "server-side apply of a Deployment, changed, 16 clients",
-        Aim.WRITE,
+    costs.addCost(
+        "Server-side apply of a changed Deployment",
         loop.runClients(
             clients.size(), client -> apply(client, ++versions[client * INTS_PER_CACHE_LINE])));
-    costs.add(
-        "server-side apply of a Deployment, unchanged, 16 clients",
-        Aim.WRITE,
+    costs.addCost(
+        "Server-side apply of an unchanged Deployment",
         loop.runClients(
             clients.size(), client -> apply(client, versions[client * INTS_PER_CACHE_LINE])));
   }

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -9,17 +10,13 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs clients that each send their next request when the previous one is answered, and measures
-/// the server's processor time per request in several slices of time.
+/// the server's CPU time per request in several slices of time.
 final class ClosedLoop {
   private final DoubleSupplier cpuMillis;
   private final Timing timing;
   private final Runnable pause;
 
-  /// @param cpuMillis the processor time that the server has used so far
-  ClosedLoop(DoubleSupplier cpuMillis, Timing timing) {
-    this(cpuMillis, timing, () -> {});
-  }
-
+  /// @param cpuMillis the CPU time that the server has used so far
   /// @param pause runs after the warm-up and after each slice, while no client does. What the
   ///   server does meanwhile, such as collecting garbage, counts for that slice
   ClosedLoop(DoubleSupplier cpuMillis, Timing timing, Runnable pause) {
@@ -33,7 +30,14 @@ final class ClosedLoop {
   /// @param warmUpSeconds how long it runs before it is measured
   /// @param sliceSeconds the duration of each slice of time, which gives one sample
   /// @param slices the number of slices
-  record Timing(int warmUpSeconds, int sliceSeconds, int slices) {}
+  record Timing(int warmUpSeconds, int sliceSeconds, int slices) {
+    static Timing of(Flags flags) {
+      return new Timing(
+          flags.positive("--warm-up", 12),
+          flags.positive("--slice", 2),
+          flags.positive("--slices", 5));
+    }
+  }
 
   /// One operation of the client with the given number.
   interface Work {
@@ -47,9 +51,7 @@ final class ClosedLoop {
   }
 
   Samples runClients(int clients, Work work) throws InterruptedException {
-    if (timing.warmUpSeconds() > 0) {
-      runFor(timing.warmUpSeconds(), clients, work);
-    }
+    runFor(timing.warmUpSeconds(), clients, work);
     return measure(timing.slices(), () -> runFor(timing.sliceSeconds(), clients, work));
   }
 
@@ -57,20 +59,15 @@ final class ClosedLoop {
   Samples measure(int times, Slice slice) throws InterruptedException {
     pause.run();
     List<Double> samples = new ArrayList<>();
-    long allOperations = 0;
-    long allNanos = 0;
     for (int i = 0; i < times; i++) {
       double cpu = cpuMillis.getAsDouble();
-      long began = System.nanoTime();
       long operations = slice.run();
-      allNanos += System.nanoTime() - began;
-      allOperations += operations;
       pause.run();
       samples.add((cpuMillis.getAsDouble() - cpu) / operations);
     }
     // So that the last sample of a server that takes turns with this one ends as the others did.
     pause.run();
-    return new Samples(samples, allOperations / (allNanos / 1e9));
+    return new Samples(samples);
   }
 
   /// Returns the number of operations, of which each client does at least one.

@@ -1,12 +1,16 @@
 package io.binnacle.benchmarks.load;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 
 /// The running processes of Binnacle or of upstream Kubernetes.
 interface ControlPlane extends AutoCloseable {
   /// Returns an administrator's client with a connection of its own.
   ApiClient connect(ExecutorService threads);
+
+  /// The duration from the start of the first process until the API was ready.
+  Duration startTime();
 
   /// The user and system CPU time of all processes since they started, in milliseconds.
   double cpuMillis();

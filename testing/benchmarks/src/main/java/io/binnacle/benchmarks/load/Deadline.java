@@ -33,6 +33,10 @@ record Deadline(long startNanos, Duration limit) {
   /// Polls a condition, and returns whether it held in time. A failed request counts as false,
   /// because an overloaded server may recover.
   boolean await(BooleanSupplier condition) throws InterruptedException {
+    return await(POLL, condition);
+  }
+
+  boolean await(Duration interval, BooleanSupplier condition) throws InterruptedException {
     while (true) {
       try {
         if (condition.getAsBoolean()) {
@@ -44,7 +48,7 @@ record Deadline(long startNanos, Duration limit) {
       if (hasPassed()) {
         return false;
       }
-      Thread.sleep(POLL);
+      Thread.sleep(interval);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.binnacle.benchmarks.load;
 
-import io.binnacle.benchmarks.load.CostTable.Aim;
+import io.binnacle.benchmarks.load.ComparisonTable.Column;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -25,10 +25,10 @@ final class LeaseLoad {
   private static final int INTS_PER_CACHE_LINE = 16;
 
   private final ClosedLoop loop;
-  private final CostTable costs;
+  private final Column costs;
   private final List<ApiClient> clients;
 
-  LeaseLoad(ClosedLoop loop, CostTable costs, List<ApiClient> clients) {
+  LeaseLoad(ClosedLoop loop, Column costs, List<ApiClient> clients) {
     this.loop = loop;
     this.costs = costs;
     this.clients = clients;
@@ -38,9 +38,8 @@ final class LeaseLoad {
     Lease[] leases = IntStream.range(0, NODES).mapToObj(this::createLease).toArray(Lease[]::new);
     int[] renewals = new int[clients.size() * INTS_PER_CACHE_LINE];
     int leasesPerClient = NODES / clients.size();
-    costs.add(
-        "renewal of the lease of one of 500 nodes, protobuf, 16 clients",
-        Aim.WRITE,
+    costs.addCost(
+        "Renew a node's Lease, protobuf",
         loop.runClients(
             clients.size(),
             client -> {

@@ -1,6 +1,6 @@
 package io.binnacle.benchmarks.load;
 
-import io.binnacle.benchmarks.load.CostTable.Aim;
+import io.binnacle.benchmarks.load.ComparisonTable.Column;
 
 /// Measures lists of all pods in formats other than plain JSON, and streaming lists.
 final class ListLoad {
@@ -12,10 +12,10 @@ final class ListLoad {
 
   private final LoadOptions options;
   private final ClosedLoop loop;
-  private final CostTable costs;
+  private final Column costs;
   private final ApiClient client;
 
-  ListLoad(LoadOptions options, ClosedLoop loop, CostTable costs, ApiClient client) {
+  ListLoad(LoadOptions options, ClosedLoop loop, Column costs, ApiClient client) {
     this.options = options;
     this.loop = loop;
     this.costs = costs;
@@ -33,9 +33,8 @@ final class ListLoad {
   private void list(String part, String format, String path, String accept)
       throws InterruptedException {
     if (options.includes(part)) {
-      costs.add(
-          "LIST of %,d pods, %s".formatted(options.pods(), format),
-          Aim.READ,
+      costs.addCost(
+          Numbers.format("List %,d pods, %s", options.pods(), format),
           loop.runClients(1, _ -> client.drain(path, accept)));
     }
   }
@@ -47,9 +46,8 @@ final class ListLoad {
           path
               + "?watch=true&sendInitialEvents=true&allowWatchBookmarks=true"
               + "&resourceVersionMatch=NotOlderThan";
-      costs.add(
-          "streaming list of %,d pods, %s".formatted(options.pods(), format),
-          Aim.READ,
+      costs.addCost(
+          Numbers.format("Streaming list of %,d pods, %s", options.pods(), format),
           loop.runClients(1, _ -> client.drainUntil(watch, accept, "k8s.io/initial-events-end")));
     }
   }

@@ -10,39 +10,37 @@ import java.util.Set;
 ///
 /// @param jar the server's jar
 /// @param store the server's store
+/// @param upstream the directory of etcd and kube-apiserver; empty to measure only Binnacle
+/// @param only the rows to measure, by the names in `USAGE`
 /// @param pods how many pods are created
-/// @param watchers the number of watches, each of which watches all pods
-/// @param connections how many connections the watchers share
-/// @param warmUpSeconds how long an operation runs before it is measured
-/// @param sliceSeconds the duration of each slice of time in which an operation is measured
-/// @param slices the number of slices for an operation, of which the median is reported
-/// @param updatesPerSecond the number of pods that are updated per second while there are watchers
-/// @param only the parts of the benchmark to run, by the names in `USAGE`; empty for all
+/// @param timing how long each row is measured
+/// @param watches the load of `fan-out`
 /// @param jvmFlags flags for the server's JVM
-/// @param kubeApiServer the program that starts kube-apiserver, if that is measured too
 record LoadOptions(
     Path jar,
     String store,
-    int pods,
-    int watchers,
-    int connections,
-    int warmUpSeconds,
-    int sliceSeconds,
-    int slices,
-    int updatesPerSecond,
+    Optional<Path> upstream,
     Set<String> only,
-    List<String> jvmFlags,
-    Optional<Path> kubeApiServer) {
+    int pods,
+    ClosedLoop.Timing timing,
+    Watches watches,
+    List<String> jvmFlags) {
 
   static final String USAGE =
       """
-      load [--jar FILE] [--store NAME] [--pods N] [--watchers N] [--connections N]
-           [--warm-up SECONDS] [--slice SECONDS] [--slices N] [--updates N]
+      load [--upstream DIR] [--jar FILE] [--store NAME] [--pods N]
            [--only get,list,list-gzip,list-label,list-protobuf,list-table,list-metadata,
-                   stream,stream-protobuf,fan-out,heap,config-map,update,apply,lease,
-                   binding,first-seconds]
-           [--server-flag JVM-FLAG]... [--kube-apiserver PROGRAM]
+                   stream,stream-protobuf,fan-out,config-map,update,apply,lease]
+           [--warm-up SECONDS] [--slice SECONDS] [--slices N]
+           [--watchers N] [--connections N] [--updates N] [--server-flag JVM-FLAG]...
       """;
+
+  /// @param watchers the number of watches, each of which watches all pods
+  /// @param connections how many connections the watchers share
+  /// @param updatesPerSecond the number of pods that are updated per second
+  record Watches(int watchers, int connections, int updatesPerSecond) {
+    static final Watches DEFAULT = new Watches(1_000, 10, 10);
+  }
 
   LoadOptions {
     only = Set.copyOf(only);
@@ -56,23 +54,32 @@ record LoadOptions(
             new LoadOptions(
                 flags.jar(),
                 flags.store(),
+                flags.programs("--upstream", List.of("etcd", "kube-apiserver")),
+                flags.only(
+                    "get",
+                    "list",
+                    "list-gzip",
+                    "list-label",
+                    "list-protobuf",
+                    "list-table",
+                    "list-metadata",
+                    "stream",
+                    "stream-protobuf",
+                    "fan-out",
+                    "config-map",
+                    "update",
+                    "apply",
+                    "lease"),
                 flags.positive("--pods", 5_000),
-                flags.positive("--watchers", 1_000),
-                flags.positive("--connections", 10),
-                flags.positive("--warm-up", 12),
-                flags.positive("--slice", 2),
-                flags.positive("--slices", 5),
-                flags.positive("--updates", 10),
-                flags.only(),
-                flags.jvmFlags(),
-                flags.path("--kube-apiserver")));
+                ClosedLoop.Timing.of(flags),
+                new Watches(
+                    flags.positive("--watchers", Watches.DEFAULT.watchers()),
+                    flags.positive("--connections", Watches.DEFAULT.connections()),
+                    flags.positive("--updates", Watches.DEFAULT.updatesPerSecond())),
+                flags.jvmFlags()));
   }
 
-  ClosedLoop.Timing timing() {
-    return new ClosedLoop.Timing(warmUpSeconds, sliceSeconds, slices);
-  }
-
-  boolean includes(String part) {
-    return only.isEmpty() || only.contains(part);
+  boolean includes(String row) {
+    return only.contains(row);
   }
 }

@@ -5,7 +5,7 @@ import java.util.function.ToIntFunction;
 /// Manifests of pods that look like a Deployment's, with labels, probes, resources, volumes and
 /// many environment variables. No scheduler or controller acts on them, so that only the load
 /// itself changes them.
-public final class PodManifests {
+final class PodManifests {
   /// The size of a stored pod in the measurements of kube-apiserver: 37 MB for 5,000 pods.
   private static final int STORED_BYTES = 7_400;
 
@@ -23,7 +23,7 @@ public final class PodManifests {
   /// Returns manifests of pods that have the intended size once the server has added its fields.
   ///
   /// @param storedSize creates a pod from its manifest and returns its stored size in bytes
-  public static PodManifests withStoredSize(ToIntFunction<String> storedSize) {
+  static PodManifests withStoredSize(ToIntFunction<String> storedSize) {
     int few = 4;
     int many = 24;
     int small = storedSize.applyAsInt(new PodManifests(few).manifest(1));
@@ -42,7 +42,7 @@ public final class PodManifests {
   }
 
   /// Returns the manifest of the pod with this number.
-  public String manifest(int number) {
+  String manifest(int number) {
     String name = name(number);
     StringBuilder environment = new StringBuilder();
     for (int i = 0; i < variables; i++) {

@@ -1,15 +1,17 @@
 package io.binnacle.benchmarks.load;
 
-import io.binnacle.benchmarks.load.CostTable.Aim;
-import java.util.ArrayList;
+import static io.binnacle.benchmarks.load.Numbers.format;
+
+import io.binnacle.benchmarks.load.ComparisonTable.Column;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.DoubleSupplier;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// Sends one server the requests of `load`, and measures the processor time of each sort.
+/// Sends one server the requests of `load`, and measures the CPU time of each type.
 final class RequestLoad implements AutoCloseable {
   private static final String PODS = "/api/v1/namespaces/default/pods";
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
@@ -20,59 +22,50 @@ final class RequestLoad implements AutoCloseable {
   private static final int INTS_PER_CACHE_LINE = 16;
 
   private final LoadOptions options;
-  private final DoubleSupplier cpuMillis;
-  private final Supplier<ApiClient> connector;
+  private final ControlPlane server;
+  private final ExecutorService threads;
   private final ClosedLoop loop;
   private final List<ApiClient> clients;
-  private final CostTable costs = new CostTable();
+  private final Column costs;
   private final AtomicInteger configMaps = new AtomicInteger();
 
-  /// @param cpuMillis the processor time that the server has used so far
-  /// @param connector makes a client with a connection of its own
   /// @param pause runs between the slices of a measurement
   RequestLoad(
       LoadOptions options,
-      DoubleSupplier cpuMillis,
-      Supplier<ApiClient> connector,
+      ControlPlane server,
+      ExecutorService threads,
+      Column costs,
       Runnable pause) {
     this.options = options;
-    this.cpuMillis = cpuMillis;
-    this.connector = connector;
-    this.loop = new ClosedLoop(cpuMillis, options.timing(), pause);
+    this.server = server;
+    this.threads = threads;
+    this.costs = costs;
+    this.loop = new ClosedLoop(server::cpuMillis, options.timing(), pause);
     this.clients = connect(CLIENTS);
   }
 
   private List<ApiClient> connect(int count) {
-    return IntStream.range(0, count).mapToObj(_ -> connector.get()).toList();
+    return IntStream.range(0, count).mapToObj(_ -> server.connect(threads)).toList();
   }
 
-  List<ApiClient> clients() {
-    return clients;
-  }
-
-  /// @param whileWatched runs while the pods and their watchers exist
-  CostTable measureAll(Runnable whileWatched) throws InterruptedException {
+  void measureAll() throws InterruptedException {
     createPods();
     if (options.includes("get")) {
       measureGets();
     }
     measureLists();
     new ListLoad(options, loop, costs, clients.getFirst()).measureAll(PODS);
-    if (options.includes("fan-out") || options.includes("heap")) {
-      List<ApiClient> connections = connect(options.connections());
+    if (options.includes("fan-out")) {
+      List<ApiClient> connections = connect(options.watches().connections());
       try {
         measureWatches(connections);
-        whileWatched.run();
       } finally {
         // The measurements that follow are without watchers.
         connections.forEach(ApiClient::close);
       }
     }
     if (options.includes("config-map")) {
-      costs.add(
-          "ConfigMap create, 16 clients",
-          Aim.WRITE,
-          loop.runClients(CLIENTS, this::createConfigMap));
+      costs.addCost("Create a ConfigMap", loop.runClients(CLIENTS, this::createConfigMap));
     }
     if (options.includes("update")) {
       updatePods();
@@ -83,28 +76,44 @@ final class RequestLoad implements AutoCloseable {
     if (options.includes("lease")) {
       new LeaseLoad(loop, costs, clients).measureRenewals();
     }
-    return costs;
   }
 
   private void createPods() throws InterruptedException {
     PodManifests manifests =
         PodManifests.withStoredSize(pod -> storedSize(clients.getFirst(), pod));
     AtomicInteger next = new AtomicInteger();
-    int warmUpPods = options.pods() / 2;
-    createPodsUpTo(warmUpPods, next, manifests);
-    costs.add(
-        "pod create, 16 clients, from cold",
-        Aim.WRITE,
-        loop.measure(
-            1,
-            () -> {
-              createPodsUpTo(options.pods(), next, manifests);
-              return (long) options.pods() - warmUpPods;
-            }));
+    List<Callable<Integer>> creators =
+        clients.stream()
+            .<Callable<Integer>>map(client -> () -> createPods(client, next, manifests))
+            .toList();
+    costs.addCost(
+        format("Create a pod, the first %,d after startup", options.pods()),
+        loop.measure(1, () -> total(creators)));
+  }
+
+  /// Returns how many pods this client has created.
+  private int createPods(ApiClient client, AtomicInteger next, PodManifests manifests) {
+    int created = 0;
+    for (int i = next.getAndIncrement(); i < options.pods(); i = next.getAndIncrement()) {
+      client.send("POST", PODS, manifests.manifest(i));
+      created++;
+    }
+    return created;
+  }
+
+  private long total(List<Callable<Integer>> tasks) throws InterruptedException {
+    long total = 0;
+    for (Future<Integer> task : threads.invokeAll(tasks)) {
+      if (task.state() == Future.State.FAILED) {
+        throw new IllegalStateException(task.exceptionNow());
+      }
+      total += task.resultNow();
+    }
+    return total;
   }
 
   /// Creates a pod, deletes it, and returns its stored size in bytes.
-  static int storedSize(ApiClient client, String pod) {
+  private static int storedSize(ApiClient client, String pod) {
     int size = client.send("POST", PODS, pod).length();
     client.send("DELETE", PODS + "/" + nameOf(pod) + "?gracePeriodSeconds=0", "");
     return size;
@@ -116,33 +125,10 @@ final class RequestLoad implements AutoCloseable {
     return pod.substring(start, pod.indexOf('"', start));
   }
 
-  private void createPodsUpTo(int upTo, AtomicInteger next, PodManifests manifests)
-      throws InterruptedException {
-    List<Thread> threads = new ArrayList<>();
-    for (ApiClient client : clients) {
-      threads.add(
-          Thread.ofPlatform()
-              .start(
-                  () -> {
-                    int number = next.getAndIncrement();
-                    while (number < upTo) {
-                      client.send("POST", PODS, manifests.manifest(number));
-                      number = next.getAndIncrement();
-                    }
-                  }));
-    }
-    for (Thread thread : threads) {
-      thread.join();
-    }
-    // Every client has taken one number too many.
-    next.set(upTo);
-  }
-
   private void measureGets() throws InterruptedException {
     int[] requests = new int[CLIENTS * INTS_PER_CACHE_LINE];
-    costs.add(
-        "GET of a pod, consistent, 16 clients",
-        Aim.READ,
+    costs.addCost(
+        "Get a pod, consistent read",
         loop.runClients(
             CLIENTS,
             client -> {
@@ -155,26 +141,19 @@ final class RequestLoad implements AutoCloseable {
 
   private void measureLists() throws InterruptedException {
     ApiClient client = clients.getFirst();
-    long[] bytes = new long[1];
     if (options.includes("list")) {
-      Samples samples = loop.runClients(1, _ -> bytes[0] = client.drain(PODS));
-      costs.add(listTitle("plain", bytes[0]), Aim.READ, samples);
+      Samples samples = loop.runClients(1, _ -> client.drain(PODS));
+      costs.addCost(format("List %,d pods, JSON", options.pods()), samples);
     }
     if (options.includes("list-gzip")) {
-      Samples samples = loop.runClients(1, _ -> bytes[0] = client.drainCompressed(PODS));
-      costs.add(listTitle("gzip", bytes[0]), Aim.READ, samples);
+      Samples samples = loop.runClients(1, _ -> client.drainCompressed(PODS));
+      costs.addCost(format("List %,d pods, JSON with gzip", options.pods()), samples);
     }
     if (options.includes("list-label")) {
-      costs.add(
-          "LIST of the 1 % with a label",
-          Aim.READ,
+      costs.addCost(
+          "List 1% of the pods by label",
           loop.runClients(4, i -> clients.get(i).drain(PODS + "?" + PodManifests.rareSelector())));
     }
-  }
-
-  private String listTitle(String encoding, long bytes) {
-    return "LIST of %,d pods, JSON, %s, %s MB"
-        .formatted(options.pods(), encoding, Report.number(bytes / 1e6));
   }
 
   private void measureWatches(List<ApiClient> connections) throws InterruptedException {
@@ -183,18 +162,15 @@ final class RequestLoad implements AutoCloseable {
         WatchLoad.begin(
             connections,
             PODS + "?watch=true&resourceVersion=" + revision(list),
-            options.watchers());
+            options.watches().watchers());
     // Warms up, for half as long as other operations.
     updateWatchedPods(
-        watchers, Math.max(1, options.warmUpSeconds() * options.updatesPerSecond() / 2));
-    if (options.includes("fan-out")) {
-      int changes = options.sliceSeconds() * options.updatesPerSecond();
-      costs.add(
-          "event sent to one of %,d watchers, with its share of the update"
-              .formatted(options.watchers()),
-          Aim.READ,
-          loop.measure(options.slices(), () -> updateWatchedPods(watchers, changes)));
-    }
+        watchers,
+        Math.max(1, options.timing().warmUpSeconds() * options.watches().updatesPerSecond() / 2));
+    int changes = options.timing().sliceSeconds() * options.watches().updatesPerSecond();
+    costs.addCost(
+        format("Send an event to one of %,d watchers", options.watches().watchers()),
+        loop.measure(options.timing().slices(), () -> updateWatchedPods(watchers, changes)));
   }
 
   static String revision(String list) {
@@ -209,7 +185,7 @@ final class RequestLoad implements AutoCloseable {
   private long updateWatchedPods(WatchLoad watchers, int changes) throws InterruptedException {
     ApiClient client = clients.getFirst();
     long before = watchers.deliveredEvents();
-    long period = TimeUnit.SECONDS.toNanos(1) / options.updatesPerSecond();
+    long period = TimeUnit.SECONDS.toNanos(1) / options.watches().updatesPerSecond();
     long due = System.nanoTime();
     for (int i = 0; i < changes; i++) {
       String path = PODS + "/" + PodManifests.name(i % options.pods());
@@ -222,16 +198,11 @@ final class RequestLoad implements AutoCloseable {
     return watchers.deliveredEvents() - before;
   }
 
-  /// Returns what a ConfigMap costs, without a row for it.
-  Samples createConfigMaps(ClosedLoop.Timing timing) throws InterruptedException {
-    return new ClosedLoop(cpuMillis, timing).runClients(CLIENTS, this::createConfigMap);
-  }
-
   private void createConfigMap(int client) {
     clients.get(client).send("POST", CONFIG_MAPS, configMap(configMaps.getAndIncrement()));
   }
 
-  static String configMap(int number) {
+  private static String configMap(int number) {
     return """
     {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d","labels":\
     {"app":"web"}},"data":{"a.properties":"one=1\\ntwo=2","mode":"fast"}}\
@@ -244,9 +215,8 @@ final class RequestLoad implements AutoCloseable {
         IntStream.range(0, CLIENTS)
             .mapToObj(i -> clients.get(i).send("GET", PODS + "/" + PodManifests.name(i), ""))
             .toArray(String[]::new);
-    costs.add(
-        "pod update, 16 clients",
-        Aim.WRITE,
+    costs.addCost(
+        "Update a pod",
         loop.runClients(
             CLIENTS,
             client ->

@@ -1,17 +1,26 @@
 package io.binnacle.benchmarks.load;
 
+import static io.binnacle.benchmarks.load.Numbers.number;
+
 import java.util.List;
 
-/// Repeated measurements of one operation.
+/// One or more measurements of the same thing.
 ///
-/// @param cpuMillis processor time of the server per operation, ascending
-/// @param perSecond operations per second over all measurements
-record Samples(List<Double> cpuMillis, double perSecond) {
+/// @param values ascending
+record Samples(List<Double> values) {
   Samples {
-    cpuMillis = cpuMillis.stream().sorted().toList();
+    values = values.stream().sorted().toList();
   }
 
   double median() {
-    return cpuMillis.get(cpuMillis.size() / 2);
+    return values.get(values.size() / 2);
+  }
+
+  /// Returns the median and, if there are several values, their range.
+  String text() {
+    return values.size() == 1
+        ? number(median())
+        : "%s (%s to %s)"
+            .formatted(number(median()), number(values.getFirst()), number(values.getLast()));
   }
 }

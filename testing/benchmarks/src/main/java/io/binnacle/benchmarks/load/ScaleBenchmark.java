@@ -1,13 +1,13 @@
 package io.binnacle.benchmarks.load;
 
-import static io.binnacle.benchmarks.load.Report.number;
+import static io.binnacle.benchmarks.load.Numbers.format;
+import static io.binnacle.benchmarks.load.Numbers.number;
 
 import io.binnacle.benchmarks.Flags;
 import io.binnacle.benchmarks.load.Workload.Placement;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -46,8 +46,7 @@ public final class ScaleBenchmark {
 
   /// Returns false if a phase failed. A phase that reaches its time limit has not failed.
   static boolean run(ScaleOptions options, Consumer<String> out) throws Exception {
-    List<String> arguments =
-        List.of("--nodes=" + options.nodes(), "--controllers=*", "--scheduler=true");
+    List<String> arguments = List.of("--nodes=" + options.nodes());
     Deadline deadline = Deadline.after(options.limit());
     try (ExecutorService threads = Executors.newCachedThreadPool();
         ServerProcess server =
@@ -174,11 +173,10 @@ public final class ScaleBenchmark {
     Deadline starting = Deadline.after(options.limit());
     server.startAgain(options.limit());
     row("restart", "Start to ready", format("%.1f s", starting.elapsedSeconds()));
-    // Needs the ServiceAccount, Deployment and ReplicaSet controllers, the scheduler and a node.
+    // Needs the Deployment and ReplicaSet controllers, the scheduler and a node.
     Workload probe = new Workload("restarted", 1, 1, 1, Placement.HOLLOW_NODES);
     try (ApiClient client = server.connect(threads)) {
       WorkloadDriver driver = new WorkloadDriver(server, client, threads, probe);
-      driver.createNamespaces(starting.remaining());
       boolean isReady = driver.rollOut(starting.remaining()).isComplete();
       row(
           "restart",
@@ -207,10 +205,6 @@ public final class ScaleBenchmark {
 
   private static String mebibytes(double value) {
     return number(value) + " MiB";
-  }
-
-  private static String format(String format, Object... values) {
-    return String.format(Locale.ROOT, format, values);
   }
 
   private void row(String phase, String measurement, String result) {

@@ -2,8 +2,6 @@ package io.binnacle.benchmarks.load;
 
 import static java.util.function.Predicate.not;
 
-import io.binnacle.benchmarks.ProcessMemory;
-import io.binnacle.benchmarks.ServerEnvironment;
 import io.binnacle.launcher.ServerJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -27,6 +25,10 @@ import java.util.stream.Stream;
 /// Runs the server as a child process with a data directory of its own, and measures its processor
 /// time and heap.
 final class ServerProcess implements ControlPlane {
+  /// The arguments for a server that does only what kube-apiserver and etcd do.
+  static final List<String> API_SERVER_ONLY =
+      List.of("--controllers=-*", "--scheduler=false", "--nodes=0");
+
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
   private static final long TRAINING_MINUTES = 3;
@@ -45,11 +47,8 @@ final class ServerProcess implements ControlPlane {
 
   private record RunningServer(Process process, String address, Duration startTime) {}
 
-  /// Starts the server and waits for its ready line. Its log goes to this process's error stream.
-  static ServerProcess start(Path jar, String store, List<String> jvmFlags) throws IOException {
-    return start(jar, store, jvmFlags, List.of());
-  }
-
+  /// Starts `dev` and waits for its ready line. Its log goes to this process's error stream.
+  ///
   /// @param serverArguments additional arguments of the server
   static ServerProcess start(
       Path jar, String store, List<String> jvmFlags, List<String> serverArguments)
@@ -81,8 +80,7 @@ final class ServerProcess implements ControlPlane {
         List.of("--secure-port", "0", "--data-dir", directory.resolve("data").toString()));
     command.addAll(serverArguments);
     ProcessBuilder builder =
-        ServerEnvironment.withoutControllers(command)
-            .redirectError(ProcessBuilder.Redirect.INHERIT);
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().putAll(environment);
     try {
       return new ServerProcess(builder, directory, launch(builder, START_LIMIT));
@@ -96,7 +94,7 @@ final class ServerProcess implements ControlPlane {
   /// process that makes it would run beside the measurement.
   static void awaitAotCache(Path jar, List<String> jvmFlags)
       throws IOException, InterruptedException {
-    try (ServerProcess first = start(jar, "memory", jvmFlags)) {
+    try (ServerProcess first = start(jar, "memory", jvmFlags, API_SERVER_ONLY)) {
       Optional<Path> cache =
           first
               .option("-D" + ServerJvm.CACHE_PROPERTY + "=")
@@ -106,11 +104,10 @@ final class ServerProcess implements ControlPlane {
       while (cache.filter(Files::notExists).isPresent() && System.nanoTime() - end < 0) {
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
+      if (first.option("-XX:AOTCache=").isEmpty() && cache.filter(Files::exists).isEmpty()) {
+        System.err.println("# Binnacle runs without an AOT cache");
+      }
     }
-  }
-
-  boolean usesAotCache() {
-    return option("-XX:AOTCache=").isPresent();
   }
 
   /// Returns the value of an option that the server's JVM has.
@@ -143,12 +140,6 @@ final class ServerProcess implements ControlPlane {
     }
   }
 
-  /// Stops the server if it runs, and starts it again with the same data, on another port.
-  void restart() throws IOException {
-    stop();
-    startAgain(START_LIMIT);
-  }
-
   /// Starts the stopped server with the same data, on another port.
   void startAgain(Duration limit) throws IOException {
     running = launch(command, limit);
@@ -157,23 +148,18 @@ final class ServerProcess implements ControlPlane {
   @Override
   public ApiClient connect(ExecutorService threads) {
     try {
-      return new ApiClient(AdminTlsContext.of(kubeconfig()), address(), threads);
+      return new ApiClient(AdminTlsContext.of(kubeconfig()), running.address(), threads);
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException("cannot read " + kubeconfig(), e);
     }
   }
 
-  /// The server's URL.
-  String address() {
-    return running.address();
-  }
-
-  Path kubeconfig() {
+  private Path kubeconfig() {
     return directory.resolve("data").resolve("admin.kubeconfig");
   }
 
-  /// The duration from the start of the process to the ready line.
-  Duration startTime() {
+  @Override
+  public Duration startTime() {
     return running.startTime();
   }
 
@@ -200,12 +186,8 @@ final class ServerProcess implements ControlPlane {
 
   @Override
   public void close() throws IOException {
-    stop();
-    delete(directory);
-  }
-
-  void stop() {
     stop(STOP_LIMIT);
+    delete(directory);
   }
 
   /// Sends SIGTERM. Returns false if the server had to be killed after the limit.

@@ -2,10 +2,10 @@ package io.binnacle.benchmarks.load;
 
 /// Deployments, each with a headless Service, that are assigned to namespaces round-robin.
 ///
-/// @param name the prefix of the names of the namespaces, Deployments and Services
+/// @param name the prefix of the names of the Deployments and Services
 /// @param pods the number of pods in all
 /// @param podsPerDeployment the replicas of each Deployment; the last one has the remainder
-/// @param namespaces the number of namespaces
+/// @param namespaces the number of namespaces; all workloads share them
 /// @param placement where the pods run
 record Workload(String name, int pods, int podsPerDeployment, int namespaces, Placement placement) {
   static final String CONTAINERS =
@@ -33,7 +33,7 @@ record Workload(String name, int pods, int podsPerDeployment, int namespaces, Pl
 
   /// Returns the namespace of the Deployment, or of any other object, with this number.
   String namespace(int number) {
-    return name + "-" + number % namespaces;
+    return "load-" + number % namespaces;
   }
 
   String namespacePath(int number) {

@@ -1,5 +1,5 @@
-/// Puts load on the built jar, which runs as a child process, and measures the processor time that
-/// each operation costs it.
+/// Puts load on Binnacle and on upstream Kubernetes, which run as child processes, and measures
+/// their CPU time, latency and memory.
 @NullMarked
 package io.binnacle.benchmarks.load;
 

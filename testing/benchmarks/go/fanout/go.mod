@@ -1,3 +1,0 @@
-module binnacle.io/benchmarks/fanout
-
-go 1.26

@@ -1,0 +1,97 @@
+package io.binnacle.benchmarks.load;
+
+import io.binnacle.benchmarks.Flags;
+import io.binnacle.benchmarks.load.Workload.Placement;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The options of `compare`.
+///
+/// @param jar the server's jar
+/// @param store the server's store
+/// @param upstream the directory of upstream's programs; empty to measure only Binnacle
+/// @param only the parts to run; `anti-affinity` and `delete` also run `pods`
+/// @param starts how often each control plane is started for `start`
+/// @param timing how long each row of `requests` is measured
+/// @param nodes the number of static nodes
+/// @param pods the number of pods for `pods`; `anti-affinity` adds a third as many
+/// @param limit the time limit of `pods`, `anti-affinity` and `delete`, each
+/// @param jvmFlags flags for the server's JVM
+record CompareOptions(
+    Path jar,
+    String store,
+    Optional<Path> upstream,
+    Set<String> only,
+    int starts,
+    ClosedLoop.Timing timing,
+    int nodes,
+    int pods,
+    Duration limit,
+    List<String> jvmFlags) {
+
+  static final String USAGE =
+      """
+      compare [--upstream DIR] [--jar FILE] [--store NAME]
+              [--only start,requests,pods,anti-affinity,delete] [--starts N]
+              [--warm-up SECONDS] [--slice SECONDS] [--slices N]
+              [--nodes N] [--pods N] [--limit SECONDS] [--server-flag JVM-FLAG]...
+      """;
+
+  private static final int PODS_PER_DEPLOYMENT = 30;
+  private static final int PODS_PER_NAMESPACE = 3_000;
+  private static final int LISTED_PODS = 1_000;
+
+  CompareOptions {
+    only = Set.copyOf(only);
+    jvmFlags = List.copyOf(jvmFlags);
+  }
+
+  static CompareOptions parse(String... arguments) {
+    return Flags.parse(
+        arguments,
+        flags ->
+            new CompareOptions(
+                flags.jar(),
+                flags.store(),
+                flags.programs("--upstream", UpstreamCluster.PROGRAMS),
+                flags.only("start", "requests", "pods", "anti-affinity", "delete"),
+                flags.positive("--starts", 3),
+                ClosedLoop.Timing.of(flags),
+                flags.positive("--nodes", 1_000),
+                flags.positive("--pods", 9_000),
+                Duration.ofSeconds(flags.positive("--limit", 240)),
+                flags.jvmFlags()));
+  }
+
+  Workload workload() {
+    return new Workload("load", pods, PODS_PER_DEPLOYMENT, namespaces(), Placement.STATIC_NODES);
+  }
+
+  Workload antiAffinityWorkload() {
+    return new Workload(
+        "apart",
+        Math.ceilDiv(pods, 3),
+        Math.min(PODS_PER_DEPLOYMENT, nodes),
+        namespaces(),
+        Placement.STATIC_NODES_APART);
+  }
+
+  private int namespaces() {
+    return Math.ceilDiv(pods, PODS_PER_NAMESPACE);
+  }
+
+  LoadOptions requests() {
+    return new LoadOptions(
+        jar,
+        store,
+        upstream,
+        Set.of("get", "list", "config-map"),
+        Math.min(LISTED_PODS, pods),
+        timing,
+        LoadOptions.Watches.DEFAULT,
+        jvmFlags);
+  }
+}

@@ -1,0 +1,46 @@
+package io.binnacle.benchmarks.load;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Measures the memory of another process.
+final class ProcessMemory {
+  private static final Pattern USED =
+      Pattern.compile("(?:heap|Heap).*?used (\\d+)K", Pattern.DOTALL);
+
+  private ProcessMemory() {}
+
+  /// Returns the memory that a process has in use, in MiB, as Linux reports it.
+  static double residentMebibytes(Process process) throws IOException {
+    Path status = Path.of("/proc", Long.toString(process.pid()), "status");
+    try (Stream<String> lines = Files.lines(status)) {
+      String line = lines.filter(found -> found.startsWith("VmRSS:")).findFirst().orElseThrow();
+      return Long.parseLong(line.replaceAll("[^0-9]", "")) / 1024.0;
+    }
+  }
+
+  /// Returns the heap that a JVM has in use right after a full collection, in MiB.
+  static double heapAfterCollection(Process process) throws IOException {
+    jcmd(process, "GC.run");
+    String info = jcmd(process, "GC.heap_info");
+    Matcher used = USED.matcher(info);
+    if (!used.find()) {
+      throw new IOException("jcmd reports no heap usage: " + info);
+    }
+    return Long.parseLong(used.group(1)) / 1024.0;
+  }
+
+  private static String jcmd(Process process, String command) throws IOException {
+    String program = Path.of(System.getProperty("java.home", ""), "bin", "jcmd").toString();
+    Process jcmd =
+        new ProcessBuilder(program, Long.toString(process.pid()), command)
+            .redirectErrorStream(true)
+            .start();
+    return new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+}

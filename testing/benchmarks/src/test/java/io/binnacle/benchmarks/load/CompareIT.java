@@ -1,0 +1,33 @@
+package io.binnacle.benchmarks.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Runs every part of `compare` on a small cluster, without upstream, which takes long to build.
+@Tag(Tier.LONG)
+@Tag(Suite.BENCHMARKS)
+class CompareIT {
+
+  @Test
+  void everyPartFinishesAndReportsNumbers() throws Exception {
+    CompareOptions small =
+        CompareOptions.parse(
+            ("--starts 1 --warm-up 1 --slice 1 --slices 1 --nodes 10 --pods 60 --jar "
+                    + System.getProperty("binnacle.jar"))
+                .split(" ", -1));
+    List<String> table = new ArrayList<>();
+
+    boolean succeeded = CompareBenchmark.run(small, table::add);
+
+    assertThat(table.stream().skip(2))
+        .hasSize(13)
+        .allMatch(row -> row.matches("\\| [^|]+ \\|  \\| [0-9.,]+ \\|  \\|"));
+    assertThat(succeeded).isTrue();
+  }
+}
