@@ -1,8 +1,8 @@
 package io.binnacle.controllers.scheduler;
 
-import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -31,11 +31,13 @@ import java.util.stream.Collectors;
 /// may be schedulable after them. Not thread-safe.
 ///
 /// @param readsWholePods whether [Profile#readsWholePods] is true for any profile
+/// @param exposesPods whether [Profile#exposesPods] is true for any profile
 /// @param binding the pods whose binding to a node is being written, by their uids
 /// @param wakeUps receives the keys of pods, each of which wakes a worker
 record ClusterUpdates(
     Map<String, Profile> profiles,
     boolean readsWholePods,
+    boolean exposesPods,
     Cluster cluster,
     SchedulingQueue queue,
     Map<String, QueuedPod> binding,
@@ -79,7 +81,8 @@ record ClusterUpdates(
       applyWaiting(PodInfo.of(current.get()));
     } else {
       boolean wasAssigned = change.before().filter(pod -> !Pods.node(pod).isEmpty()).isPresent();
-      applyAssigned(PodInfo.of(current.get()), wasAssigned);
+      PodInfo pod = PodInfo.of(current.get());
+      applyAssigned(exposesPods ? pod : pod.summary(), wasAssigned);
     }
   }
 

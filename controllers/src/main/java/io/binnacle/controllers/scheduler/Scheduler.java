@@ -74,8 +74,10 @@ final class Scheduler {
     this.queue = new SchedulingQueue(backoff);
     this.search = new NodeSearch(cluster, random);
     boolean readsWholePods = profiles.values().stream().anyMatch(Profile::readsWholePods);
+    boolean exposesPods = profiles.values().stream().anyMatch(Profile::exposesPods);
     this.updates =
-        new ClusterUpdates(this.profiles, readsWholePods, cluster, queue, binding, wakeUps, clock);
+        new ClusterUpdates(
+            this.profiles, readsWholePods, exposesPods, cluster, queue, binding, wakeUps, clock);
   }
 
   /// Queues a change. Never blocks.

@@ -24,13 +24,11 @@ public final class Cluster {
   /// The number of nodes that have an image, by the names of the images.
   private final Map<String, Integer> nodesByImage = new HashMap<>();
 
-  /// The pods with affinity or anti-affinity to others, by their uids.
-  private final Map<String, PodInfo> podsWithAffinity = new LinkedHashMap<>();
-
   /// The number of pod volumes that use a PersistentVolumeClaim.
   private final Map<ObjectKey, Integer> usesByClaim = new HashMap<>();
 
   private final PodCounts counts = new PodCounts();
+  private final AssignedTerms affinityTerms = new AssignedTerms();
   private final Nominations nominations = new Nominations();
 
   public Optional<NodeInfo> node(String name) {
@@ -67,8 +65,7 @@ public final class Cluster {
 
   private void countImages(Node node, int change) {
     for (String image : node.images().keySet()) {
-      nodesByImage.merge(
-          image, change, (count, more) -> count + more == 0 ? null : Integer.valueOf(count + more));
+      Counters.add(nodesByImage, image, change);
     }
   }
 
@@ -83,13 +80,16 @@ public final class Cluster {
 
   /// Adds a pod that is assigned to a node, or replaces it.
   public void put(PodInfo pod) {
-    removePod(pod.uid());
-    podsByUid.put(pod.uid(), pod);
-    counts.add(pod);
-    countClaims(pod, 1);
-    if (!pod.affinity().isNone()) {
-      podsWithAffinity.put(pod.uid(), pod);
+    PodInfo before = podsByUid.put(pod.uid(), pod);
+    // Added before the old version is removed, so that unchanged terms stay in their index.
+    affinityTerms.count(pod, 1);
+    if (before == null) {
+      counts.add(pod);
+    } else {
+      counts.replace(before, pod);
+      removeFromNode(before);
     }
+    countClaims(pod, 1);
     podsByNode.computeIfAbsent(pod.node(), _ -> new LinkedHashMap<>()).put(pod.uid(), pod);
     nodes.get(pod.node()).ifPresent(info -> nodes.put(info.with(pod)));
   }
@@ -98,23 +98,26 @@ public final class Cluster {
   public void removePod(String uid) {
     PodInfo before = podsByUid.remove(uid);
     if (before != null) {
-      podsWithAffinity.remove(uid);
       counts.remove(before);
-      countClaims(before, -1);
-      podsByNode.computeIfPresent(
-          before.node(),
-          (_, pods) -> {
-            pods.remove(uid);
-            return pods.isEmpty() ? null : pods;
-          });
-      nodes.get(before.node()).ifPresent(info -> nodes.put(info.without(before)));
+      removeFromNode(before);
     }
+  }
+
+  private void removeFromNode(PodInfo pod) {
+    affinityTerms.count(pod, -1);
+    countClaims(pod, -1);
+    podsByNode.computeIfPresent(
+        pod.node(),
+        (_, pods) -> {
+          pods.remove(pod.uid());
+          return pods.isEmpty() ? null : pods;
+        });
+    nodes.get(pod.node()).ifPresent(info -> nodes.put(info.without(pod)));
   }
 
   private void countClaims(PodInfo pod, int change) {
     for (ObjectKey claim : PodClaims.of(pod.object())) {
-      usesByClaim.merge(
-          claim, change, (count, more) -> count + more == 0 ? null : Integer.valueOf(count + more));
+      Counters.add(usesByClaim, claim, change);
     }
   }
 
@@ -123,16 +126,16 @@ public final class Cluster {
     return usesByClaim.getOrDefault(claim, 0);
   }
 
-  /// Returns the pods with affinity or anti-affinity to others.
-  public Collection<PodInfo> podsWithAffinity() {
-    return podsWithAffinity.values();
+  /// Returns the affinity and anti-affinity terms of the assigned pods.
+  public AssignedTerms affinityTerms() {
+    return affinityTerms;
   }
 
   /// Returns how many pods all selectors select, by the names of the nodes that have any.
   ///
   /// @param includesTerminating whether pods that are being deleted count
   public Map<String, Integer> podsByNode(List<PodSelector> selectors, boolean includesTerminating) {
-    return counts.byNode(selectors, includesTerminating, podsByUid.values());
+    return counts.byNode(selectors, includesTerminating);
   }
 
   public Nominations nominations() {

@@ -29,10 +29,6 @@ public record PodAffinity(
             AffinityTerm.preferred(pod, ANTI_AFFINITY));
   }
 
-  public boolean isNone() {
-    return required.isEmpty() && requiredAnti.isEmpty() && !hasPreferences();
-  }
-
   public boolean hasPreferences() {
     return !preferred.isEmpty() || !preferredAnti.isEmpty();
   }

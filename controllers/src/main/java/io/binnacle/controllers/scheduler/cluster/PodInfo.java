@@ -103,6 +103,23 @@ public record PodInfo(
         affinity);
   }
 
+  /// Returns an assigned pod with only what the built-in plugins read of pods other than the one
+  /// that is being scheduled.
+  public PodInfo summary() {
+    return new PodInfo(
+        PodSummary.of(object),
+        key,
+        uid,
+        labels,
+        priority,
+        node,
+        requests,
+        nonZeroRequests.equals(requests) ? requests : nonZeroRequests,
+        ports,
+        List.of(),
+        affinity);
+  }
+
   /// Returns the pod with another nominated node.
   ///
   /// @param nodeName empty for none

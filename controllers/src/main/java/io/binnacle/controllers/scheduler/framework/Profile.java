@@ -35,6 +35,12 @@ public record Profile(
     return !extenders.isEmpty() || filters.stream().anyMatch(SchedulingPlugin::readsWholePods);
   }
 
+  /// Whether a plugin or extender gets the objects of assigned pods, which the scheduler must then
+  /// keep whole.
+  public boolean exposesPods() {
+    return !extenders.isEmpty() || plugins().anyMatch(SchedulingPlugin::exposesPods);
+  }
+
   /// Returns the plugins that filter or score nodes, some of them twice.
   public Stream<SchedulingPlugin> plugins() {
     return Stream.concat(filters.stream(), scores.stream().map(WeightedPlugin::plugin));

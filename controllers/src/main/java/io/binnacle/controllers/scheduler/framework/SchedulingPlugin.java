@@ -51,6 +51,11 @@ public interface SchedulingPlugin {
     return false;
   }
 
+  /// Whether the plugin may read more of assigned pods than [PodInfo#summary] has.
+  default boolean exposesPods() {
+    return false;
+  }
+
   /// Returns the resources that the scheduler must watch only because of this plugin.
   default List<GroupVersionResource> watchedResources() {
     return List.of();

@@ -112,6 +112,11 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin, AtomicBoolean
   }
 
   @Override
+  public boolean exposesPods() {
+    return true;
+  }
+
+  @Override
   public List<GroupVersionResource> watchedResources() {
     return plugin instanceof FilterPlugin filters ? filters.watchedResources() : List.of();
   }

@@ -3,13 +3,9 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.scheduler.cluster.AffinityTerm;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
-import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.controllers.scheduler.cluster.PodSelector;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -25,19 +21,11 @@ final class AffinityScores implements NodeScorer {
     this.cluster = cluster;
   }
 
-  /// Adds the weight of a term of the waiting pod for each pod that the term selects.
-  void add(AffinityTerm term, List<PodSelector> selectors, int weight) {
-    cluster
-        .podsByNode(selectors, /* includesTerminating= */ true)
-        .forEach((node, count) -> add(node, term.topologyKey(), (long) weight * count));
-  }
-
-  /// Adds the weight of a term of another pod if the term selects the waiting pod.
-  void addIfMatching(
-      AffinityTerm term, PodInfo other, PodInfo pod, ObjectValue namespaceLabels, int weight) {
-    if (weight != 0 && term.matches(pod, namespaceLabels)) {
-      add(other.node(), term.topologyKey(), weight);
-    }
+  /// Adds a weight to the domains of a term, once for each pod in them.
+  ///
+  /// @param byNode the number of pods by the names of their nodes
+  void add(AffinityTerm term, Map<String, Integer> byNode, int weight) {
+    byNode.forEach((node, count) -> add(node, term.topologyKey(), (long) weight * count));
   }
 
   private void add(String node, String key, long weight) {

@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.cluster.AffinityTerm;
+import io.binnacle.controllers.scheduler.cluster.AssignedTerms;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -54,7 +55,7 @@ public record InterPodAffinity(
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<AffinityTerm> required = pod.affinity().required();
     List<AffinityTerm> anti = pod.affinity().requiredAnti();
-    if (required.isEmpty() && anti.isEmpty() && cluster.podsWithAffinity().isEmpty()) {
+    if (required.isEmpty() && anti.isEmpty() && cluster.affinityTerms().isEmpty()) {
       return PreFilterResult.skip();
     }
     ObjectValue labels = namespaceLabels(pod);
@@ -94,11 +95,9 @@ public record InterPodAffinity(
   private static Map<Domain, Integer> existingAntiAffinityCounts(
       PodInfo pod, ObjectValue namespaceLabels, Cluster cluster) {
     Map<Domain, Integer> existing = new HashMap<>();
-    for (PodInfo other : cluster.podsWithAffinity()) {
-      for (AffinityTerm term : other.affinity().requiredAnti()) {
-        if (term.matches(pod, namespaceLabels)) {
-          TopologyCounts.add(Map.of(other.node(), 1), term.topologyKey(), cluster, existing);
-        }
+    for (AssignedTerms.Match match : cluster.affinityTerms().selecting(pod, namespaceLabels)) {
+      if (match.kind() == AssignedTerms.Kind.REQUIRED_ANTI) {
+        TopologyCounts.add(match.byNode(), match.term().topologyKey(), cluster, existing);
       }
     }
     return existing;
@@ -107,29 +106,34 @@ public record InterPodAffinity(
   @Override
   public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
     if (!pod.affinity().hasPreferences()
-        && (ignoresExistingPods || cluster.podsWithAffinity().isEmpty())) {
+        && (ignoresExistingPods || cluster.affinityTerms().isEmpty())) {
       return Optional.empty();
     }
     AffinityScores scores = new AffinityScores(cluster);
     for (AffinityTerm term : pod.affinity().preferred()) {
-      scores.add(term, List.of(term.podSelector(namespaces)), term.weight());
+      scores.add(term, selectedByNode(term, cluster), term.weight());
     }
     for (AffinityTerm term : pod.affinity().preferredAnti()) {
-      scores.add(term, List.of(term.podSelector(namespaces)), -term.weight());
+      scores.add(term, selectedByNode(term, cluster), -term.weight());
     }
-    ObjectValue labels = namespaceLabels(pod);
-    for (PodInfo other : cluster.podsWithAffinity()) {
-      for (AffinityTerm term : other.affinity().required()) {
-        scores.addIfMatching(term, other, pod, labels, requirementWeight);
-      }
-      for (AffinityTerm term : other.affinity().preferred()) {
-        scores.addIfMatching(term, other, pod, labels, term.weight());
-      }
-      for (AffinityTerm term : other.affinity().preferredAnti()) {
-        scores.addIfMatching(term, other, pod, labels, -term.weight());
+    for (AssignedTerms.Match match : cluster.affinityTerms().selecting(pod, namespaceLabels(pod))) {
+      int weight =
+          switch (match.kind()) {
+            case REQUIRED -> requirementWeight;
+            case REQUIRED_ANTI -> 0;
+            case PREFERRED -> match.term().weight();
+            case PREFERRED_ANTI -> -match.term().weight();
+          };
+      if (weight != 0) {
+        scores.add(match.term(), match.byNode(), weight);
       }
     }
     return scores.isEmpty() ? Optional.empty() : Optional.of(scores);
+  }
+
+  private Map<String, Integer> selectedByNode(AffinityTerm term, Cluster cluster) {
+    return cluster.podsByNode(
+        List.of(term.podSelector(namespaces)), /* includesTerminating= */ true);
   }
 
   @Override
