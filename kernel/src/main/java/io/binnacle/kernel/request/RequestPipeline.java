@@ -73,6 +73,7 @@ public final class RequestPipeline {
   private final RequestInterceptor interceptor;
   private final RequestTracer tracer;
   private final ServerTime time;
+  private final SlowRequestLog slowRequests = new SlowRequestLog();
 
   /// The handlers for requests from the network. The server's own requests do not reach them, so
   /// that it can start even if the servers of aggregated APIs fail.
@@ -212,7 +213,7 @@ public final class RequestPipeline {
             trace,
             () -> tracer.report(() -> TracedRequest.of(request, status, auditId), trace));
     if (!handlers.equals(NetworkHandlers.NONE) && response instanceof Response.Content) {
-      SlowRequestLog.logIfSlow(raw, response.status(), auditId, trace);
+      slowRequests.logIfSlow(raw, response.status(), auditId, trace);
     }
     // Responses of other servers must not be cached either, even if their headers allow it.
     boolean hasCacheControl =

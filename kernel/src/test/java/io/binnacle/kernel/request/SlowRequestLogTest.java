@@ -5,9 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.kernel.trace.RequestTrace.Step;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class SlowRequestLogTest {
+  @Test
+  void anOverloadGetsTenLinesInTenSecondsAndTheNextLineCountsTheRest() {
+    SlowRequestLog log = new SlowRequestLog();
+    long period = Duration.ofSeconds(10).toNanos();
+
+    assertThat(LongStream.range(0, 1000).flatMap(time -> log.takeLine(time).stream()))
+        .hasSize(10)
+        .containsOnly(0L);
+    assertThat(log.takeLine(period)).hasValue(990);
+    assertThat(log.takeLine(period)).hasValue(0);
+  }
+
   @Test
   void stepsThatTookTimeAreNamedWithTheirOwnMilliseconds() {
     List<Step> steps =
