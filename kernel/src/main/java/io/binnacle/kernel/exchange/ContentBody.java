@@ -1,10 +1,13 @@
 package io.binnacle.kernel.exchange;
 
+import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The complete body of a response. It may be encoded while it is written, so that a long list is
 /// never in memory as a whole. Immutable and thread-safe: it can be written several times.
@@ -30,7 +33,14 @@ public interface ContentBody {
   ///
   /// @param chunks the body, in pieces that may be shared with other responses and must not be
   ///   modified
-  record Chunks(List<byte[]> chunks) implements ContentBody {
+  /// @param object the object whose JSON the body is, if it is at hand, so that a client in this
+  ///   process need not parse the body
+  record Chunks(List<byte[]> chunks, Optional<Supplier<ObjectValue>> object)
+      implements ContentBody {
+    public Chunks(List<byte[]> chunks) {
+      this(chunks, Optional.empty());
+    }
+
     @Override
     public long length() {
       long sum = 0;

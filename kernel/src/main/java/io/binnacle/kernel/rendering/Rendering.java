@@ -21,6 +21,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Writes responses with objects in the negotiated format. Stored JSON is sent unchanged where the
@@ -59,7 +60,10 @@ public final class Rendering {
   private Response encodeStored(
       RequestTarget target, ObjectView view, OutputFormat format, int code, ObjectVersion version) {
     if (format.isPlainJson() && view.isWholeObject()) {
-      return json(code, List.of(version.json(NOTHING, NEWLINE)));
+      return json(
+          code,
+          new ContentBody.Chunks(
+              List.of(version.json(NOTHING, NEWLINE)), Optional.of(version::value)));
     }
     if (format.encoding() == Encoding.PROTOBUF
         && format.shape() == OutputFormat.Shape.OBJECT
@@ -147,7 +151,7 @@ public final class Rendering {
   /// An object, a list or a Table as JSON or YAML.
   Response.Content value(OutputFormat format, int code, Value value) {
     if (format.isCompactJson()) {
-      return json(code, List.of(JsonWriter.write(value), NEWLINE));
+      return json(code, new ContentBody.Chunks(List.of(JsonWriter.write(value), NEWLINE)));
     }
     byte[] body =
         switch (format.encoding()) {
@@ -159,13 +163,8 @@ public final class Rendering {
         .withAuditObject(jsonForAudit(() -> JsonWriter.write(value)));
   }
 
-  private static Response.Content json(int code, List<byte[]> chunks) {
-    return new Response.Content(
-        code,
-        Encoding.JSON.mediaType(),
-        List.of(),
-        new ContentBody.Chunks(chunks),
-        AuditObject.BODY);
+  private static Response.Content json(int code, ContentBody body) {
+    return new Response.Content(code, Encoding.JSON.mediaType(), List.of(), body, AuditObject.BODY);
   }
 
   private static AuditObject jsonForAudit(Supplier<byte[]> json) {

@@ -2,6 +2,7 @@ package io.binnacle.controllermanager.client;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.ProxiedBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.ErrorKind;
@@ -41,6 +42,9 @@ final class ResponseDecoder {
   }
 
   private static ObjectValue decodeOwn(Response.Content response) throws ApiFailure {
+    if (response.body() instanceof ContentBody.Chunks(var _, var object) && object.isPresent()) {
+      return object.get().get();
+    }
     byte[] body = response.body().toArray();
     if (response.status() / 100 != 2) {
       throw failure(statusOf(response.status(), body));

@@ -142,7 +142,7 @@ final class ResponseWriter {
       throws IOException {
     response.setContentLengthLong(content.body().length());
     OutputStream out = response.getOutputStream();
-    if (content.body() instanceof ContentBody.Chunks(List<byte[]> chunks)
+    if (content.body() instanceof ContentBody.Chunks(List<byte[]> chunks, var _)
         && chunks.size() == 1
         && out instanceof HttpOutput output) {
       output.sendContent(ByteBuffer.wrap(chunks.getFirst()));
