@@ -13,9 +13,12 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +53,13 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
 
   /// Signalled after each change while somebody waits.
   private final Condition changed = lock.newCondition();
+
+  /// The indexes and subscriptions that have not received the existing objects yet.
+  private final Queue<Newcomer> newcomers = new ConcurrentLinkedQueue<>();
+
+  /// Held while newcomers are admitted. Fair, so that the threads that one pass has served can all
+  /// bring their next newcomers for the following pass.
+  private final ReentrantLock admission = new ReentrantLock(/* fair= */ true);
 
   private int waiters;
   private volatile long newestRevision;
@@ -79,6 +90,12 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     }
   }
 
+  /// An index or a subscription.
+  ///
+  /// @param receive gets each existing object
+  /// @param join lets it get the changes that follow
+  private record Newcomer(Consumer<ObjectHandle> receive, Runnable join) {}
+
   /// The objects by the values that a function returns for them.
   private static final class ValueIndex implements Index {
     private final Function<ObjectValue, ? extends Collection<String>> values;
@@ -95,7 +112,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     private Set<String> valuesOf(ObjectValue object) {
       try {
         return Set.copyOf(values.apply(object));
-      } catch (RuntimeException defect) {
+      } catch (RuntimeException | LinkageError | AssertionError defect) {
         LOG.atLevel(hasFailed.getAndSet(true) ? Level.DEBUG : Level.ERROR)
             .setCause(defect)
             .log("a controller's index function failed; an object is missing from the index");
@@ -242,16 +259,49 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
   /// @return ends the subscription
   Runnable subscribe(ChangeTrigger.Keys trigger, ReconcileQueue queue) {
     Subscription subscription = new Subscription(trigger, queue);
+    admit(
+        new Newcomer(
+            object -> subscription.notify(Optional.empty(), Optional.of(object.value())),
+            () -> subscriptions.add(subscription)));
+    return () -> subscriptions.remove(subscription);
+  }
+
+  /// Passes the existing objects to a newcomer. A large cluster's objects must be parsed for that,
+  /// and dozens of controllers start at once, so one pass serves all newcomers that wait.
+  private void admit(Newcomer newcomer) {
+    if (lock.isHeldByCurrentThread()) {
+      // A trigger creates an index. The holder of `admission` may be waiting for this thread.
+      admitTogether(List.of(newcomer));
+      return;
+    }
+    newcomers.add(newcomer);
+    admission.lock();
+    try {
+      if (newcomers.contains(newcomer)) {
+        admitWaiting();
+      }
+    } finally {
+      newcomers.remove(newcomer); // If the pass has failed, the others try again without this one.
+      admission.unlock();
+    }
+  }
+
+  private void admitWaiting() {
     lock.lock();
     try {
-      objects
-          .values()
-          .forEach(object -> subscription.notify(Optional.empty(), Optional.of(object.value())));
-      subscriptions.add(subscription);
+      List<Newcomer> waiting = List.copyOf(newcomers);
+      admitTogether(waiting);
+      newcomers.removeAll(waiting);
     } finally {
       lock.unlock();
     }
-    return () -> subscriptions.remove(subscription);
+  }
+
+  private void admitTogether(List<Newcomer> admitted) {
+    for (ObjectHandle object : objects.values()) {
+      admitted.forEach(newcomer -> newcomer.receive().accept(object));
+    }
+    admitted.forEach(newcomer -> newcomer.join().run());
   }
 
   /// Waits until the informer has received a revision of an object that was written.
@@ -342,18 +392,14 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
 
   @Override
   public Index index(Function<ObjectValue, ? extends Collection<String>> values) {
-    lock.lock();
-    try {
-      return indexes.computeIfAbsent(
-          values,
-          _ -> {
-            ValueIndex index = new ValueIndex(values);
-            objects.forEach((key, object) -> index.replace(key, null, object));
-            return index;
-          });
-    } finally {
-      lock.unlock();
+    if (!indexes.containsKey(values)) {
+      ValueIndex index = new ValueIndex(values);
+      admit(
+          new Newcomer(
+              object -> index.replace(object.key(), null, object),
+              () -> indexes.putIfAbsent(values, index)));
     }
+    return Objects.requireNonNull(indexes.get(values));
   }
 
   @Override

@@ -8,10 +8,14 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.Polling;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -47,6 +51,45 @@ class SharedInformerTest {
           return List.of();
         },
         new NoQueue());
+  }
+
+  @Test
+  void indexesThatWaitTogetherAreBuiltInOnePass() throws Exception {
+    report("a", 1, "red");
+    report("b", 2, "blue");
+    Semaphore firstPass = new Semaphore(0);
+    List<Thread> threads = new ArrayList<>();
+    threads.add(
+        Thread.ofVirtual()
+            .start(
+                () ->
+                    informer.index(
+                        _ -> {
+                          firstPass.acquireUninterruptibly();
+                          return List.of();
+                        })));
+    Polling.eventually(Duration.ofMinutes(1), firstPass::hasQueuedThreads);
+    Queue<String> read = new ConcurrentLinkedQueue<>();
+    for (int i = 0; i < 3; i++) {
+      Thread waiting =
+          Thread.ofVirtual()
+              .start(
+                  () ->
+                      informer.index(
+                          object -> {
+                            read.addAll(colour(object));
+                            return List.of();
+                          }));
+      threads.add(waiting);
+      Polling.eventually(Duration.ofMinutes(1), () -> waiting.getState() == Thread.State.WAITING);
+    }
+
+    firstPass.release(2);
+    for (Thread thread : threads) {
+      thread.join();
+    }
+
+    assertThat(read).containsExactly("red", "red", "red", "blue", "blue", "blue");
   }
 
   @Test
