@@ -132,7 +132,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         new ChangeTrigger(HollowNode.NODES, this::affectedByNode),
-        new ChangeTrigger(Pods.RESOURCE, (before, after) -> keysOfPod(after.or(() -> before))),
+        new ChangeTrigger(Pods.RESOURCE, pods::changed),
         waitingPods(CONFIG_MAPS, Reference.Kind.CONFIG_MAP),
         waitingPods(SECRETS, Reference.Kind.SECRET));
   }
@@ -170,9 +170,10 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
     return after.filter(state).isPresent() && before.filter(state).isEmpty();
   }
 
-  private static Collection<ObjectKey> keysOfPod(Optional<ObjectValue> pod) {
-    return pod.filter(assigned -> !Pods.node(assigned).isEmpty()).map(ObjectMeta::key).stream()
-        .toList();
+  /// A backlog of pods must not make nodes look unreachable.
+  @Override
+  public boolean isUrgent(ObjectKey key) {
+    return NodeLeases.isKey(key);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.controllers.hollownode.reference.WaitingPods;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -37,6 +38,7 @@ final class HollowPods {
   private final Clock clock;
   private final WaitingPods waiting = new WaitingPods();
   private final PodEventRecorder events = new PodEventRecorder();
+  private final AdmittedPods admitted = new AdmittedPods();
 
   HollowPods(
       HollowNodesSettings settings,
@@ -54,6 +56,17 @@ final class HollowPods {
     this.addresses = addresses;
     this.objects = objects;
     this.clock = clock;
+  }
+
+  /// Records a change of a pod, and returns the pod's key if it is assigned to a node.
+  List<ObjectKey> changed(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    admitted.update(before, after);
+    return after
+        .or(() -> before)
+        .filter(pod -> !Pods.node(pod).isEmpty())
+        .map(ObjectMeta::key)
+        .stream()
+        .toList();
   }
 
   /// Returns the pods that may start after a change of a ConfigMap or Secret.
@@ -86,7 +99,7 @@ final class HollowPods {
       // A node that has just become hollow has not yet reported what it has.
       ObjectValue reported = hollowNode.report(node.get(), now);
       Optional<PodAdmission.Rejection> rejection =
-          PodAdmission.of(reported, cluster.podsOn(Pods.node(pod))).check(pod);
+          new PodAdmission(Node.of(reported), admitted.on(Pods.node(pod))).check(pod);
       if (rejection.isPresent()) {
         var _ = client.update(Pods.RESOURCE, "status", rejection.get().applyTo(pod, now));
         client.recordEvent(

@@ -6,7 +6,6 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.HostPort;
 import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.RequiredNodes;
 import io.binnacle.controllers.pod.Resources;
 import io.binnacle.spi.value.ObjectValue;
@@ -19,8 +18,8 @@ import java.util.Optional;
 /// Decides whether a node runs a new pod, with the checks, reasons and messages of a kubelet. Pods
 /// that name their node have not passed a scheduler.
 ///
-/// @param running the pods that the node has admitted, and that have not ended
-record PodAdmission(Node node, List<ObjectValue> running) {
+/// @param used what the node's other pods use
+record PodAdmission(Node node, AdmittedPods.Usage used) {
   private static final String OS_LABEL = "kubernetes.io/os";
 
   /// Why a node does not run a pod.
@@ -33,12 +32,6 @@ record PodAdmission(Node node, List<ObjectValue> running) {
           .withAt(Value.of(Timestamps.seconds(now)), "status", "startTime")
           .withAt(Value.of(ObjectMeta.generation(pod)), "status", "observedGeneration");
     }
-  }
-
-  /// @param pods all that are assigned to the node
-  static PodAdmission of(ObjectValue node, List<ObjectValue> pods) {
-    return new PodAdmission(
-        Node.of(node), pods.stream().filter(pod -> !isNew(pod) && !Pods.hasEnded(pod)).toList());
   }
 
   /// Whether the node has not yet reported on a pod.
@@ -72,15 +65,13 @@ record PodAdmission(Node node, List<ObjectValue> running) {
   }
 
   private Optional<Rejection> checkResources(ObjectValue pod) {
-    if (running.size() >= node.maxPods()) {
-      return outOf("pods", 1, running.size(), node.maxPods());
+    if (used.pods() >= node.maxPods()) {
+      return outOf("pods", 1, used.pods(), node.maxPods());
     }
     Resources requested = Resources.requestedBy(pod);
     if (requested.equals(Resources.NONE)) {
       return Optional.empty();
     }
-    Resources used =
-        running.stream().map(Resources::requestedBy).reduce(Resources.NONE, Resources::plus);
     List<String> names =
         new ArrayList<>(List.of(Resources.CPU, Resources.MEMORY, Resources.EPHEMERAL_STORAGE));
     // An extended resource that the node does not list may be one of the whole cluster.
@@ -91,8 +82,8 @@ record PodAdmission(Node node, List<ObjectValue> running) {
         .forEach(names::add);
     for (String name : names) {
       long capacity = node.allocatable().get(name);
-      if (requested.get(name) > 0 && requested.get(name) > capacity - used.get(name)) {
-        return outOf(name, requested.get(name), used.get(name), capacity);
+      if (requested.get(name) > 0 && requested.get(name) > capacity - used.requests().get(name)) {
+        return outOf(name, requested.get(name), used.requests().get(name), capacity);
       }
     }
     return Optional.empty();
@@ -121,10 +112,7 @@ record PodAdmission(Node node, List<ObjectValue> running) {
   private Optional<Rejection> checkPorts(ObjectValue pod) {
     List<HostPort> wanted = HostPort.of(pod);
     boolean isTaken =
-        !wanted.isEmpty()
-            && running.stream()
-                .flatMap(other -> HostPort.of(other).stream())
-                .anyMatch(port -> wanted.stream().anyMatch(port::conflictsWith));
+        used.ports().stream().anyMatch(port -> wanted.stream().anyMatch(port::conflictsWith));
     return isTaken
         ? failed("NodePorts", "node(s) didn't have free ports for the requested pod ports")
         : Optional.empty();

@@ -3,11 +3,13 @@ package io.binnacle.controllers.hollownode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,10 +36,30 @@ class PodAdmissionTest {
   }
 
   private static String verdict(ObjectValue node, List<ObjectValue> others, String pod) {
-    return PodAdmission.of(node, others)
+    AdmittedPods admitted = new AdmittedPods();
+    others.forEach(other -> admitted.update(Optional.empty(), Optional.of(other)));
+    return new PodAdmission(Node.of(node), admitted.on(""))
         .check(TestCluster.parse(pod))
         .map(rejection -> rejection.reason() + ": " + rejection.message())
         .orElse("admitted");
+  }
+
+  @Test
+  void aPodUsesItsNodeFromItsStartToItsEnd() {
+    AdmittedPods admitted = new AdmittedPods();
+    AdmittedPods.Usage none = admitted.on("");
+    admitted.update(Optional.of(other("{phase: Pending}")), Optional.of(RUNNING));
+    AdmittedPods.Usage one = admitted.on("");
+    assertThat(one.requests().milliCpu()).isEqualTo(1500);
+    assertThat(one.ports()).hasSize(1);
+
+    admitted.update(Optional.of(RUNNING), Optional.of(RUNNING));
+    assertThat(admitted.on("")).isEqualTo(one);
+
+    ObjectValue ended = other("{phase: Failed, startTime: '2026-01-01T00:00:00Z'}");
+    admitted.update(Optional.of(RUNNING), Optional.of(ended));
+    admitted.update(Optional.of(ended), Optional.empty());
+    assertThat(admitted.on("")).isEqualTo(none);
   }
 
   @ParameterizedTest

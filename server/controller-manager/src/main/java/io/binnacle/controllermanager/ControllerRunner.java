@@ -119,7 +119,10 @@ final class ControllerRunner {
     Controller controller =
         enabled.creator().create(resource -> useInformer(usedInformers, resource), term);
     WorkQueue queue =
-        new WorkQueue(dependencies.metrics().recorder(enabled.name()), dependencies.time());
+        new WorkQueue(
+            dependencies.metrics().recorder(enabled.name()),
+            dependencies.time(),
+            key -> isUrgent(controller, key));
     List<Runnable> subscriptions = new ArrayList<>();
     dependencies.metrics().register(enabled.name(), queue::state);
     try {
@@ -147,6 +150,15 @@ final class ControllerRunner {
       if (controller instanceof Lifecycle lifecycle) {
         close(lifecycle);
       }
+    }
+  }
+
+  private static boolean isUrgent(Controller controller, ObjectKey key) {
+    try {
+      return controller.isUrgent(key);
+    } catch (RuntimeException | LinkageError | AssertionError defect) {
+      // The plugin's boundary has logged it, and the key must still be reconciled.
+      return false;
     }
   }
 

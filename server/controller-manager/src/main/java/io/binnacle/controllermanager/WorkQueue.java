@@ -10,13 +10,16 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The queue of keys that a controller must reconcile, like client-go's rate-limited work queue. It
@@ -43,6 +46,11 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
 
   /// The keys that wait for a worker, with the time at which they were added.
   private final LinkedHashMap<ObjectKey, Long> waiting = new LinkedHashMap<>();
+
+  /// Those of the waiting keys that go first.
+  private final LinkedHashSet<ObjectKey> urgent = new LinkedHashSet<>();
+
+  private final Predicate<ObjectKey> isUrgent;
 
   /// The keys that workers have, with the time at which they took them.
   private final Map<ObjectKey, Long> running = new HashMap<>();
@@ -81,8 +89,15 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     }
   }
 
-  /// @param time by which keys become due
+  /// A queue without urgent keys.
   WorkQueue(Recorder metrics, ServerTime time) {
+    this(metrics, time, _ -> false);
+  }
+
+  /// @param time by which keys become due
+  /// @param isUrgent selects the keys that go before all others; must not throw
+  WorkQueue(Recorder metrics, ServerTime time, Predicate<ObjectKey> isUrgent) {
+    this.isUrgent = isUrgent;
     this.metrics = metrics;
     this.time = time;
     this.changed = time.idleCondition(lock);
@@ -123,7 +138,14 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
       return;
     }
     metrics.countAddition();
+    addWaiting(key);
+  }
+
+  private void addWaiting(ObjectKey key) {
     waiting.put(key, time.nanoTime());
+    if (isUrgent.test(key)) {
+      urgent.add(key);
+    }
     changed.signal();
   }
 
@@ -192,14 +214,15 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
         long now = time.nanoTime();
         addDue(now);
         if (!waiting.isEmpty()) {
-          Map.Entry<ObjectKey, Long> first = waiting.pollFirstEntry();
-          running.put(first.getKey(), now);
+          ObjectKey first = urgent.isEmpty() ? waiting.firstEntry().getKey() : urgent.removeFirst();
+          long added = Objects.requireNonNull(waiting.remove(first));
+          running.put(first, now);
           takenKeys++;
-          metrics.recordWait(Duration.ofNanos(now - first.getValue()));
+          metrics.recordWait(Duration.ofNanos(now - added));
           if (!waiting.isEmpty() || (timekeeper == null && !delayed.isEmpty())) {
             changed.signal();
           }
-          return first.getKey();
+          return first;
         }
         if (delayed.isEmpty() || timekeeper != null) {
           changed.await();
@@ -321,8 +344,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
       metrics.recordWork(Duration.ofNanos(time.nanoTime() - started));
     }
     if (addedWhileRunning.remove(key) && !closed) {
-      waiting.put(key, time.nanoTime());
-      changed.signal();
+      addWaiting(key);
     }
   }
 
@@ -351,6 +373,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     try {
       closed = true;
       waiting.clear();
+      urgent.clear();
       delayed.clear();
       delayedByKey.clear();
       changed.signalAll();

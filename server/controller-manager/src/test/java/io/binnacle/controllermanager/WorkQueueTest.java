@@ -32,6 +32,20 @@ class WorkQueueTest {
   }
 
   @Test
+  void anUrgentKeyOvertakesTheOthersAlsoWhenItWasAddedWhileRunning() throws Exception {
+    WorkQueue preferringB =
+        new WorkQueue(queueMetrics.recorder("urgent"), ServerTime.system(), B::equals);
+    preferringB.add(A);
+    preferringB.add(B);
+    assertThat(preferringB.take()).isEqualTo(B);
+    preferringB.add(B);
+    preferringB.finish(B);
+    assertThat(preferringB.take()).isEqualTo(B);
+    assertThat(preferringB.take()).isEqualTo(A);
+    preferringB.close();
+  }
+
+  @Test
   void aKeyWaitsOnceHoweverOftenItIsAdded() throws Exception {
     queue.add(A);
     queue.add(B);

@@ -62,6 +62,16 @@ public interface Controller {
     return 5;
   }
 
+  /// Whether a key is reconciled before all waiting keys that are not urgent, as a heartbeat must
+  /// be however much other work there is. Urgent keys must be few, or the others never get their
+  /// turn. Called whenever a key is queued, so it must be fast, must not block, and must always
+  /// return the same for a key.
+  ///
+  /// @since 1.3
+  default boolean isUrgent(ObjectKey key) {
+    return false;
+  }
+
   /// Reconciles the object that the key identifies; it may be deleted already.
   ///
   /// @param client acts as the controller's own service account, through the ordinary pipeline
