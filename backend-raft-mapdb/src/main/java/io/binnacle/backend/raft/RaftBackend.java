@@ -40,6 +40,11 @@ final class RaftBackend implements StorageBackend {
   /// History may take an eighth of the heap.
   private static final int HISTORY_PART_OF_HEAP = 8;
 
+  /// A large heap is no reason to keep more history than this, unless the store has many keys.
+  private static final long HISTORY_BYTES = 256 << 20;
+
+  private static final long HISTORY_BYTES_PER_KEY = 1 << 10;
+
   private static final String STARTING = "the store is starting";
 
   private final Path directory;
@@ -216,14 +221,19 @@ final class RaftBackend implements StorageBackend {
         : Set.of(Capability.DURABLE, Capability.SNAPSHOTS, Capability.REPLICATED);
   }
 
-  /// Returns the oldest revision that can be kept if history may take a part of the heap; 0 for
-  /// all.
+  /// Returns the oldest revision for which there is memory; 0 for all.
   private long oldestRevisionInMemory() {
-    long bytes = Runtime.getRuntime().maxMemory() / HISTORY_PART_OF_HEAP;
     return running
         .get()
-        .map(member -> member.stateMachine().timeline().oldestWithin(bytes))
+        .map(member -> member.stateMachine().timeline())
+        .map(timeline -> timeline.oldestWithin(historyBytes(timeline.newest().state().size())))
         .orElse(0L);
+  }
+
+  private static long historyBytes(int keys) {
+    return Math.min(
+        Runtime.getRuntime().maxMemory() / HISTORY_PART_OF_HEAP,
+        Math.max(HISTORY_BYTES, keys * HISTORY_BYTES_PER_KEY));
   }
 
   Optional<RaftMember> runningMember() {

@@ -114,7 +114,7 @@ public record StoreRevision(long number, EntryTree state, List<Event> events) {
 
   /// Estimates the memory that this revision needs for the values that it replaced.
   long supersededBytes() {
-    long bytes = 256; // The revision itself.
+    long bytes = 600; // The revision, its entry and its share of the trees that are kept.
     for (Event event : events) {
       bytes +=
           event.previous().map(previous -> (long) previous.value().lengthInMemory()).orElse(0L);

@@ -12,7 +12,7 @@ public record LogLimits(long snapshotEntries, long snapshotBytes, long segmentBy
   public static final long MAX_ENTRY_BYTES = 12 << 20;
 
   private static final long SNAPSHOT_BYTES = 64 << 20;
-  private static final long MAX_FACTOR = 4;
+  private static final long MAX_FACTOR = 16;
 
   /// The limits of all stores, except in tests that need snapshots and closed files early. Ratis
   /// keeps the entries of the newest files in memory, so that files must be small.
