@@ -3,6 +3,7 @@ package io.binnacle.kernel.registry;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.Carriers;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
@@ -324,7 +325,10 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     ///
     /// @return false when the watch has ended
     private boolean deliver(Watcher.Batch batch, boolean first) {
-      batch.events().forEach(this::notifyObserver);
+      for (int i = 0; i < batch.events().size(); i++) {
+        Carriers.giveWayAt(i);
+        notifyObserver(batch.events().get(i));
+      }
       if (first) {
         reportSynced();
       }

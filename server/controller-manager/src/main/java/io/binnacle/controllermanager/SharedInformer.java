@@ -3,6 +3,7 @@ package io.binnacle.controllermanager;
 import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.registry.ObjectHandle;
 import io.binnacle.kernel.registry.ObjectHandleObserver;
+import io.binnacle.kernel.time.Carriers;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
@@ -298,7 +299,9 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
   }
 
   private void admitTogether(List<Newcomer> admitted) {
+    int position = 0;
     for (ObjectHandle object : objects.values()) {
+      Carriers.giveWayAt(position++);
       admitted.forEach(newcomer -> newcomer.receive().accept(object));
     }
     admitted.forEach(newcomer -> newcomer.join().run());
