@@ -9,7 +9,9 @@ import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.Value;
 import java.io.InputStream;
+import java.util.Optional;
 
 /// Dispatches requests. If a body is nested too deeply for the stack of the request's thread, uses
 /// a thread with a large stack: decoding, defaulting and validation are recursive. Thread-safe.
@@ -40,6 +42,11 @@ final class DeepBodyDispatcher implements OperationDispatcher {
         throw new DeepDocumentException(read);
       }
       return read;
+    }
+
+    @Override
+    public Optional<Value> parsed() {
+      return body.parsed();
     }
 
     @Override

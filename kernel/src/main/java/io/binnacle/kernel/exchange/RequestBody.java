@@ -1,9 +1,13 @@
 package io.binnacle.kernel.exchange;
 
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.Value;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.util.Optional;
 
 /// The body of a request, read on demand. Confined to the request's thread.
 @FunctionalInterface
@@ -33,9 +37,31 @@ public interface RequestBody {
     return new ByteArrayInputStream(read());
   }
 
+  /// Returns what parsing the body as JSON would give, if a client in this process has it at hand.
+  /// To be called after [#read()], which applies the limits.
+  default Optional<Value> parsed() {
+    return Optional.empty();
+  }
+
   /// The same body with a deadline for [#read()].
   default RequestBody withDeadline(Deadline deadline) {
     return this;
+  }
+
+  /// Returns the JSON of a value. An update then shares the unchanged parts of its object with the
+  /// stored one, which makes comparing them cheap.
+  static RequestBody json(Value value) {
+    return new RequestBody() {
+      @Override
+      public byte[] read() {
+        return JsonWriter.write(value);
+      }
+
+      @Override
+      public Optional<Value> parsed() {
+        return Optional.of(value).filter(JsonReader::readsBackUnchanged);
+      }
+    };
   }
 
   static RequestBody none() {

@@ -77,6 +77,8 @@ public final class ObjectDecoder {
   }
 
   /// Decodes the object in a body. It must have the type that the view shows.
+  ///
+  /// @param body what was read from the body of the request
   SubmittedObject decode(
       RequestTarget target,
       ObjectView view,
@@ -88,7 +90,14 @@ public final class ObjectDecoder {
       throw ApiErrors.unsupportedMediaType(
           List.of(Encoding.JSON.mediaType(), Encoding.YAML.mediaType()));
     }
-    ParsedDocument parsed = parse(encoding, body, expected.kind(), view.schema());
+    ParsedDocument parsed =
+        target
+            .request()
+            .body()
+            .parsed()
+            .filter(_ -> encoding == Encoding.JSON)
+            .map(value -> new ParsedDocument(value, List.of()))
+            .orElseGet(() -> parse(encoding, body, expected.kind(), view.schema()));
     ObjectValue document = requireObject(parsed.value(), body, expected.kind());
     Optional<String> typeMetaError =
         encoding == Encoding.PROTOBUF ? Optional.empty() : TypeMetaErrors.of(document);

@@ -155,6 +155,34 @@ public final class JsonReader {
     }
   }
 
+  /// Returns true only if reading the JSON of a value gives the same value. That is uncertain for
+  /// floating-point numbers, which may become integers, and for surrogates, which may be unpaired.
+  public static boolean readsBackUnchanged(Value value) {
+    return switch (value) {
+      case TextValue text -> !hasSurrogate(text.text());
+      case NumberValue number -> number instanceof NumberValue.IntegerNumber;
+      case BoolValue _, NullValue _ -> true;
+      case ListValue list -> list.items().stream().allMatch(JsonReader::readsBackUnchanged);
+      case ObjectValue object -> {
+        for (int i = 0; i < object.size(); i++) {
+          if (hasSurrogate(object.nameAt(i)) || !readsBackUnchanged(object.valueAt(i))) {
+            yield false;
+          }
+        }
+        yield true;
+      }
+    };
+  }
+
+  private static boolean hasSurrogate(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /// Returns whether a value is nested deeper than [#MAX_DEPTH].
   public static boolean isTooDeep(Value value) {
     return isDeeper(value, MAX_DEPTH);

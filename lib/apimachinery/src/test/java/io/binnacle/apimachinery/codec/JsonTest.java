@@ -3,9 +3,13 @@ package io.binnacle.apimachinery.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +42,22 @@ class JsonTest {
       })
   void whatIsReadIsWrittenAlike(String json) throws MalformedException {
     assertThat(JsonWriter.text(read(json))).isEqualTo(json);
+  }
+
+  @Test
+  void knowsWhichValuesMayChangeOnTheirWayThroughJson() throws Exception {
+    Value plain =
+        JsonReader.read("{\"a\":[1,true,null,\"ä\",{}]}".getBytes(StandardCharsets.UTF_8));
+    assertThat(JsonReader.readsBackUnchanged(plain)).isTrue();
+
+    for (Value changing :
+        List.of(
+            new NumberValue.FloatNumber(1, "1"),
+            Value.of("\ud800"),
+            ObjectValue.of("\udc00", Value.of("")))) {
+      assertThat(JsonReader.readsBackUnchanged(ObjectValue.of("a", ListValue.of(changing))))
+          .isFalse();
+    }
   }
 
   @Test

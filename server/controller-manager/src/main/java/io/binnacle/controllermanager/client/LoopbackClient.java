@@ -1,7 +1,6 @@
 package io.binnacle.controllermanager.client;
 
 import io.binnacle.apimachinery.client.ApiPath;
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
@@ -182,7 +181,7 @@ public final class LoopbackClient implements ControllerClient {
 
   private ObjectValue send(String method, String path, Query query, String contentType, Value body)
       throws ApiFailure {
-    return send(method, path, query, contentType, (RequestBody) () -> JsonWriter.write(body));
+    return send(method, path, query, contentType, RequestBody.json(body));
   }
 
   private ObjectValue send(
