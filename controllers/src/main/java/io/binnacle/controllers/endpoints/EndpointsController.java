@@ -50,6 +50,13 @@ final class EndpointsController implements Controller {
     this.servicePods = new ServicePods(context.informer(Pods.RESOURCE), services);
   }
 
+  /// Few, so that on a busy server one write covers the changes of several pods. Upstream gets that
+  /// effect from its limit of 20 requests a second.
+  @Override
+  public int workers() {
+    return 2;
+  }
+
   @Override
   public void setQueue(ReconcileQueue queue) {
     batches.setQueue(queue);

@@ -7,6 +7,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// A node with those of its fields parsed that decide which pods it can run.
 ///
@@ -15,6 +16,8 @@ import java.util.Map;
 /// @param maxPods the number of pods that it can run
 /// @param images the sizes of the images that it has, by their names
 /// @param zone the region and zone, since zones of different regions may have equal names
+/// @param hostnameLabel see [#label]
+/// @param zoneLabel see [#label]
 public record Node(
     ObjectValue object,
     String name,
@@ -24,7 +27,10 @@ public record Node(
     Resources allocatable,
     long maxPods,
     Map<String, Long> images,
-    String zone) {
+    String zone,
+    Optional<String> hostnameLabel,
+    Optional<String> zoneLabel) {
+  private static final String HOSTNAME = "kubernetes.io/hostname";
   private static final String REGION = "topology.kubernetes.io/region";
   private static final String ZONE = "topology.kubernetes.io/zone";
 
@@ -46,6 +52,18 @@ public record Node(
         Map.copyOf(images),
         node.text("metadata", "labels", REGION).orElse("")
             + "/"
-            + node.text("metadata", "labels", ZONE).orElse(""));
+            + node.text("metadata", "labels", ZONE).orElse(""),
+        node.text("metadata", "labels", HOSTNAME),
+        node.text("metadata", "labels", ZONE));
+  }
+
+  /// Returns the value of a label. The two by which pods are spread by default are read from
+  /// hundreds of nodes for each pod, so they need no search.
+  public Optional<String> label(String key) {
+    return switch (key) {
+      case HOSTNAME -> hostnameLabel;
+      case ZONE -> zoneLabel;
+      default -> labels.text(key);
+    };
   }
 }

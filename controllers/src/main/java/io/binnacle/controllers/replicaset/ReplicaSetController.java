@@ -31,8 +31,12 @@ import java.util.Optional;
 /// Creates and deletes pods, so that each ReplicaSet or ReplicationController has as many as its
 /// `spec.replicas` says.
 final class ReplicaSetController implements Controller {
-  /// The maximum number of pods that one reconciliation creates or deletes.
-  private static final int MAX_CHANGES = 500;
+  /// How many pods one reconciliation may create or delete, as upstream's `BurstReplicas`.
+  private static final int BURST = 500;
+
+  /// Each reconciliation reads all pods of the set. A very large set may therefore change this part
+  /// of them at once, so that the cost per pod does not grow with its size.
+  private static final int BURST_PART_OF_SET = 10;
 
   private final ReplicaKind kind;
   private final Informer owners;
@@ -109,6 +113,7 @@ final class ReplicaSetController implements Controller {
       ObjectValue owner, List<ObjectValue> active, ControllerClient client)
       throws InterruptedException {
     int missing = FieldValues.number(owner, "spec", "replicas") - active.size();
+    int maxChanges = Math.max(BURST, active.size() / BURST_PART_OF_SET);
     PodControl pods = new PodControl(client, withType(owner));
     if (missing > 0) {
       ObjectValue pod =
@@ -116,13 +121,13 @@ final class ReplicaSetController implements Controller {
               owner.object("spec", "template").orElse(ObjectValue.empty()),
               ObjectMeta.name(owner),
               OwnerReference.controller(kind.kind(), owner));
-      return ConcurrentCalls.slowStart(Math.min(missing, MAX_CHANGES), _ -> pods.create(pod))
+      return ConcurrentCalls.slowStart(Math.min(missing, maxChanges), _ -> pods.create(pod))
           .failure();
     }
     if (missing < 0) {
       List<ObjectValue> surplus =
           new DeletionOrder(relatedPods(owner), clock.instant())
-              .first(Math.min(-missing, MAX_CHANGES), active);
+              .first(Math.min(-missing, maxChanges), active);
       return ConcurrentCalls.forEach(surplus, pods::delete).failure();
     }
     return Optional.empty();

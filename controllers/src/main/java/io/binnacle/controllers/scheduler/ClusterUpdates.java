@@ -78,7 +78,10 @@ record ClusterUpdates(
     if (current.isEmpty()) {
       removePod(uid);
     } else if (Pods.node(current.get()).isEmpty()) {
-      applyWaiting(PodInfo.of(current.get()));
+      // Very many pods may wait, and this is half of each.
+      applyWaiting(
+          PodInfo.of(
+              exposesPods ? current.get() : current.get().withoutAt("metadata", "managedFields")));
     } else {
       boolean wasAssigned = change.before().filter(pod -> !Pods.node(pod).isEmpty()).isPresent();
       PodInfo pod = PodInfo.of(current.get());

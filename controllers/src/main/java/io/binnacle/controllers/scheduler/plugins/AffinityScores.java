@@ -31,7 +31,7 @@ final class AffinityScores implements NodeScorer {
   private void add(String node, String key, long weight) {
     cluster
         .node(node)
-        .flatMap(info -> info.node().labels().text(key))
+        .flatMap(info -> info.node().label(key))
         .ifPresent(
             value ->
                 sums.computeIfAbsent(key, _ -> new HashMap<>()).merge(value, weight, Long::sum));
@@ -45,7 +45,7 @@ final class AffinityScores implements NodeScorer {
   public long score(NodeInfo node) {
     long score = 0;
     for (Map.Entry<String, Map<String, Long>> entry : sums.entrySet()) {
-      Optional<String> value = node.node().labels().text(entry.getKey());
+      Optional<String> value = node.node().label(entry.getKey());
       if (value.isPresent()) {
         score += entry.getValue().getOrDefault(value.get(), 0L);
       }

@@ -78,7 +78,7 @@ public record PodTopologySpread(
         if (SpreadConstraint.hasAllLabels(info.node(), constraints)
             && constraint.includes(info.node(), pod, required)) {
           counts.merge(
-              info.node().labels().text(constraint.topologyKey()).orElse(""),
+              info.node().label(constraint.topologyKey()).orElse(""),
               byNode.getOrDefault(info.name(), 0),
               Integer::sum);
         }
@@ -136,7 +136,7 @@ public record PodTopologySpread(
         .map(
             constraint ->
                 new Domain(
-                    node.get().labels().text(constraint.topologyKey()).orElse(""),
+                    node.get().label(constraint.topologyKey()).orElse(""),
                     constraint.includes(node.get(), pod, required)))
         .toList();
   }

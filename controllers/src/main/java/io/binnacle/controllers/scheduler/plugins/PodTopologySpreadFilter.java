@@ -29,7 +29,7 @@ record PodTopologySpreadFilter(
     for (int i = 0; i < constraints.size(); i++) {
       SpreadConstraint constraint = constraints.get(i);
       SpreadDomains counts = domains.get(i);
-      Optional<String> domain = node.node().labels().text(constraint.topologyKey());
+      Optional<String> domain = node.node().label(constraint.topologyKey());
       if (domain.isEmpty()) {
         return NO_LABEL;
       }
@@ -60,7 +60,7 @@ record PodTopologySpreadFilter(
     for (int i = 0; i < constraints.size(); i++) {
       SpreadConstraint constraint = constraints.get(i);
       if (constraint.pods().selects(other) && constraint.includes(node, pod, required)) {
-        String domain = node.labels().text(constraint.topologyKey()).orElse("");
+        String domain = node.label(constraint.topologyKey()).orElse("");
         changed.set(i, changed.get(i).plus(domain, change));
       }
     }

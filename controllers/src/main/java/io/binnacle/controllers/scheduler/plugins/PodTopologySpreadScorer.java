@@ -46,9 +46,14 @@ record PodTopologySpreadScorer(List<Part> parts, boolean hasAllLabels) implement
         parts.add(new Part(constraint, byNode, Math.log(counted.size() + 2.0)));
         continue;
       }
+      if (!hasAllLabels
+          && counted.stream()
+              .allMatch(info -> info.node().label(constraint.topologyKey()).isEmpty())) {
+        continue; // No score would read the counts, which take a pass over the workload's nodes.
+      }
       Set<String> domains = new HashSet<>();
       for (NodeInfo info : counted) {
-        domains.add(info.node().labels().text(constraint.topologyKey()).orElse(""));
+        domains.add(info.node().label(constraint.topologyKey()).orElse(""));
       }
       Map<String, Integer> counts = new HashMap<>();
       byNode.forEach(
@@ -58,7 +63,7 @@ record PodTopologySpreadScorer(List<Part> parts, boolean hasAllLabels) implement
                   .map(NodeInfo::node)
                   .filter(node -> !hasAllLabels || SpreadConstraint.hasAllLabels(node, constraints))
                   .filter(node -> constraint.includes(node, pod, required))
-                  .flatMap(node -> node.labels().text(constraint.topologyKey()))
+                  .flatMap(node -> node.label(constraint.topologyKey()))
                   .ifPresent(domain -> counts.merge(domain, count, Integer::sum)));
       parts.add(new Part(constraint, counts, Math.log(domains.size() + 2.0)));
     }
@@ -69,7 +74,7 @@ record PodTopologySpreadScorer(List<Part> parts, boolean hasAllLabels) implement
   public long score(NodeInfo node) {
     double score = 0;
     for (Part part : parts) {
-      Optional<String> domain = node.node().labels().text(part.constraint().topologyKey());
+      Optional<String> domain = node.node().label(part.constraint().topologyKey());
       if (domain.isPresent()) {
         boolean isByNode = part.constraint().topologyKey().equals(SpreadConstraint.HOSTNAME);
         int count = part.counts().getOrDefault(isByNode ? node.name() : domain.get(), 0);

@@ -17,7 +17,7 @@ record TopologyCounts(Map<Domain, Integer> counts, Map<Domain, Integer> changes)
   record Domain(String key, String value) {
     /// Returns the domain of a node; empty if the node does not have the label.
     static Optional<Domain> of(Node node, String key) {
-      return node.labels().text(key).map(value -> new Domain(key, value));
+      return node.label(key).map(value -> new Domain(key, value));
     }
   }
 
