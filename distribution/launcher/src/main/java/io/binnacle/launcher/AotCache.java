@@ -24,7 +24,7 @@ import java.util.Optional;
 public final class AotCache {
   /**
    * The options of every JVM that creates or uses a cache. They keep machine code out of it, which
-   * would crash a JVM on a CPU with fewer instructions. The packages' scripts and the build of
+   * would crash a JVM on a CPU with fewer instructions. The packages' start script and the build of
    * {@code distribution} repeat them.
    *
    * <p>A Java release that lacks one of them cannot create a cache, so it never gets them at

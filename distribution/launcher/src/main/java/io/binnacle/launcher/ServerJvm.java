@@ -27,8 +27,7 @@ public final class ServerJvm {
   /**
    * The options of a server that lives long. They let the optimizing compiler inline less, which
    * halves its work and leaves the compiled code as fast. On two cores it would otherwise take one
-   * of them for the first half minute of load. The scripts {@code start} and {@code common-files}
-   * of the packages repeat them.
+   * of them for the first half minute of load. The packages' script {@code start} repeats them.
    */
   public static final List<String> COMPILER_OPTIONS =
       Collections.unmodifiableList(

@@ -3,8 +3,10 @@ package io.binnacle.distribution.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.files.DurableDirectory;
 import io.binnacle.launcher.ServerJvm;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.File;
@@ -17,6 +19,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FastStartIT {
   private static final List<String> SERVER =
       List.of("dev", "--ephemeral", "--secure-port", "0", "--data-dir", "data");
+
+  private static final Duration TRAINING = Duration.ofMinutes(5);
 
   @TempDir Path folder;
   private Path caches;
@@ -53,9 +59,43 @@ class FastStartIT {
         folder, Map.of("XDG_CACHE_HOME", caches.toString()), arguments.toArray(String[]::new));
   }
 
-  /// Lets no process make a cache, as if another one did.
+  /// Starts a server that does not wait for the machine to become idle before it trains.
+  private JarProcess startTraining() throws Exception {
+    return JarProcess.launch(
+        new ArrayList<>(List.of(JarProcess.java(), "-XX:ActiveProcessorCount=16")),
+        folder,
+        Map.of("XDG_CACHE_HOME", caches.toString()),
+        SERVER.toArray(String[]::new));
+  }
+
+  private Path failureFile() {
+    return cache.resolveSibling(cache.getFileName() + ".failed");
+  }
+
+  /// Lets no process build a cache, as if one had just failed.
   private void reserveCache() throws Exception {
-    Files.createDirectories(cache.resolveSibling(cache.getFileName() + ".new"));
+    Files.createDirectories(caches.resolve("binnacle"));
+    Files.writeString(failureFile(), "");
+  }
+
+  /// Waits for the JVM that trains the cache for a server.
+  private static ProcessHandle trainingOf(JarProcess server) throws Exception {
+    Supplier<Optional<ProcessHandle>> training =
+        () ->
+            server
+                .process()
+                .descendants()
+                .filter(each -> each.info().commandLine().orElse("").contains("TrainingRun"))
+                .findAny();
+    Polling.eventually(TRAINING, () -> training.get().isPresent());
+    return training.get().orElseThrow();
+  }
+
+  private ProcessResult run(String... arguments) throws Exception {
+    try (JarProcess command = start(List.of(arguments))) {
+      return new ProcessResult(
+          command.awaitExit(TRAINING), command.printed(), command.complaints());
+    }
   }
 
   private static List<String> commandLine(JarProcess server) {
@@ -67,8 +107,12 @@ class FastStartIT {
       assertThat(admin.get("/readyz").statusCode()).isEqualTo(200);
     }
     assertThat(server.stop()).isZero();
-    assertThat(server.complaints().lines().filter(line -> !line.matches("\\d{4}-.*")))
-        .as("what the JVM complains of, beside the server's log")
+    assertThat(
+            server
+                .complaints()
+                .lines()
+                .filter(line -> !line.matches("(\\d{4}-|export KUBECONFIG=|disabled: ).*")))
+        .as("what the JVM complains of, apart from the server's log and hints")
         .isEmpty();
   }
 
@@ -137,7 +181,7 @@ class FastStartIT {
             start(List.of("dev", "--ephemeral", "--secure-port", "0", "--data-dir", "other"))) {
       one.readyLine();
       two.readyLine();
-      Polling.eventually(Duration.ofMinutes(5), () -> Files.exists(cache));
+      Polling.eventually(TRAINING, () -> Files.exists(cache));
       assertServes(one);
       assertServes(two);
     }
@@ -148,6 +192,42 @@ class FastStartIT {
       assertServes(server);
     }
     assertThat(cache).exists();
+  }
+
+  @Test
+  void aKilledProcessTreeDoesNotDelayTheNextTraining() throws Exception {
+    try (JarProcess server = startTraining()) {
+      ProcessHandle training = trainingOf(server);
+      List<ProcessHandle> tree = server.process().descendants().toList();
+      training.destroyForcibly();
+      tree.forEach(ProcessHandle::destroyForcibly);
+      assertServes(server);
+    }
+    assertThat(cache).doesNotExist();
+    try (JarProcess server = startTraining()) {
+      Polling.eventually(TRAINING, () -> Files.exists(cache));
+      assertServes(server);
+    }
+    List<Path> remaining = List.of(cache, cache.resolveSibling("training.lock"));
+    Polling.eventually(() -> DurableDirectory.list(caches.resolve("binnacle")).equals(remaining));
+  }
+
+  @Test
+  void theCommandBuildsTheCacheEvenAfterAFailedTraining() throws Exception {
+    try (JarProcess server = startTraining()) {
+      // As the kernel does when it runs out of memory.
+      trainingOf(server).destroyForcibly();
+      Polling.eventually(() -> server.process().children().findAny().isEmpty());
+      assertThat(failureFile()).content().contains("exited with status 137");
+      assertServes(server);
+    }
+    ProcessResult built = run("aot-cache", "--ephemeral");
+    assertThat(built).isEqualTo(new ProcessResult(0, cache + "\n", ""));
+    assertThat(loadLog(cache)).contains("Opened AOT cache").doesNotContain("AOT code entries");
+
+    FileTime time = Files.getLastModifiedTime(cache);
+    assertThat(run("aot-cache", "--ephemeral")).isEqualTo(built);
+    assertThat(Files.getLastModifiedTime(cache)).isEqualTo(time);
   }
 
   /// Returns what a JVM logs that would load machine code from a cache if there were any.

@@ -107,7 +107,7 @@ final class JarProcess implements AutoCloseable {
     return launch(new ArrayList<>(List.of(java())), directory, environment, arguments);
   }
 
-  private static JarProcess launch(
+  static JarProcess launch(
       List<String> command, Path directory, Map<String, String> environment, String... arguments)
       throws IOException {
     command.addAll(List.of("-jar", JarServer.jar().toString()));

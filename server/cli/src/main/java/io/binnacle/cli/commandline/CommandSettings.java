@@ -57,6 +57,9 @@ record CommandSettings(Set<Setting> listed) {
               Setting.STORE_ONLY,
               Setting.ENCRYPTION_PROVIDER_CONFIG));
 
+  /// For the command that builds the AOT cache, of which ephemeral servers have their own.
+  static final CommandSettings AOT_CACHE = new CommandSettings(EnumSet.of(Setting.EPHEMERAL));
+
   /// For commands that need no setting.
   static final CommandSettings NONE = new CommandSettings(EnumSet.noneOf(Setting.class));
 

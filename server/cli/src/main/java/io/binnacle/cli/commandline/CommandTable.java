@@ -8,6 +8,7 @@ import io.binnacle.cli.command.server.DevCommand;
 import io.binnacle.cli.command.server.PluginsCommand;
 import io.binnacle.cli.command.server.ServerCommand;
 import io.binnacle.cli.command.server.ServerStarter;
+import io.binnacle.cli.jvm.AotCacheCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -34,6 +35,7 @@ final class CommandTable {
     all.addAll(DataCommandTable.moves());
     all.add(config());
     all.add(plugins());
+    all.add(aotCache());
     all.addAll(EnvtestCommandTable.commands());
     all.add(
         CommandDefinition.withoutSettings(
@@ -91,6 +93,18 @@ final class CommandTable {
         .withExample(
             "Load plugins from another directory",
             "binnacle plugins --plugins-dir /opt/binnacle/plugins");
+  }
+
+  private static CommandDefinition aotCache() {
+    return command(
+            "aot-cache",
+            "Build the AOT cache that speeds up startup. Prints the path of the cache. With"
+                + " --ephemeral, builds the cache for ephemeral servers and envtest.",
+            CommandSettings.AOT_CACHE,
+            AotCacheCommand::run,
+            AotCacheCommand.OUTPUT)
+        .withExample("Build the cache for dev and server", "binnacle aot-cache")
+        .withExample("Build the cache for tests", "binnacle aot-cache --ephemeral");
   }
 
   private static CommandDefinition config() {

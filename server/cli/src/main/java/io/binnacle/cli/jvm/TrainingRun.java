@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /// the usual requests of test suites and `kubectl`, so that the JVM records which classes and
 /// methods are used, and how often.
 public final class TrainingRun {
-  private static final long LIMIT_MINUTES = 3;
+  private static final long LIMIT_MINUTES = 10;
   private static final long POLL_MILLIS = 20;
 
   private static final String CORE = "/api/v1/namespaces/default/";
@@ -70,6 +70,7 @@ public final class TrainingRun {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    System.err.println("the training did not finish in " + LIMIT_MINUTES + " minutes");
     Runtime.getRuntime().halt(1);
   }
 
@@ -84,6 +85,7 @@ public final class TrainingRun {
         sendRequests(client, rounds);
       }
     } catch (SpiException | IOException | InterruptedException | RuntimeException e) {
+      System.err.println("the training requests failed: " + e);
       // A normal exit would write an incomplete cache.
       Runtime.getRuntime().halt(1);
     }

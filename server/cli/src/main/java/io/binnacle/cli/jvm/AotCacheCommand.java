@@ -1,0 +1,116 @@
+package io.binnacle.cli.jvm;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.process.JarLocation;
+import io.binnacle.files.FileErrors;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.launcher.ServerJvm;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+
+/// `binnacle aot-cache`: builds the AOT cache in the foreground, for CI jobs and images.
+public final class AotCacheCommand {
+  public static final Parameter OUTPUT =
+      Parameter.flag(
+          "--output",
+          "FILE",
+          "Write the cache to this file, for use with -XX:AOTCache, instead of the cache directory.",
+          Parameter.NO_DEFAULT);
+
+  private AotCacheCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    if (File.separatorChar != '/') {
+      throw new StartException(ErrorKind.CALLER, "the AOT cache is not supported on Windows");
+    }
+    boolean isShortLived = configuration.isTrue(Setting.EPHEMERAL);
+    long heapBytes = Runtime.getRuntime().maxMemory();
+    boolean hasOutput = arguments.explicitFlags().contains(OUTPUT.name());
+    Path cache =
+        hasOutput ? output(arguments) : cacheOfServers(isShortLived, heapBytes, environment);
+    CacheBuilder builder = new CacheBuilder(cache, isShortLived, heapBytes);
+    try {
+      if (hasOutput) {
+        builder.build();
+      } else {
+        buildIfMissing(cache, builder, environment);
+      }
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, "cannot build " + cache + ": " + FileErrors.reason(e), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartException(ErrorKind.UNAVAILABLE, "the training run was stopped", e);
+    }
+    environment.out().println(cache);
+    return ExitStatus.CLEAN;
+  }
+
+  private static Path output(Arguments arguments) throws ConfigurationException {
+    Path file = arguments.path(OUTPUT.name()).toAbsolutePath();
+    if (Files.exists(file) && !Files.isRegularFile(file)) {
+      throw new ConfigurationException(OUTPUT.name(), file + " is not a regular file");
+    }
+    return file;
+  }
+
+  /// Returns the cache that a server would use if it were started like this command.
+  private static Path cacheOfServers(
+      boolean isShortLived, long heapBytes, CommandEnvironment environment) throws StartException {
+    ServerJvm jvm =
+        new ServerJvm(
+            ManagementFactory.getRuntimeMXBean().getInputArguments(), environment.variables());
+    if (!jvm.mayAddOptions()) {
+      throw new StartException(
+          ErrorKind.CALLER,
+          "servers would not use the cache: BINNACLE_FAST_START is false, or the JVM has an agent"
+              + " or its own cache, as in the Debian package and the image");
+    }
+    File javaHome = new File(System.getProperty("java.home", ""));
+    return jvm.cache(
+            JarLocation.file().toFile(), javaHome, heapBytes, "--ephemeral=" + isShortLived)
+        .map(File::toPath)
+        .orElseThrow(
+            () ->
+                new StartException(
+                    ErrorKind.CALLER,
+                    "servers would not use the cache: other users can modify the cache directory,"
+                        + " or a JVM option such as -XX:+UseZGC rules out a cache; set"
+                        + " XDG_CACHE_HOME to a private directory, or remove the option"));
+  }
+
+  private static void buildIfMissing(
+      Path cache, CacheBuilder builder, CommandEnvironment environment)
+      throws IOException, InterruptedException {
+    if (Files.exists(cache)) {
+      return;
+    }
+    CacheDirectory directory = new CacheDirectory(cache, Clock.systemUTC());
+    directory.create();
+    try (FileChannel lockFile = directory.openLockFile()) {
+      if (lockFile.tryLock() == null) {
+        environment.err().println("binnacle: waiting for another process that builds an AOT cache");
+        var _ = lockFile.lock();
+      }
+      if (!Files.exists(cache)) {
+        directory.removeOldFiles();
+        builder.build();
+      }
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.binnacle.cli.jvm;
+
+import io.binnacle.cli.process.JarLocation;
+import io.binnacle.files.DurableDirectory;
+import io.binnacle.launcher.AotCache;
+import io.binnacle.launcher.ServerJvm;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Builds one AOT cache: runs [TrainingRun] in another JVM, in a work directory next to the cache,
+/// and moves the result into place. A server therefore never finds an incomplete cache.
+final class CacheBuilder {
+  /// Follows the name of the cache in the name of a work directory.
+  static final String WORK_SUFFIX = ".new";
+
+  private static final int FEW_PROCESSORS = 2;
+  private static final int STATUS_AFTER_SIGTERM = 143;
+  private static final int REPORTED_LINES = 10;
+
+  private final Path cache;
+  private final boolean isShortLived;
+  private final long heapBytes;
+  private volatile boolean isShuttingDown;
+
+  /// @param heapBytes the maximum heap of the servers that will use the cache
+  CacheBuilder(Path cache, boolean isShortLived, long heapBytes) {
+    this.cache = cache.toAbsolutePath();
+    this.isShortLived = isShortLived;
+    this.heapBytes = heapBytes;
+  }
+
+  /// Builds the cache, and replaces an existing one.
+  ///
+  /// @throws IOException if the training fails; the message includes the end of its output
+  /// @throws InterruptedException if a signal stops this process or the training
+  void build() throws IOException, InterruptedException {
+    Path work = Files.createTempDirectory(cache.getParent(), cache.getFileName() + WORK_SUFFIX);
+    try {
+      Path result = work.resolve("cache");
+      Path log = work.resolve("log");
+      int status = await(start(work, result, log), work);
+      if (isShuttingDown || status == STATUS_AFTER_SIGTERM) {
+        throw new InterruptedException("the training run was stopped");
+      }
+      if (status != 0 || Files.notExists(result)) {
+        throw new IOException("the training run exited with status " + status + ": " + tail(log));
+      }
+      // Whatever the umask: servers ignore a cache that others can write, and an image may run as
+      // another user than the one that built it.
+      Files.setPosixFilePermissions(result, PosixFilePermissions.fromString("rw-r--r--"));
+      DurableDirectory.move(result, cache);
+    } finally {
+      remove(work);
+    }
+  }
+
+  private Process start(Path work, Path result, Path log) throws IOException {
+    ProcessBuilder process =
+        new ProcessBuilder()
+            .directory(work.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile());
+    process.environment().keySet().removeIf(name -> name.startsWith("BINNACLE_"));
+    List<String> options = options(process.environment());
+    options.add("-XX:AOTCacheOutput=" + result);
+    List<String> command = javaCommand(options, TrainingRun.class);
+    command.add(work.resolve("data").toString());
+    // The optimizing compiler (C2) uses the execution counts in the cache, which take more rounds.
+    // A JVM with C1 alone only needs the classes.
+    command.addAll(isShortLived ? List.of("20", "--ephemeral") : List.of("300"));
+    return process.command(command).start();
+  }
+
+  private List<String> options(Map<String, String> environment) {
+    List<String> options =
+        new ArrayList<>(
+            new ServerJvm(List.of(), environment)
+                .options(Optional.empty(), heapBytes, "--ephemeral=" + isShortLived));
+    // Without this option, a JVM that receives SIGTERM writes a cache of its incomplete training.
+    options.add("-Xrs");
+    // The heap size decides whether pointers are compressed, which must be as in the servers.
+    options.add("-Xmx" + heapBytes);
+    // Warnings about the classes that the cache omits would hide the reason for a failure.
+    options.add("-Xlog:aot=error");
+    options.addAll(AotCache.PORTABLE_OPTIONS);
+    if (!recordsMethods(isShortLived, Runtime.getRuntime().availableProcessors())) {
+      options.add("-XX:-AOTRecordTraining");
+    }
+    return options;
+  }
+
+  /// A JVM compiles the methods that its cache records while it starts, which delays a short-lived
+  /// server unless a CPU core is free for that.
+  static boolean recordsMethods(boolean isShortLived, int processors) {
+    return !isShortLived || processors > FEW_PROCESSORS;
+  }
+
+  /// Returns the modifiable command that runs a class of this jar with this Java.
+  static List<String> javaCommand(List<String> options, Class<?> main) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
+    command.addAll(options);
+    command.addAll(List.of("-cp", JarLocation.file().toString(), main.getName()));
+    return command;
+  }
+
+  /// Returns the exit status of the training, which does not outlive this process.
+  private int await(Process training, Path work) throws InterruptedException {
+    Runnable stop =
+        () -> {
+          isShuttingDown = true;
+          // The training JVM starts another JVM, which writes the cache.
+          training.descendants().forEach(ProcessHandle::destroyForcibly);
+          training.destroyForcibly().onExit().join();
+          remove(work);
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop-training"));
+    return training.waitFor();
+  }
+
+  private static synchronized void remove(Path work) {
+    try {
+      DurableDirectory.deleteTree(work);
+    } catch (IOException e) {
+      // This must not hide the result of the training. A later training removes what is left.
+    }
+  }
+
+  private static String tail(Path log) throws IOException {
+    List<String> lines =
+        new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines().toList();
+    return String.join(
+        "\n", lines.subList(Math.max(0, lines.size() - REPORTED_LINES), lines.size()));
+  }
+}
