@@ -47,7 +47,8 @@ public final class ServingTls {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       KeyPair pair = generator.generateKeyPair();
-      KeyStore store = KeyStore.getInstance("PKCS12");
+      // PKCS12 would hash 10,000 times to encrypt the key, although the store never leaves memory.
+      KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, NO_PASSWORD);
       store.setKeyEntry(
           "kubelet",
