@@ -67,11 +67,27 @@ final class Cluster implements AutoCloseable {
   /// @param more arguments of every node
   static Cluster on(NodeNetwork network, int size, Path directory, String... more)
       throws Exception {
+    return start(network, size, directory, Cluster::parts, more);
+  }
+
+  /// Several nodes with room for much data. Their disks and clocks cannot be harmed. Needs root.
+  static Cluster large(int size, Path directory, String... more) throws Exception {
+    Node.Parts parts = new Node.Parts(Optional.empty(), Optional.empty(), 1536);
+    return start(network(size), size, directory, (_, _) -> parts, more);
+  }
+
+  private interface PartsFactory {
+    Node.Parts create(Path home, String name) throws IOException;
+  }
+
+  private static Cluster start(
+      NodeNetwork network, int size, Path directory, PartsFactory factory, String... more)
+      throws Exception {
     Cluster cluster = new Cluster(Optional.of(network));
     for (int i = 0; i < size; i++) {
       String name = "n" + (i + 1);
       Path home = directory.resolve(name);
-      Node.Parts parts = parts(home, network.name(i));
+      Node.Parts parts = factory.create(home, network.name(i));
       List<String> prefix = new ArrayList<>();
       // Control groups are out of sight where the network is another.
       parts.disk().ifPresent(disk -> prefix.addAll(disk.commandPrefix()));
@@ -103,7 +119,9 @@ final class Cluster implements AutoCloseable {
     Files.createDirectories(home);
     NodeClock clock = NodeClock.at(home.resolve("clock"));
     return new Node.Parts(
-        Optional.of(NodeDisk.mount(home.resolve("data"), name)), Optional.of(clock));
+        Optional.of(NodeDisk.mount(home.resolve("data"), name)),
+        Optional.of(clock),
+        Node.Parts.SMALL_HEAP);
   }
 
   /// A network of so many hosts.

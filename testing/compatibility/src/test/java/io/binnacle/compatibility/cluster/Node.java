@@ -45,9 +45,11 @@ final class Node implements AutoCloseable {
   }
 
   /// What of a node can be harmed beside its process and its network, where the machine lets us.
-  record Parts(Optional<NodeDisk> disk, Optional<NodeClock> clock) {
+  record Parts(Optional<NodeDisk> disk, Optional<NodeClock> clock, int heapMebibytes) {
+    static final int SMALL_HEAP = 384;
+
     static Parts none() {
-      return new Parts(Optional.empty(), Optional.empty());
+      return new Parts(Optional.empty(), Optional.empty(), SMALL_HEAP);
     }
   }
 
@@ -78,7 +80,8 @@ final class Node implements AutoCloseable {
     Files.createDirectories(directory);
     starts++;
     List<String> command = new ArrayList<>(prefix);
-    command.addAll(command(List.of("-Xmx384m", "-XX:+ExitOnOutOfMemoryError")));
+    command.addAll(
+        command(List.of("-Xmx" + parts.heapMebibytes() + "m", "-XX:+ExitOnOutOfMemoryError")));
     command.addAll(arguments);
     command.addAll(List.of(more));
     process = builder(command).redirectOutput(out().toFile()).redirectError(err().toFile()).start();
