@@ -50,7 +50,10 @@ final class LiveHeapGauge {
 
   static LiveHeapGauge ofProcess() {
     return new LiveHeapGauge(
-        ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class),
+        ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
+            // The pauses of G1's marking leave the young generation full of garbage.
+            .filter(collector -> !collector.getName().equals("G1 Concurrent GC"))
+            .toList(),
         ManagementFactory.getMemoryPoolMXBeans().stream()
             .filter(pool -> pool.getType() == MemoryType.HEAP)
             .map(MemoryPoolMXBean::getName)
