@@ -46,6 +46,7 @@ final class Scheduler {
 
   private final PendingChanges changes = new PendingChanges();
   private volatile boolean waitsForChanges;
+  private volatile boolean hasWorkers;
 
   /// Guards everything below.
   private final ReentrantLock lock = new ReentrantLock();
@@ -80,18 +81,29 @@ final class Scheduler {
             this.profiles, readsWholePods, exposesPods, cluster, queue, binding, wakeUps, clock);
   }
 
-  /// Queues a change. Never blocks.
+  /// Queues a change. Never waits for a worker.
   ///
   /// @return whether a worker must apply the changes soon, because they may make a pod schedulable,
   ///   or because there are too many
   boolean addChange(ObjectChange change) {
-    return !changes.add(change) || waitsForChanges;
+    boolean hasRoom = changes.add(change);
+    // Workers start when the informers have reported the whole cluster, whose parsed pods would
+    // fill the heap by then.
+    if (!hasRoom && !hasWorkers && lock.tryLock()) {
+      try {
+        changes.drainTo(updates::apply);
+      } finally {
+        lock.unlock();
+      }
+    }
+    return !hasRoom || waitsForChanges;
   }
 
   /// Looks for a node for the waiting pod with the highest priority.
   ///
   /// @return empty if no pod waits
   Optional<Step> next() throws InterruptedException {
+    hasWorkers = true;
     lock.lockInterruptibly();
     try {
       while (true) {
