@@ -18,6 +18,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// Immutable and thread-safe.
 public final class ObjectVersion implements ObjectHandle {
   private static final int LARGE_BYTES = 64 << 10;
+  private static final int RECENT_SECONDS = 10;
   private static final String LIST_ITEM = "list item";
 
   /// The fields that the constructor reads.
@@ -56,6 +58,12 @@ public final class ObjectVersion implements ObjectHandle {
   private final boolean outdated;
   private final RepresentationCache representationCache;
   private volatile @Nullable Representations representations;
+
+  /// Whether [#value] has parsed the JSON, and when it last did. Not synchronized: a lost update
+  /// costs one more parse.
+  private boolean wasParsed;
+
+  private int parsedAt;
 
   /// @param value the object that `stored` encodes
   private ObjectVersion(
@@ -224,8 +232,21 @@ public final class ObjectVersion implements ObjectHandle {
       return cached;
     }
     ObjectValue parsed = parse();
-    representationCache.keepValue(this, parsed);
+    if (isReadAgain()) {
+      representationCache.keepValue(this, parsed);
+    }
     return parsed;
+  }
+
+  /// Records a read that had to parse the JSON, and returns whether there was another one recently.
+  /// A pass over a large cluster reads each object once. Cached, these values would live just long
+  /// enough to fill the old generation faster than the collector can clean it.
+  private boolean isReadAgain() {
+    int now = (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
+    boolean isAgain = wasParsed && now - parsedAt <= RECENT_SECONDS;
+    wasParsed = true;
+    parsedAt = now;
+    return isAgain;
   }
 
   private @Nullable ObjectValue cachedValue() {

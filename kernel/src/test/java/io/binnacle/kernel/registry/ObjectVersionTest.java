@@ -7,6 +7,7 @@ import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Polling;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -87,11 +88,22 @@ class ObjectVersionTest {
   }
 
   @Test
+  void aValueIsCachedOnlyWhenItIsReadAgain() throws Exception {
+    ObjectVersion object = load("{\"data\":{\"a\":\"b\"}}", 1);
+
+    ObjectValue first = object.value();
+    assertThat(representationCache.bytes()).isZero();
+
+    Polling.eventually(() -> object.value().equals(first) && representationCache.bytes() > 0);
+  }
+
+  @Test
   void theMemoryOfValuesAndEncodingsIsLimited() {
     ObjectVersion hot = load("{\"data\":{\"a\":\"hot\"}}", 1);
     AtomicInteger encoded = new AtomicInteger();
     for (int i = 0; i < 1_000; i++) {
       ObjectVersion other = load("{\"data\":{\"a\":\"" + "x".repeat(100) + "\"}}", i);
+      var _ = other.value();
       assertThat(other.value().text("data", "a")).hasValue("x".repeat(100));
       assertThat(representationCache.bytes()).isLessThanOrEqualTo(LIMIT);
       assertThat(hot.encoded("bytes", _ -> new byte[] {(byte) encoded.incrementAndGet()}))

@@ -26,8 +26,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -93,9 +93,9 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
 
   /// An index or a subscription.
   ///
-  /// @param receive gets each existing object
+  /// @param receive gets each existing object with its value
   /// @param join lets it get the changes that follow
-  private record Newcomer(Consumer<ObjectHandle> receive, Runnable join) {}
+  private record Newcomer(BiConsumer<ObjectHandle, ObjectValue> receive, Runnable join) {}
 
   /// The objects by the values that a function returns for them.
   private static final class ValueIndex implements Index {
@@ -121,29 +121,26 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
       }
     }
 
-    void replace(ObjectKey key, @Nullable ObjectHandle before, @Nullable ObjectHandle after) {
-      Set<String> current = after == null ? Set.of() : valuesOf(after.value());
-      if (before != null) {
-        for (String value : valuesOf(before.value())) {
-          if (!current.contains(value)) {
-            byValue.computeIfPresent(
-                value,
-                (_, found) -> {
-                  found.remove(key);
-                  return found.isEmpty() ? null : found;
-                });
-          }
-        }
+    /// @param before the value of the version that `object` replaces
+    void put(ObjectHandle object, Optional<ObjectValue> before, ObjectValue after) {
+      Set<String> current = valuesOf(after);
+      before.ifPresent(former -> remove(object.key(), former, current));
+      for (String value : current) {
+        byValue
+            .computeIfAbsent(value, _ -> new ConcurrentSkipListMap<>())
+            .put(object.key(), object);
       }
-      if (after != null) {
-        for (String value : current) {
-          byValue.compute(
+    }
+
+    /// @param kept the values under which the object stays
+    void remove(ObjectKey key, ObjectValue object, Set<String> kept) {
+      for (String value : valuesOf(object)) {
+        if (!kept.contains(value)) {
+          byValue.computeIfPresent(
               value,
               (_, found) -> {
-                ConcurrentNavigableMap<ObjectKey, ObjectHandle> entries =
-                    found == null ? new ConcurrentSkipListMap<>() : found;
-                entries.put(key, after);
-                return entries;
+                found.remove(key);
+                return found.isEmpty() ? null : found;
               });
         }
       }
@@ -183,9 +180,11 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
       }
       ObjectHandle before = objects.put(key, object);
       // After a restart, objects that have not changed are reported again.
-      if (before == null || before.revision() != object.revision()) {
-        indexes.values().forEach(index -> index.replace(key, before, object));
-        notifySubscribers(Optional.ofNullable(before), Optional.of(object));
+      if (hasReaders() && (before == null || before.revision() != object.revision())) {
+        Optional<ObjectValue> former = Optional.ofNullable(before).map(ObjectHandle::value);
+        ObjectValue current = object.value();
+        indexes.values().forEach(index -> index.put(object, former, current));
+        notifySubscribers(former, Optional.of(current));
       }
       // Set after the indexes: threads that wait for this revision read them next.
       newestRevision = Math.max(newestRevision, object.revision());
@@ -204,9 +203,10 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     lock.lock();
     try {
       ObjectHandle before = objects.remove(key);
-      if (before != null) {
-        indexes.values().forEach(index -> index.replace(key, before, null));
-        notifySubscribers(Optional.of(before), Optional.empty());
+      if (before != null && hasReaders()) {
+        ObjectValue former = before.value();
+        indexes.values().forEach(index -> index.remove(key, former, Set.of()));
+        notifySubscribers(Optional.of(former), Optional.empty());
       }
       signal();
     } finally {
@@ -214,12 +214,13 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     }
   }
 
-  private void notifySubscribers(Optional<ObjectHandle> before, Optional<ObjectHandle> after) {
-    if (!subscriptions.isEmpty()) {
-      Optional<ObjectValue> former = before.map(ObjectHandle::value);
-      Optional<ObjectValue> current = after.map(ObjectHandle::value);
-      subscriptions.forEach(subscription -> subscription.notify(former, current));
-    }
+  /// Whether anything needs the values of changed objects, which may have to be parsed.
+  private boolean hasReaders() {
+    return !indexes.isEmpty() || !subscriptions.isEmpty();
+  }
+
+  private void notifySubscribers(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    subscriptions.forEach(subscription -> subscription.notify(before, after));
   }
 
   private void signal() {
@@ -262,7 +263,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     Subscription subscription = new Subscription(trigger, queue);
     admit(
         new Newcomer(
-            object -> subscription.notify(Optional.empty(), Optional.of(object.value())),
+            (_, value) -> subscription.notify(Optional.empty(), Optional.of(value)),
             () -> subscriptions.add(subscription)));
     return () -> subscriptions.remove(subscription);
   }
@@ -302,7 +303,8 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     int position = 0;
     for (ObjectHandle object : objects.values()) {
       Carriers.giveWayAt(position++);
-      admitted.forEach(newcomer -> newcomer.receive().accept(object));
+      ObjectValue value = object.value();
+      admitted.forEach(newcomer -> newcomer.receive().accept(object, value));
     }
     admitted.forEach(newcomer -> newcomer.join().run());
   }
@@ -399,7 +401,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
       ValueIndex index = new ValueIndex(values);
       admit(
           new Newcomer(
-              object -> index.replace(object.key(), null, object),
+              (object, value) -> index.put(object, Optional.empty(), value),
               () -> indexes.putIfAbsent(values, index)));
     }
     return Objects.requireNonNull(indexes.get(values));
