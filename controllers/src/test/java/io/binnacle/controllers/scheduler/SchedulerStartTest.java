@@ -1,0 +1,51 @@
+package io.binnacle.controllers.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.scheduler.framework.Extenders;
+import io.binnacle.controllers.scheduler.framework.Profile;
+import io.binnacle.controllers.scheduler.queue.PodBackoff;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class SchedulerStartTest {
+  private static final class NoWorkers implements ReconcileQueue {
+    @Override
+    public void add(ObjectKey key) {}
+
+    @Override
+    public void addAfter(ObjectKey key, Duration delay) {}
+  }
+
+  @Test
+  void theChangesOfALargeClusterDoNotWaitForTheFirstWorker() throws Exception {
+    Profile profile =
+        new Profile(
+            "default-scheduler", List.of(), List.of(), List.of(), new Extenders(List.of()), 0);
+    Scheduler scheduler =
+        new Scheduler(
+            Map.of(profile.schedulerName(), profile),
+            PodBackoff.DEFAULT,
+            Clock.systemUTC(),
+            new Random(1),
+            new NoWorkers());
+
+    for (int i = 0; i < 2_000; i++) {
+      ObjectValue pod = ObjectValue.empty().withAt(Value.of("p" + i), "metadata", "uid");
+      var _ =
+          scheduler.addChange(new ObjectChange(Pods.RESOURCE, Optional.empty(), Optional.of(pod)));
+    }
+
+    assertThat(scheduler.hasNext()).as("pods have reached the scheduling queue").isTrue();
+  }
+}
