@@ -39,6 +39,7 @@ import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -191,7 +192,13 @@ final class TextParsers {
   /// Splits a line into words. Nothing is run.
   private static Object shellLine(String text) throws Throwable {
     Function<String, String> variables = _ -> "value";
-    return call("controllers.hollownode.kubelet.ShellLine.parse", text, variables);
+    Object line = call("controllers.hollownode.kubelet.ShellLine.new", text, variables);
+    List<Object> commands = new ArrayList<>();
+    while (call("controllers.hollownode.kubelet.ShellLine.next", line) instanceof Optional<?> next
+        && next.isPresent()) {
+      commands.add(next.get());
+    }
+    return commands;
   }
 
   private static List<Parser> tokens() throws Throwable {
