@@ -1070,6 +1070,7 @@ rows:
   given:
   - {send: POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions, change: {}}
   - {send: 'GET /apis/{group}/v1/widgets', until: {status: 200}}
+  - {send: 'GET /apis/apiextensions.k8s.io/v1/customresourcedefinitions/widgets.{group}', until: {/status/conditions/Established/status: 'True'}}
   send: PATCH /apis/apiextensions.k8s.io/v1/customresourcedefinitions/widgets.{group}
   with: {Content-Type: application/merge-patch+json}
   body: {spec: {scope: Cluster, group: other.example.com, names: {plural: gadgets, kind: Gadget, listKind: GadgetList}}}
