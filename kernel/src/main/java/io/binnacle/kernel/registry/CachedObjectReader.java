@@ -3,7 +3,7 @@ package io.binnacle.kernel.registry;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.Carriers;
+import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
@@ -326,7 +326,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     /// @return false when the watch has ended
     private boolean deliver(Watcher.Batch batch, boolean first) {
       for (int i = 0; i < batch.events().size(); i++) {
-        Carriers.giveWayAt(i);
+        CooperativeYield.giveWayAt(i);
         notifyObserver(batch.events().get(i));
       }
       if (first) {

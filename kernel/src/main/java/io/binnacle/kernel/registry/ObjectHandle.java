@@ -1,6 +1,6 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.time.Carriers;
+import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.AbstractList;
@@ -33,7 +33,7 @@ public interface ObjectHandle {
 
     @Override
     public ObjectValue get(int index) {
-      Carriers.giveWayAt(index);
+      CooperativeYield.giveWayAt(index);
       return objects.get(index).value();
     }
 

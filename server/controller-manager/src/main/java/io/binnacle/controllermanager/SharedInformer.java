@@ -3,7 +3,7 @@ package io.binnacle.controllermanager;
 import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.registry.ObjectHandle;
 import io.binnacle.kernel.registry.ObjectHandleObserver;
-import io.binnacle.kernel.time.Carriers;
+import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
@@ -302,7 +302,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
   private void admitTogether(List<Newcomer> admitted) {
     int position = 0;
     for (ObjectHandle object : objects.values()) {
-      Carriers.giveWayAt(position++);
+      CooperativeYield.giveWayAt(position++);
       ObjectValue value = object.value();
       admitted.forEach(newcomer -> newcomer.receive().accept(object, value));
     }

@@ -28,7 +28,7 @@ public final class Cluster {
   private final Map<ObjectKey, Integer> usesByClaim = new HashMap<>();
 
   private final PodCounts counts = new PodCounts();
-  private final AssignedTerms affinityTerms = new AssignedTerms();
+  private final ExistingAffinityTerms affinityTerms = new ExistingAffinityTerms();
   private final Nominations nominations = new Nominations();
 
   public Optional<NodeInfo> node(String name) {
@@ -127,7 +127,7 @@ public final class Cluster {
   }
 
   /// Returns the affinity and anti-affinity terms of the assigned pods.
-  public AssignedTerms affinityTerms() {
+  public ExistingAffinityTerms affinityTerms() {
     return affinityTerms;
   }
 

@@ -3,8 +3,8 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.cluster.AffinityTerm;
-import io.binnacle.controllers.scheduler.cluster.AssignedTerms;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
+import io.binnacle.controllers.scheduler.cluster.ExistingAffinityTerms;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.PodSelector;
@@ -95,8 +95,9 @@ public record InterPodAffinity(
   private static Map<Domain, Integer> existingAntiAffinityCounts(
       PodInfo pod, ObjectValue namespaceLabels, Cluster cluster) {
     Map<Domain, Integer> existing = new HashMap<>();
-    for (AssignedTerms.Match match : cluster.affinityTerms().selecting(pod, namespaceLabels)) {
-      if (match.kind() == AssignedTerms.Kind.REQUIRED_ANTI) {
+    for (ExistingAffinityTerms.Match match :
+        cluster.affinityTerms().selecting(pod, namespaceLabels)) {
+      if (match.kind() == ExistingAffinityTerms.Kind.REQUIRED_ANTI) {
         TopologyCounts.add(match.byNode(), match.term().topologyKey(), cluster, existing);
       }
     }
@@ -116,7 +117,8 @@ public record InterPodAffinity(
     for (AffinityTerm term : pod.affinity().preferredAnti()) {
       scores.add(term, selectedByNode(term, cluster), -term.weight());
     }
-    for (AssignedTerms.Match match : cluster.affinityTerms().selecting(pod, namespaceLabels(pod))) {
+    for (ExistingAffinityTerms.Match match :
+        cluster.affinityTerms().selecting(pod, namespaceLabels(pod))) {
       int weight =
           switch (match.kind()) {
             case REQUIRED -> requirementWeight;

@@ -104,7 +104,7 @@ class ClusterIndexesTest {
 
       ObjectValue labels = ObjectValue.of("name", Value.of(waiting.namespace()));
       Map<String, Integer> excluding = new HashMap<>();
-      for (AssignedTerms.Match match : cluster.affinityTerms().selecting(waiting, labels)) {
+      for (ExistingAffinityTerms.Match match : cluster.affinityTerms().selecting(waiting, labels)) {
         match.byNode().forEach((node, count) -> excluding.merge(node, count, Integer::sum));
       }
       assertThat(excluding)
@@ -120,7 +120,7 @@ class ClusterIndexesTest {
   @CsvSource({"one, w%d", "ns%d, web"})
   void otherWorkloadsAreNotExamined(String namespace, String app) {
     LabeledPods pods = new LabeledPods();
-    AssignedTerms terms = new AssignedTerms();
+    ExistingAffinityTerms terms = new ExistingAffinityTerms();
     List<PodInfo> all = new ArrayList<>();
     for (int i = 0; i < 600; i++) {
       String labels = "{a: common, app: " + app.formatted(i / 3) + "}";

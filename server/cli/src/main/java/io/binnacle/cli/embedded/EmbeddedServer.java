@@ -129,7 +129,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
 
   @Override
   public FaultHandle inject(Fault fault) {
-    RequestMatchCheck.check(fault.requests(), servedResources());
+    FaultRuleValidator.check(fault.requests(), servedResources());
     return instruments.inject(fault);
   }
 

@@ -43,7 +43,7 @@ final class FaultRules {
           + (match.user().isEmpty() ? "" : " by " + match.user())
           + ", "
           + fault.effect()
-          + RequestMatchCheck.unknownResource(match, served)
+          + FaultRuleValidator.unknownResource(match, served)
               .or(this::otherReason)
               .map(reason -> ": " + reason)
               .orElse("");

@@ -43,7 +43,7 @@ public final class AotCacheCommand {
     boolean hasOutput = arguments.explicitFlags().contains(OUTPUT.name());
     Path cache =
         hasOutput ? output(arguments) : cacheOfServers(isShortLived, heapBytes, environment);
-    CacheBuilder builder = new CacheBuilder(cache, isShortLived, heapBytes);
+    AotCacheBuilder builder = new AotCacheBuilder(cache, isShortLived, heapBytes);
     try {
       if (hasOutput) {
         builder.build();
@@ -95,12 +95,12 @@ public final class AotCacheCommand {
   }
 
   private static void buildIfMissing(
-      Path cache, CacheBuilder builder, CommandEnvironment environment)
+      Path cache, AotCacheBuilder builder, CommandEnvironment environment)
       throws IOException, InterruptedException {
     if (Files.exists(cache)) {
       return;
     }
-    CacheDirectory directory = new CacheDirectory(cache, Clock.systemUTC());
+    AotCacheDirectory directory = new AotCacheDirectory(cache, Clock.systemUTC());
     directory.create();
     try (FileChannel lockFile = directory.openLockFile()) {
       if (lockFile.tryLock() == null) {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Starts a [BackgroundTraining] if the AOT cache, with which later servers start sooner, is
+/// Starts a [BackgroundAotTraining] if the AOT cache, with which later servers start sooner, is
 /// missing. Failures have no effect but slower starts.
 public final class CacheTraining {
   private static final Logger LOG = LoggerFactory.getLogger(CacheTraining.class);
@@ -51,7 +51,7 @@ public final class CacheTraining {
   }
 
   private void run() {
-    CacheDirectory directory = new CacheDirectory(cache, clock);
+    AotCacheDirectory directory = new AotCacheDirectory(cache, clock);
     try {
       if (!wasCacheRejected()) {
         boolean _ = cache.toFile().setLastModified(clock.millis());
@@ -66,7 +66,7 @@ public final class CacheTraining {
         TimeUnit.SECONDS.sleep(BUSY_SECONDS);
       }
       if (directory.needsTraining()) {
-        BackgroundTraining.start(cache, isShortLived);
+        BackgroundAotTraining.start(cache, isShortLived);
         LOG.atDebug()
             .addKeyValue("cache", cache)
             .log("creating the AOT cache to speed up the next startup");
@@ -102,7 +102,7 @@ public final class CacheTraining {
     return system.getSystemLoadAverage() > 2 * system.getAvailableProcessors();
   }
 
-  private static boolean isAnotherProcessTraining(CacheDirectory directory) throws IOException {
+  private static boolean isAnotherProcessTraining(AotCacheDirectory directory) throws IOException {
     try (FileChannel lockFile = directory.openLockFile()) {
       return lockFile.tryLock() == null;
     }

@@ -17,7 +17,7 @@ public interface ClusterCommand {
   Parameter NAME =
       Parameter.flag("--name", "NAME", "Name of the cluster.", LocalCluster.DEFAULT_NAME);
 
-  void run(ClusterRequest request) throws IOException, SpiException, InterruptedException;
+  void run(ClusterCommandContext request) throws IOException, SpiException, InterruptedException;
 
   /// Returns a command that runs `action` in the directory of the clusters.
   static Command of(ClusterCommand action) {
@@ -26,9 +26,9 @@ public interface ClusterCommand {
         throw SpiException.misconfigured(
             "named clusters need Linux or macOS; use WSL, or \"binnacle dev\"");
       }
-      Path location = ClusterHome.location(environment);
-      try (ClusterHome home = ClusterHome.open(location)) {
-        action.run(new ClusterRequest(home, configuration, arguments, environment));
+      Path location = ClustersDirectory.location(environment);
+      try (ClustersDirectory home = ClustersDirectory.open(location)) {
+        action.run(new ClusterCommandContext(home, configuration, arguments, environment));
         return ExitStatus.CLEAN;
       } catch (IOException e) {
         throw new StartException(

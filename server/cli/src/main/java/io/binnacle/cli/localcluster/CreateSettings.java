@@ -71,7 +71,7 @@ public final class CreateSettings {
       throw new ConfigurationException(
           Setting.DATA_DIR.flag(),
           "is not supported for a named cluster; set "
-              + ClusterHome.VARIABLE
+              + ClustersDirectory.VARIABLE
               + " to keep clusters in another directory");
     }
     if (configuration.text(Setting.STORE).equals("memory")) {

@@ -1,7 +1,7 @@
 package io.binnacle.cli.localcluster;
 
 import io.binnacle.apimachinery.codec.YamlWriter;
-import io.binnacle.cli.client.OwnedContext;
+import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.configuration.Setting;
@@ -28,7 +28,7 @@ public final class InspectionCommands {
 
   private InspectionCommands() {}
 
-  public static void list(ClusterRequest request) throws IOException, SpiException {
+  public static void list(ClusterCommandContext request) throws IOException, SpiException {
     request.rejectServerFlags();
     List<LocalCluster> clusters = request.home().clusters();
     if (clusters.isEmpty()) {
@@ -67,16 +67,16 @@ public final class InspectionCommands {
   }
 
   /// Prints a kubeconfig whose names are unique, so that it can be combined with others.
-  public static void kubeconfig(ClusterRequest request) throws IOException, SpiException {
+  public static void kubeconfig(ClusterCommandContext request) throws IOException, SpiException {
     request.rejectServerFlags();
     LocalCluster cluster = request.existingCluster();
-    OwnedContext context = cluster.context();
+    ManagedKubeconfigContext context = cluster.context();
     ObjectValue content = context.addTo(ObjectValue.empty(), cluster.adminKubeconfig());
     request.environment().out().print(YamlWriter.text(context.select(content)));
     request.environment().out().flush();
   }
 
-  public static void logs(ClusterRequest request)
+  public static void logs(ClusterCommandContext request)
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags();
     LocalCluster cluster = request.existingCluster();

@@ -29,7 +29,7 @@ public final class LifecycleCommands {
 
   private LifecycleCommands() {}
 
-  public static void create(ClusterRequest request)
+  public static void create(ClusterCommandContext request)
       throws IOException, SpiException, InterruptedException {
     LocalCluster cluster = request.cluster();
     request.home().lock(cluster, request.environment());
@@ -63,7 +63,7 @@ public final class LifecycleCommands {
             request.print("the current context in " + file + " is " + cluster.context().name()));
   }
 
-  public static void start(ClusterRequest request)
+  public static void start(ClusterCommandContext request)
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags();
     LocalCluster cluster = request.lockedCluster();
@@ -81,7 +81,7 @@ public final class LifecycleCommands {
     printReady(request, cluster);
   }
 
-  public static void stop(ClusterRequest request)
+  public static void stop(ClusterCommandContext request)
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags();
     LocalCluster cluster = request.lockedCluster();
@@ -89,7 +89,7 @@ public final class LifecycleCommands {
     request.print(wasRunning ? "stopped " + cluster : cluster + " is already stopped");
   }
 
-  public static void scale(ClusterRequest request)
+  public static void scale(ClusterCommandContext request)
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags(Setting.NODES);
     if (request.arguments().get(NODES.name()).isEmpty()) {
@@ -120,7 +120,7 @@ public final class LifecycleCommands {
   }
 
   /// Succeeds if the cluster does not exist, so that a script can always run it.
-  public static void delete(ClusterRequest request)
+  public static void delete(ClusterCommandContext request)
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags(Setting.KUBECONFIG);
     LocalCluster cluster = request.cluster();
@@ -131,7 +131,7 @@ public final class LifecycleCommands {
   }
 
   /// The files go last, so that the command can be repeated after a failure.
-  private static void remove(ClusterRequest request, LocalCluster cluster)
+  private static void remove(ClusterCommandContext request, LocalCluster cluster)
       throws IOException, SpiException, InterruptedException {
     Optional<Path> kubeconfig = Optional.empty();
     try {
@@ -150,21 +150,22 @@ public final class LifecycleCommands {
 
   /// Starts the server again after a command has stopped it for a moment. Manifests are left out,
   /// since changed ones would alter the objects that the user expects to find.
-  static void resume(ClusterRequest request, LocalCluster cluster, ClusterDefinition definition)
+  static void resume(
+      ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition)
       throws IOException, SpiException, InterruptedException {
     startServer(request, cluster, definition.with(Setting.MANIFESTS, ""));
     refreshKubeconfig(request, cluster, definition);
   }
 
   private static void startServer(
-      ClusterRequest request, LocalCluster cluster, ClusterDefinition definition)
+      ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition)
       throws IOException, SpiException, InterruptedException {
     new BackgroundServer(cluster).start(definition, request.environment());
     awaitNodes(request, cluster, definition);
   }
 
   private static void awaitNodes(
-      ClusterRequest request, LocalCluster cluster, ClusterDefinition definition)
+      ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition)
       throws SpiException, InterruptedException {
     Configuration configuration = definition.configuration(cluster);
     try (ApiClient client = ApiClient.of(cluster.adminKubeconfig())) {
@@ -181,7 +182,7 @@ public final class LifecycleCommands {
 
   /// The server may have renewed its certificates.
   private static void refreshKubeconfig(
-      ClusterRequest request, LocalCluster cluster, ClusterDefinition definition) {
+      ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition) {
     try {
       if (definition.kubeconfig().isPresent()) {
         UserKubeconfigs.add(cluster, definition.kubeconfig().get(), /* select= */ false);
@@ -191,13 +192,14 @@ public final class LifecycleCommands {
     }
   }
 
-  private static void printReady(ClusterRequest request, LocalCluster cluster) throws SpiException {
+  private static void printReady(ClusterCommandContext request, LocalCluster cluster)
+      throws SpiException {
     try (ApiClient client = ApiClient.of(cluster.adminKubeconfig())) {
       request.print(cluster + " is ready at " + client.server());
     }
   }
 
-  private static UserKubeconfigs kubeconfigs(ClusterRequest request) throws SpiException {
+  private static UserKubeconfigs kubeconfigs(ClusterCommandContext request) throws SpiException {
     return UserKubeconfigs.of(request.arguments(), request.environment());
   }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.cli.localcluster;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.cli.client.OwnedContext;
+import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Value;
@@ -69,8 +69,8 @@ record LocalCluster(String name, Path directory) {
     return directory.resolve("snapshots");
   }
 
-  OwnedContext context() {
-    return new OwnedContext("binnacle-" + name, directory.toString());
+  ManagedKubeconfigContext context() {
+    return new ManagedKubeconfigContext("binnacle-" + name, directory.toString());
   }
 
   /// Returns a command line for this cluster, in quotes for a message.

@@ -34,7 +34,7 @@ public final class SnapshotCommands {
 
   private SnapshotCommands() {}
 
-  public static void save(ClusterRequest request) throws IOException, SpiException {
+  public static void save(ClusterCommandContext request) throws IOException, SpiException {
     request.rejectServerFlags();
     String name = name(request);
     LocalCluster cluster = request.lockedCluster();
@@ -57,7 +57,7 @@ public final class SnapshotCommands {
 
   /// Exchanges the store while the server is stopped. The restart closes all watches, and the
   /// higher revision makes their clients list again.
-  public static void restore(ClusterRequest request)
+  public static void restore(ClusterCommandContext request)
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags();
     String name = name(request);
@@ -92,7 +92,7 @@ public final class SnapshotCommands {
             + (wasRunning ? "" : ", which is stopped"));
   }
 
-  public static void list(ClusterRequest request) throws IOException, SpiException {
+  public static void list(ClusterCommandContext request) throws IOException, SpiException {
     request.rejectServerFlags();
     LocalCluster cluster = request.existingCluster();
     List<String> names = names(cluster);
@@ -117,7 +117,7 @@ public final class SnapshotCommands {
     }
   }
 
-  public static void delete(ClusterRequest request) throws IOException, SpiException {
+  public static void delete(ClusterCommandContext request) throws IOException, SpiException {
     request.rejectServerFlags();
     String name = name(request);
     LocalCluster cluster = request.lockedCluster();
@@ -125,7 +125,7 @@ public final class SnapshotCommands {
     request.print("deleted snapshot \"" + name + "\" of " + cluster);
   }
 
-  private static String name(ClusterRequest request) throws SpiException {
+  private static String name(ClusterCommandContext request) throws SpiException {
     return LocalCluster.requireValidName(SNAPSHOT.name(), request.arguments().get(SNAPSHOT.name()));
   }
 

@@ -1,7 +1,7 @@
 package io.binnacle.cli.localcluster;
 
 import io.binnacle.cli.client.KubeconfigEditor;
-import io.binnacle.cli.client.OwnedContext;
+import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TargetServer;
@@ -34,7 +34,7 @@ record UserKubeconfigs(List<Path> files) {
             : TargetServer.kubeconfigsInVariable(environment);
     return new UserKubeconfigs(
         files.isEmpty()
-            ? List.of(ClusterHome.userHome(environment).resolve(".kube/config"))
+            ? List.of(ClustersDirectory.userHome(environment).resolve(".kube/config"))
             : files.stream().map(Path::toAbsolutePath).distinct().toList());
   }
 
@@ -42,7 +42,7 @@ record UserKubeconfigs(List<Path> files) {
   /// Empty for a device such as `/dev/null`.
   ///
   /// @throws SpiException if the context cannot be added
-  Optional<Path> target(OwnedContext context) throws SpiException {
+  Optional<Path> target(ManagedKubeconfigContext context) throws SpiException {
     Path target = files.stream().filter(Files::exists).findFirst().orElse(files.getLast());
     if (Files.exists(target) && !Files.isRegularFile(target) && !Files.isDirectory(target)) {
       return Optional.empty();
@@ -64,7 +64,7 @@ record UserKubeconfigs(List<Path> files) {
   ///
   /// @param select whether it becomes the current context
   static void add(LocalCluster cluster, Path file, boolean select) throws SpiException {
-    OwnedContext context = cluster.context();
+    ManagedKubeconfigContext context = cluster.context();
     EDITOR.edit(
         file,
         kubeconfig -> {
@@ -77,7 +77,8 @@ record UserKubeconfigs(List<Path> files) {
   /// Removes a context from these files and from the one that it was added to.
   ///
   /// @throws SpiException if the file `addedTo` cannot be read, or a file cannot be changed
-  void remove(OwnedContext context, Optional<Path> addedTo, CommandEnvironment environment)
+  void remove(
+      ManagedKubeconfigContext context, Optional<Path> addedTo, CommandEnvironment environment)
       throws SpiException {
     Map<Path, ObjectValue> contents = new LinkedHashMap<>();
     for (Path file : Stream.concat(addedTo.stream(), files.stream()).distinct().toList()) {

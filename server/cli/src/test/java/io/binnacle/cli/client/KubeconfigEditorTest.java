@@ -36,7 +36,8 @@ class KubeconfigEditorTest {
       """;
 
   private final KubeconfigEditor editor = new KubeconfigEditor(Duration.ofMinutes(2));
-  private final OwnedContext context = new OwnedContext("binnacle-a", "/clusters/a");
+  private final ManagedKubeconfigContext context =
+      new ManagedKubeconfigContext("binnacle-a", "/clusters/a");
 
   @TempDir private Path folder;
   private Path file;
@@ -61,7 +62,7 @@ class KubeconfigEditorTest {
             .formatted(token));
   }
 
-  private void add(OwnedContext added, Path to) throws SpiException {
+  private void add(ManagedKubeconfigContext added, Path to) throws SpiException {
     editor.edit(to, kubeconfig -> added.select(added.addTo(kubeconfig, source)));
   }
 
@@ -105,7 +106,7 @@ class KubeconfigEditorTest {
 
   @Test
   void entriesOfAnotherOwnerAreNeitherReplacedNorRemoved() throws Exception {
-    add(new OwnedContext("binnacle-a", "/elsewhere/a"), file);
+    add(new ManagedKubeconfigContext("binnacle-a", "/elsewhere/a"), file);
     String before = Files.readString(file);
     assertThatThrownBy(() -> context.requireNameIsFree(file, KubeconfigEditor.read(file)))
         .hasMessageContaining("already has a cluster \"binnacle-a\"");
@@ -166,7 +167,8 @@ class KubeconfigEditorTest {
   void concurrentEditsAreAllKept() throws Exception {
     List<Callable<Boolean>> edits = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
-      OwnedContext each = new OwnedContext("binnacle-" + i, "/clusters/" + i);
+      ManagedKubeconfigContext each =
+          new ManagedKubeconfigContext("binnacle-" + i, "/clusters/" + i);
       edits.add(
           () -> {
             add(each, file);

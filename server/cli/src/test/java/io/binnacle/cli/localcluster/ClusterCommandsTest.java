@@ -3,7 +3,7 @@ package io.binnacle.cli.localcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.cli.client.OwnedContext;
+import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.configuration.Configuration;
@@ -49,7 +49,8 @@ class ClusterCommandsTest {
   }
 
   private LocalCluster stoppedCluster(String name, int port) throws Exception {
-    try (ClusterHome home = ClusterHome.open(ClusterHome.location(environment()))) {
+    try (ClustersDirectory home =
+        ClustersDirectory.open(ClustersDirectory.location(environment()))) {
       LocalCluster cluster = home.cluster(name);
       var _ = home.add(cluster, definition(Map.of(Setting.SECURE_PORT, Integer.toString(port))));
       Files.delete(cluster.incompleteMarker());
@@ -60,12 +61,13 @@ class ClusterCommandsTest {
   @Test
   void theHomeFollowsXdgUnlessItIsOverridden() throws Exception {
     variables.put("XDG_DATA_HOME", "relative");
-    assertThat(ClusterHome.location(environment()))
+    assertThat(ClustersDirectory.location(environment()))
         .isEqualTo(folder.resolve(".local/share/binnacle/clusters"));
     variables.put("XDG_DATA_HOME", "/data");
-    assertThat(ClusterHome.location(environment())).isEqualTo(Path.of("/data/binnacle/clusters"));
-    variables.put(ClusterHome.VARIABLE, "/clusters");
-    assertThat(ClusterHome.location(environment())).isEqualTo(Path.of("/clusters"));
+    assertThat(ClustersDirectory.location(environment()))
+        .isEqualTo(Path.of("/data/binnacle/clusters"));
+    variables.put(ClustersDirectory.VARIABLE, "/clusters");
+    assertThat(ClustersDirectory.location(environment())).isEqualTo(Path.of("/clusters"));
   }
 
   @ParameterizedTest
@@ -107,7 +109,7 @@ class ClusterCommandsTest {
     assertThat(run("scale --name a --nodes 5").out()).contains("will start with 5 hollow nodes");
     assertThat(run("list").out()).containsPattern("a +Stopped +5 +20000");
     assertThat(run("delete --name a").status()).isZero();
-    assertThat(DurableDirectory.list(ClusterHome.location(environment())))
+    assertThat(DurableDirectory.list(ClustersDirectory.location(environment())))
         .singleElement()
         .satisfies(file -> assertThat(file).hasFileName(".lock"));
     assertThat(cluster.exists()).isFalse();
@@ -116,7 +118,7 @@ class ClusterCommandsTest {
 
   @Test
   void aDirectoryThatIsNoClusterIsLeftAlone() throws Exception {
-    variables.put(ClusterHome.VARIABLE, folder.toString());
+    variables.put(ClustersDirectory.VARIABLE, folder.toString());
     Path photo = Files.createFile(Files.createDirectory(folder.resolve("photos")).resolve("cat"));
     assertThat(run("create --name photos").err()).contains("exists, but is not a cluster");
     assertThat(run("delete --name photos").out()).contains("does not exist");
@@ -177,7 +179,7 @@ class ClusterCommandsTest {
 
   @Test
   void theContextGoesToTheFirstExistingKubeconfigOrElseTheLast() throws Exception {
-    OwnedContext context = new LocalCluster("a", folder).context();
+    ManagedKubeconfigContext context = new LocalCluster("a", folder).context();
     List<Path> files = Stream.of("x", "y", "z").map(folder::resolve).toList();
     UserKubeconfigs kubeconfigs = new UserKubeconfigs(files);
     assertThat(kubeconfigs.target(context)).contains(files.getLast());

@@ -1,7 +1,7 @@
 package io.binnacle.transport.http;
 
 import io.binnacle.kernel.exchange.BodyWriter;
-import io.binnacle.kernel.time.Carriers;
+import io.binnacle.kernel.time.CooperativeYield;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,7 +16,7 @@ final class YieldingOutputStream extends FilterOutputStream {
   private static final int CARRIERS = Runtime.getRuntime().availableProcessors();
 
   /// Longer with more processors, since all of them get their slices from the one line of
-  /// [Carriers].
+  /// [CooperativeYield].
   private static final long SLICE_NANOS = 500_000L * CARRIERS;
 
   private static final int BYTES_BETWEEN_CLOCK_READS = 64 << 10;
@@ -65,7 +65,7 @@ final class YieldingOutputStream extends FilterOutputStream {
     int longResponses = isLong ? LONG_RESPONSES.get() : LONG_RESPONSES.incrementAndGet();
     isLong = true;
     if (longResponses >= CARRIERS) {
-      Carriers.giveWay();
+      CooperativeYield.giveWay();
     }
     sliceStart = System.nanoTime();
   }

@@ -102,7 +102,7 @@ public final class ScaleBenchmark {
     Workload workload = options.workload();
     WorkloadDriver driver = new WorkloadDriver(server, client, threads, workload);
     driver.createNamespaces(options.limit());
-    try (Bystander bystander = new Bystander(server.connect(threads))) {
+    try (WriteLatencyProbe bystander = new WriteLatencyProbe(server.connect(threads))) {
       CpuUsage cpu = new CpuUsage();
       WorkloadDriver.Result result = driver.rollOut(options.limit());
       row(
@@ -187,7 +187,7 @@ public final class ScaleBenchmark {
   }
 
   private void delete(ApiClient client) throws InterruptedException {
-    try (Bystander bystander = new Bystander(server.connect(threads))) {
+    try (WriteLatencyProbe bystander = new WriteLatencyProbe(server.connect(threads))) {
       WorkloadDriver.Result result =
           new WorkloadDriver(server, client, threads, options.workload())
               .deleteNamespaces(options.limit());

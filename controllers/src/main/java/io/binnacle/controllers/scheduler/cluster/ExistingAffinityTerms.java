@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// The affinity and anti-affinity terms of assigned pods, indexed by the pods that they select. Not
 /// thread-safe.
-public final class AssignedTerms {
+public final class ExistingAffinityTerms {
   private final Map<Use, Entry> entries = new HashMap<>();
   private final LabelIndex<Use> index = new LabelIndex<>();
 

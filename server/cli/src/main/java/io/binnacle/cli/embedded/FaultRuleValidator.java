@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Rejects fault rules that no request can match, since a test would pass without the fault.
-final class RequestMatchCheck {
+final class FaultRuleValidator {
   private static final List<String> RESOURCE_VERBS =
       Stream.concat(
               Stream.of(Verb.values()).map(Verb::word).filter(word -> !word.isEmpty()),
@@ -26,7 +26,7 @@ final class RequestMatchCheck {
   private static final Map<String, String> SYNONYMS =
       Map.of("post", "create", "put", "update", "replace", "update", "apply", "patch");
 
-  private RequestMatchCheck() {}
+  private FaultRuleValidator() {}
 
   /// @throws IllegalArgumentException if the verb or the resource is unknown
   static void check(RequestMatch match, ServedResources served) {

@@ -10,7 +10,7 @@ import java.util.List;
 
 /// The process that builds the AOT cache for a server, at the lowest priority. It continues after
 /// the server exits.
-public final class BackgroundTraining {
+public final class BackgroundAotTraining {
   /// Ignores the signals that a terminal sends to the server.
   private static final String SCRIPT = "trap '' HUP INT; exec nice -n 19 \"$@\"";
 
@@ -18,13 +18,14 @@ public final class BackgroundTraining {
   /// is an interruption, so a failure counts only if this process outlives it by this time.
   private static final Duration KILL_DELAY = Duration.ofSeconds(2);
 
-  private BackgroundTraining() {}
+  private BackgroundAotTraining() {}
 
   /// Starts the process and returns at once.
   static void start(Path cache, boolean isShortLived) throws IOException {
     List<String> command = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
     command.addAll(
-        CacheBuilder.javaCommand(List.of("-XX:TieredStopAtLevel=1"), BackgroundTraining.class));
+        AotCacheBuilder.javaCommand(
+            List.of("-XX:TieredStopAtLevel=1"), BackgroundAotTraining.class));
     command.add(cache.toAbsolutePath().toString());
     command.add(Boolean.toString(isShortLived));
     command.add(Long.toString(Runtime.getRuntime().maxMemory()));
@@ -40,14 +41,14 @@ public final class BackgroundTraining {
   /// @param arguments the cache; whether it is for short-lived servers; their maximum heap in bytes
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path cache = Path.of(arguments[0]);
-    CacheDirectory directory = new CacheDirectory(cache, Clock.systemUTC());
+    AotCacheDirectory directory = new AotCacheDirectory(cache, Clock.systemUTC());
     try (FileChannel lockFile = directory.openLockFile()) {
       if (lockFile.tryLock() == null || !directory.needsTraining()) {
         return;
       }
       try {
         directory.removeOldFiles();
-        new CacheBuilder(cache, Boolean.parseBoolean(arguments[1]), Long.parseLong(arguments[2]))
+        new AotCacheBuilder(cache, Boolean.parseBoolean(arguments[1]), Long.parseLong(arguments[2]))
             .build();
       } catch (IOException e) {
         Thread.sleep(KILL_DELAY);

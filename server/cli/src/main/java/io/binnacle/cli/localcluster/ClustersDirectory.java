@@ -26,7 +26,7 @@ import java.util.Optional;
 ///
 /// Commands lock bytes of one file, so that a deleted cluster leaves no lock file, and the
 /// operating system releases the locks of a killed command.
-public final class ClusterHome implements AutoCloseable {
+public final class ClustersDirectory implements AutoCloseable {
   static final String VARIABLE = "BINNACLE_CLUSTERS_DIR";
 
   private static final long PORTS_BYTE = 0;
@@ -34,7 +34,7 @@ public final class ClusterHome implements AutoCloseable {
   private final Path directory;
   private final FileChannel locks;
 
-  private ClusterHome(Path directory, FileChannel locks) {
+  private ClustersDirectory(Path directory, FileChannel locks) {
     this.directory = directory;
     this.locks = locks;
   }
@@ -68,10 +68,10 @@ public final class ClusterHome implements AutoCloseable {
   }
 
   /// Creates the directory if necessary.
-  static ClusterHome open(Path location) throws IOException {
+  static ClustersDirectory open(Path location) throws IOException {
     DurableDirectory.make(location, ReadAccess.OWNER);
     Path directory = location.toRealPath();
-    return new ClusterHome(
+    return new ClustersDirectory(
         directory,
         FileChannel.open(
             directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));

@@ -21,7 +21,7 @@ import java.util.Optional;
 /// A process holds a file lock while it trains. The operating system releases the lock however the
 /// process exits, so an interrupted training leaves nothing that blocks the next one. Only a failed
 /// training does, by a file that holds its error.
-final class CacheDirectory {
+final class AotCacheDirectory {
   private static final Duration RETRY_AFTER = Duration.ofHours(1);
 
   private static final String CACHE_SUFFIX = ".aot";
@@ -33,7 +33,7 @@ final class CacheDirectory {
   private final Path cache;
   private final Clock clock;
 
-  CacheDirectory(Path cache, Clock clock) {
+  AotCacheDirectory(Path cache, Clock clock) {
     this.cache = cache.toAbsolutePath();
     this.directory = this.cache.resolve("..").normalize();
     this.clock = clock;
@@ -82,13 +82,13 @@ final class CacheDirectory {
       String name = file.getFileName().toString();
       if (name.endsWith(CACHE_SUFFIX)) {
         caches.add(file);
-      } else if (name.contains(CACHE_SUFFIX + CacheBuilder.WORK_SUFFIX)) {
+      } else if (name.contains(CACHE_SUFFIX + AotCacheBuilder.WORK_SUFFIX)) {
         DurableDirectory.deleteTree(file);
       } else if (name.endsWith(CACHE_SUFFIX + FAILURE_SUFFIX) && isOld(file)) {
         Files.deleteIfExists(file);
       }
     }
-    caches.sort(Comparator.comparing(CacheDirectory::lastUse).reversed());
+    caches.sort(Comparator.comparing(AotCacheDirectory::lastUse).reversed());
     for (Path old : caches.subList(Math.min(KEPT_CACHES - 1, caches.size()), caches.size())) {
       Files.deleteIfExists(old);
     }

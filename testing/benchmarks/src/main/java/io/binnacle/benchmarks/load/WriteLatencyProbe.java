@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /// A client that creates five ConfigMaps a second while the cluster is busy with other work.
-final class Bystander implements AutoCloseable {
+final class WriteLatencyProbe implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(200);
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final String CONFIG_MAP = "{\"metadata\":{\"generateName\":\"bystander-\"}}";
@@ -16,7 +16,7 @@ final class Bystander implements AutoCloseable {
   private final Thread thread;
 
   /// Starts writing. Closing the bystander closes the client.
-  Bystander(ApiClient client) {
+  WriteLatencyProbe(ApiClient client) {
     this.client = client;
     this.thread = Thread.ofVirtual().start(this::write);
   }

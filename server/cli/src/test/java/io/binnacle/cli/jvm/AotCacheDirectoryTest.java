@@ -11,17 +11,17 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CacheDirectoryTest {
+class AotCacheDirectoryTest {
   @TempDir Path folder;
 
-  private CacheDirectory directory(String cache, Duration later) {
-    return new CacheDirectory(folder.resolve(cache), Clock.offset(Clock.systemUTC(), later));
+  private AotCacheDirectory directory(String cache, Duration later) {
+    return new AotCacheDirectory(folder.resolve(cache), Clock.offset(Clock.systemUTC(), later));
   }
 
   @Test
   void anInterruptedTrainingIsRetriedAtOnceAndItsFilesAreRemoved() throws IOException {
     Files.createDirectories(folder.resolve("a.aot.new123/data"));
-    CacheDirectory directory = directory("a.aot", Duration.ZERO);
+    AotCacheDirectory directory = directory("a.aot", Duration.ZERO);
 
     assertThat(directory.needsTraining()).isTrue();
     directory.removeOldFiles();

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /// Builds one AOT cache: runs [TrainingRun] in another JVM, in a work directory next to the cache,
 /// and moves the result into place. A server therefore never finds an incomplete cache.
-final class CacheBuilder {
+final class AotCacheBuilder {
   /// Follows the name of the cache in the name of a work directory.
   static final String WORK_SUFFIX = ".new";
 
@@ -30,7 +30,7 @@ final class CacheBuilder {
   private volatile boolean isShuttingDown;
 
   /// @param heapBytes the maximum heap of the servers that will use the cache
-  CacheBuilder(Path cache, boolean isShortLived, long heapBytes) {
+  AotCacheBuilder(Path cache, boolean isShortLived, long heapBytes) {
     this.cache = cache.toAbsolutePath();
     this.isShortLived = isShortLived;
     this.heapBytes = heapBytes;

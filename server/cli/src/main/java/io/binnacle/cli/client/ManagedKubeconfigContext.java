@@ -17,7 +17,7 @@ import java.util.List;
 ///
 /// @param name the name of all three entries
 /// @param owner the directory of the cluster
-public record OwnedContext(String name, String owner) {
+public record ManagedKubeconfigContext(String name, String owner) {
   private static final String EXTENSION = "binnacle.io/local-cluster";
   private static final String DIRECTORY = "directory";
   private static final String CURRENT_CONTEXT = "current-context";

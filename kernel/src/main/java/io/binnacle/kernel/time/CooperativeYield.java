@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// empty, so threads that yield to each other keep out those that the network or the store has
 /// woken. Here all long computations wait in one line, and the first of them for a moment more. The
 /// carrier then finds none of them ready, and looks into the other queues.
-public final class Carriers {
+public final class CooperativeYield {
   private static final long GAP_NANOS = 50_000;
 
   /// Parsing this many pods takes some tens of milliseconds.
@@ -22,7 +22,7 @@ public final class Carriers {
 
   private static volatile long lastArrival = System.nanoTime();
 
-  private Carriers() {}
+  private CooperativeYield() {}
 
   /// Lets the threads run that are ready.
   public static void giveWay() {

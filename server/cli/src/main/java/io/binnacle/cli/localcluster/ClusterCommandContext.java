@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.util.List;
 
 /// One run of a [ClusterCommand].
-public record ClusterRequest(
-    ClusterHome home,
+public record ClusterCommandContext(
+    ClustersDirectory home,
     Configuration configuration,
     Arguments arguments,
     CommandEnvironment environment) {
