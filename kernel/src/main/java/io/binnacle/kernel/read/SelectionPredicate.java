@@ -101,6 +101,13 @@ public final class SelectionPredicate implements ObjectFilter {
   }
 
   @Override
+  public Optional<IndexedField> indexedField() {
+    return IndexedField.PATHS.stream()
+        .flatMap(path -> requiredValue(path).map(value -> new IndexedField(path, value)).stream())
+        .findFirst();
+  }
+
+  @Override
   public boolean maySelect(ObjectKey key) {
     return requirements.stream()
         .allMatch(

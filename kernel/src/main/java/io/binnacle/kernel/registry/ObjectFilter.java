@@ -1,6 +1,8 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.spi.model.ObjectKey;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Selects the objects of a list or a watch.
@@ -19,6 +21,17 @@ public interface ObjectFilter extends Predicate<ObjectVersion> {
           return false;
         }
       };
+
+  /// A field by which watchers are indexed, with the value that it must have.
+  record IndexedField(String path, String value) {
+    /// The fields, the most selective first. [ObjectVersion#selectorField] knows all of them.
+    public static final List<String> PATHS = List.of("metadata.name", "spec.nodeName");
+  }
+
+  /// Returns a field that has the same value in all selected objects. It must never change.
+  default Optional<IndexedField> indexedField() {
+    return Optional.empty();
+  }
 
   /// Whether an object that cannot be decrypted, so that only its key is known, may be among the
   /// selected ones. The list or watch then fails, because it would be incomplete.

@@ -9,18 +9,12 @@ import io.binnacle.spi.storage.StorageException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,9 +40,7 @@ final class ResourceCache {
   /// The changes in memory, the oldest first, for watches that resume after a short interruption.
   private final Deque<ObjectChange> recent = new ArrayDeque<>();
 
-  /// The watches by namespace. Those of all namespaces or of a cluster-scoped resource are under
-  /// `""`.
-  private final Map<String, Set<Watcher>> watchers = new HashMap<>();
+  private final WatcherIndex watchers = new WatcherIndex();
 
   /// Changes up to this revision are no longer in `recent`.
   private long forgottenRevision;
@@ -237,7 +229,7 @@ final class ResourceCache {
       state = new State(revision, byKey);
       recent.clear();
       forgottenRevision = revision;
-      ended = watchers.values().stream().flatMap(Set::stream).toList();
+      ended = watchers.all();
       watchers.clear();
       missed = List.copyOf(earlyCommits);
       earlyCommits.clear();
@@ -339,7 +331,7 @@ final class ResourceCache {
         recent.addLast(change);
         recentChanges.add(this, change);
       }
-      notifyWatchers(changes);
+      watchers.offer(changes);
       meter.countEvents(changes.size());
       changes.forEach(change -> change.before().ifPresent(ObjectVersion::replaced));
     } finally {
@@ -366,33 +358,8 @@ final class ResourceCache {
     }
   }
 
-  private void notifyWatchers(List<ObjectChange> changes) {
-    // The watches of all namespaces, or of a cluster-scoped resource.
-    offer(watchers.get(""), changes);
-    String firstNamespace = namespace(changes.getFirst());
-    if (changes.stream().allMatch(change -> namespace(change).equals(firstNamespace))) {
-      // A cluster-scoped resource has no other watches.
-      if (!firstNamespace.isEmpty()) {
-        offer(watchers.get(firstNamespace), changes);
-      }
-    } else {
-      changes.stream()
-          .collect(Collectors.groupingBy(ResourceCache::namespace))
-          .forEach(
-              (namespace, namespaceChanges) -> offer(watchers.get(namespace), namespaceChanges));
-    }
-  }
-
   private static String namespace(ObjectChange change) {
     return change.newestVersion().key().namespace();
-  }
-
-  private static void offer(@Nullable Set<Watcher> namespaceWatchers, List<ObjectChange> changes) {
-    if (namespaceWatchers != null) {
-      for (Watcher watcher : namespaceWatchers) {
-        watcher.offer(changes);
-      }
-    }
   }
 
   /// Begins a watch whose first events are the current objects, as ADDED.
@@ -457,19 +424,14 @@ final class ResourceCache {
         new Watcher(
             namespace, filter, completeRevision, timer, meter, () -> removeWatcher(self[0]));
     self[0] = watcher;
-    watchers.computeIfAbsent(namespace, n -> new LinkedHashSet<>()).add(watcher);
+    watchers.add(watcher);
     return watcher;
   }
 
   private void removeWatcher(Watcher watcher) {
     lock.lock();
     try {
-      Set<Watcher> namespaceWatchers = watchers.get(watcher.namespace());
-      if (namespaceWatchers != null
-          && namespaceWatchers.remove(watcher)
-          && namespaceWatchers.isEmpty()) {
-        watchers.remove(watcher.namespace());
-      }
+      watchers.remove(watcher);
     } finally {
       lock.unlock();
     }
@@ -499,9 +461,7 @@ final class ResourceCache {
   private void endWatches(Predicate<Watcher> affected) {
     lock.lock();
     try {
-      List<Watcher> active =
-          watchers.values().stream().flatMap(Set::stream).filter(affected).toList();
-      active.forEach(Watcher::close);
+      watchers.all().stream().filter(affected).forEach(Watcher::close);
     } finally {
       lock.unlock();
     }

@@ -72,6 +72,10 @@ public final class Watcher implements AutoCloseable {
     return namespace;
   }
 
+  Optional<ObjectFilter.IndexedField> indexedField() {
+    return filter.indexedField();
+  }
+
   /// See [ObjectFilter#maySelect].
   boolean maySelect(ObjectKey key) {
     return (namespace.isEmpty() || namespace.equals(key.namespace())) && filter.maySelect(key);
