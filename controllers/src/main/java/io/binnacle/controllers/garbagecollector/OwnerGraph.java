@@ -4,6 +4,7 @@ import io.binnacle.controllers.meta.KindNames;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ final class OwnerGraph {
   /// The objects that wait for the deletion of their dependents, by uid.
   private final Map<String, GraphNode> deletingDependents = new HashMap<>();
 
+  /// The uids in [#dependents] whose objects have left the graph, and need not be searched for.
+  private final Set<String> removedOwners = new HashSet<>();
+
   private final Consumer<GraphNode> queue;
 
   /// @param queue receives the objects to check; must not block
@@ -45,6 +49,7 @@ final class OwnerGraph {
       before = null;
     }
     objects.put(node.key(), node);
+    removedOwners.remove(node.uid());
     if (before != null) {
       unlink(before);
     }
@@ -79,6 +84,7 @@ final class OwnerGraph {
         others.remove(node);
         if (others.isEmpty()) {
           dependents.remove(owner.uid());
+          removedOwners.remove(owner.uid());
         }
       }
     }
@@ -123,6 +129,9 @@ final class OwnerGraph {
   private void removeNode(GraphNode node) {
     byKind.getOrDefault(node.kind().name(), Map.of()).remove(node.key());
     unlink(node);
+    if (hasDependents(node.uid())) {
+      removedOwners.add(node.uid());
+    }
     dependentsOf(node.uid()).forEach(queue);
     for (OwnerReference owner : node.owners()) {
       GraphNode waiting = deletingDependents.get(owner.uid());
@@ -162,9 +171,12 @@ final class OwnerGraph {
     return Optional.ofNullable(owner).filter(found -> found.uid().equals(reference.uid()));
   }
 
-  /// Whether the owner that a reference means is in a namespace other than the dependent's. Slow:
-  /// reads all objects of the owner's kind.
+  /// Whether the owner that a reference means is in a namespace other than the dependent's. Reads
+  /// all objects of the owner's kind, unless the owner was deleted, which is the usual case.
   synchronized boolean isInOtherNamespace(GraphNode dependent, OwnerReference reference) {
+    if (removedOwners.contains(reference.uid())) {
+      return false;
+    }
     return byKind.getOrDefault(kindOf(reference), Map.of()).values().stream()
         .filter(node -> node.uid().equals(reference.uid()))
         .map(node -> node.key().namespace())
