@@ -81,11 +81,17 @@ public final class ServerJvm {
 
   private final List<String> userOptions;
   private final Map<String, String> environment;
+  private final File hugePagesSetting;
 
   /**
    * @param userOptions the options that the user gave to the JVM
    */
   public ServerJvm(List<String> userOptions, Map<String, String> environment) {
+    this(userOptions, environment, TransparentHugePages.SETTING);
+  }
+
+  ServerJvm(List<String> userOptions, Map<String, String> environment, File hugePagesSetting) {
+    this.hugePagesSetting = hugePagesSetting;
     this.userOptions = new ArrayList<>(userOptions);
     this.environment = environment;
     for (String variable : VARIABLES) {
@@ -182,8 +188,13 @@ public final class ServerJvm {
         // Loading the classes would cause a full collection, which also enlarges that generation.
         options.add("-XX:MetaspaceSize=128m");
       }
-    } else if (hasOptimizingCompiler() && !hasUserOption("Inline")) {
-      options.addAll(COMPILER_OPTIONS);
+    } else {
+      if (hasOptimizingCompiler() && !hasUserOption("Inline")) {
+        options.addAll(COMPILER_OPTIONS);
+      }
+      if (!hasUserOption("Pages") && TransparentHugePages.mustBeRequested(hugePagesSetting)) {
+        options.add(TransparentHugePages.OPTION);
+      }
     }
     // Another user may have created the file since its path was chosen.
     if (cache.isPresent()

@@ -22,6 +22,10 @@ class ServerJvmTest {
 
   @TempDir Path folder;
 
+  private ServerJvm jvm(List<String> userOptions, Map<String, String> environment) {
+    return new ServerJvm(userOptions, environment, folder.resolve("huge-pages").toFile());
+  }
+
   private static List<String> words(String text) {
     return text.isEmpty() ? List.of() : Arrays.asList(text.split(" "));
   }
@@ -58,23 +62,20 @@ class ServerJvmTest {
         "@options"
       })
   void agentsAndOwnCachesAreLeftAlone(String options) {
-    assertThat(new ServerJvm(words(options), Map.of()).mayAddOptions()).isFalse();
-    assertThat(new ServerJvm(List.of(), Map.of("JAVA_TOOL_OPTIONS", options)).mayAddOptions())
-        .isFalse();
+    assertThat(jvm(words(options), Map.of()).mayAddOptions()).isFalse();
+    assertThat(jvm(List.of(), Map.of("JAVA_TOOL_OPTIONS", options)).mayAddOptions()).isFalse();
   }
 
   @Test
   void aVariableTurnsItOff() {
-    assertThat(new ServerJvm(List.of("-Xmx1g"), Map.of()).mayAddOptions()).isTrue();
-    assertThat(
-            new ServerJvm(List.of(), Map.of(ServerJvm.FAST_START_VARIABLE, "false"))
-                .mayAddOptions())
+    assertThat(jvm(List.of("-Xmx1g"), Map.of()).mayAddOptions()).isTrue();
+    assertThat(jvm(List.of(), Map.of(ServerJvm.FAST_START_VARIABLE, "false")).mayAddOptions())
         .isFalse();
   }
 
   @Test
   void shortAndLongLivesGetDifferentOptions() {
-    ServerJvm jvm = new ServerJvm(List.of("-Xmx1g"), Map.of());
+    ServerJvm jvm = jvm(List.of("-Xmx1g"), Map.of());
     assertThat(jvm.options(Optional.empty(), HEAP, "dev", "--ephemeral"))
         .startsWith(QUICK_COMPILER, SERIAL);
     assertThat(jvm.options(Optional.empty(), HEAP, "dev")).isEqualTo(ServerJvm.COMPILER_OPTIONS);
@@ -82,7 +83,7 @@ class ServerJvmTest {
 
   @Test
   void theFlagWinsOverTheVariable() {
-    ServerJvm jvm = new ServerJvm(List.of(), Map.of("BINNACLE_EPHEMERAL", "true"));
+    ServerJvm jvm = jvm(List.of(), Map.of("BINNACLE_EPHEMERAL", "true"));
     assertThat(jvm.isShortLived("dev")).isTrue();
     assertThat(jvm.isShortLived("dev", "--ephemeral=false")).isFalse();
   }
@@ -90,17 +91,17 @@ class ServerJvmTest {
   @Test
   void whatTheUserChoseIsNotChosenAgain() {
     assertThat(
-            new ServerJvm(List.of("-XX:+UseParallelGC"), Map.of())
+            jvm(List.of("-XX:+UseParallelGC"), Map.of())
                 .options(Optional.empty(), HEAP, "--ephemeral"))
         .contains(QUICK_COMPILER)
         .doesNotContain(SERIAL);
     assertThat(
-            new ServerJvm(List.of(), Map.of("JDK_JAVA_OPTIONS", "-Xss1m -XX:-TieredCompilation"))
+            jvm(List.of(), Map.of("JDK_JAVA_OPTIONS", "-Xss1m -XX:-TieredCompilation"))
                 .options(Optional.empty(), HEAP, "--ephemeral"))
         .contains(SERIAL)
         .doesNotContain(QUICK_COMPILER);
     assertThat(
-            new ServerJvm(List.of(), Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxInlineLevel=15"))
+            jvm(List.of(), Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxInlineLevel=15"))
                 .options(Optional.empty(), HEAP, "server"))
         .isEmpty();
   }
@@ -117,14 +118,30 @@ class ServerJvmTest {
   void theYoungGenerationIsLimitedOnLargeMachinesUnlessTheUserTunes(
       String userOptions, long gibibytes, String argument, boolean isLimited) {
     List<String> options =
-        new ServerJvm(words(userOptions), Map.of())
-            .options(Optional.empty(), gibibytes << 30, argument);
+        jvm(words(userOptions), Map.of()).options(Optional.empty(), gibibytes << 30, argument);
     assertThat(options.contains("-XX:NewSize=64m")).isEqualTo(isLimited);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "always [madvise] never,'',dev,true",
+    "[always] madvise never,'',dev,false",
+    "always madvise [never],'',dev,false",
+    "always [madvise] never,'',--ephemeral,false",
+    "always [madvise] never,-XX:-UseTransparentHugePages,dev,false",
+    "always [madvise] never,-XX:+UseLargePages,dev,false"
+  })
+  void hugePagesAreRequestedWhereLinuxWaitsForThat(
+      String setting, String userOptions, String argument, boolean isRequested) throws Exception {
+    Files.writeString(folder.resolve("huge-pages"), setting + "\n");
+    List<String> options =
+        jvm(words(userOptions), Map.of()).options(Optional.empty(), HEAP, argument);
+    assertThat(options.contains("-XX:+UseTransparentHugePages")).isEqualTo(isRequested);
   }
 
   @Test
   void aCacheIsUsedOnceItExists() throws Exception {
-    ServerJvm jvm = new ServerJvm(List.of(), Map.of());
+    ServerJvm jvm = jvm(List.of(), Map.of());
     File cache = folder.resolve("binnacle.aot").toFile();
     assertThat(jvm.options(Optional.of(cache), HEAP, "dev")).isEqualTo(ServerJvm.COMPILER_OPTIONS);
     Files.writeString(cache.toPath(), "classes");
@@ -138,9 +155,7 @@ class ServerJvmTest {
     File jar = Files.writeString(folder.resolve("binnacle.jar"), "classes").toFile();
     Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"25\"\n");
     Map<String, String> environment = Map.of("XDG_CACHE_HOME", folder.toString());
-    assertThat(new ServerJvm(List.of(option), environment).cache(jar, folder.toFile(), 1))
-        .isEmpty();
-    assertThat(new ServerJvm(List.of(SERIAL), environment).cache(jar, folder.toFile(), 1))
-        .isPresent();
+    assertThat(jvm(List.of(option), environment).cache(jar, folder.toFile(), 1)).isEmpty();
+    assertThat(jvm(List.of(SERIAL), environment).cache(jar, folder.toFile(), 1)).isPresent();
   }
 }
