@@ -78,7 +78,7 @@ public final class HeapMonitor {
   private void run() {
     HeapExhaustionDetector detector = new HeapExhaustionDetector(System.nanoTime(), 0);
     GarbageCollectorMXBean[] collectors = {};
-    LiveHeapGauge gauge = LiveHeapGauge.none();
+    Optional<LiveHeapGauge> gauge = Optional.empty();
     Optional<IdleGarbageCollection> idle = Optional.empty();
     long collecting = 0;
     while (true) {
@@ -89,11 +89,11 @@ public final class HeapMonitor {
       try {
         if (collectors.length == 0) {
           collectors = collectors();
-          gauge = LiveHeapGauge.ofProcess();
+          gauge = Optional.of(new LiveHeapGauge(new ProcessHeap(), System::nanoTime));
           idle = IdleGarbageCollection.ofProcess();
           detector = new HeapExhaustionDetector(System.nanoTime(), collectingNanos(collectors));
         }
-        isFullOfLiveObjects = gauge.sample();
+        isFullOfLiveObjects = gauge.isPresent() && gauge.get().sample();
         if (idle.isPresent() && !trySample(idle.get())) {
           idle = Optional.empty();
         }

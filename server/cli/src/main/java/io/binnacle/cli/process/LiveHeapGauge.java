@@ -1,13 +1,7 @@
 package io.binnacle.cli.process;
 
-import com.sun.management.GarbageCollectorMXBean;
-import com.sun.management.GcInfo;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryType;
-import java.lang.management.MemoryUsage;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /// Tells whether live objects fill nearly all of the heap.
 ///
@@ -32,71 +26,62 @@ final class LiveHeapGauge {
   /// The divisor of the time: full collections take at most a twentieth of it.
   private static final int TIME_DIVISOR = 20;
 
-  private final Runtime runtime = Runtime.getRuntime();
-  private final List<GarbageCollectorMXBean> collectors;
-  private final List<String> heapPools;
-  private long nextCollection = System.nanoTime();
+  /// A full collection of more than this stops the server for seconds.
+  private static final long LARGE_HEAP_BYTES = 1L << 30;
+
+  /// Long enough for the collector to mark a large heap concurrently and free its garbage.
+  private static final long MARKING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /// What the gauge measures. All results are in bytes.
+  interface Heap {
+    long maxBytes();
+
+    long usedAfterLastCollection();
+
+    /// Runs a full collection, and returns what is in use after it.
+    long collectFully();
+  }
+
+  private final Heap heap;
+  private final LongSupplier nanoTime;
+  private long nextCollection;
+
+  /// When a collection last left the heap less than nearly full.
+  private long lastWithRoom;
+
   private boolean isFullOfLiveObjects;
 
-  private LiveHeapGauge(List<GarbageCollectorMXBean> collectors, List<String> heapPools) {
-    this.collectors = collectors;
-    this.heapPools = heapPools;
-  }
-
-  /// Returns an instance that measures nothing, for the time before the MXBeans are loaded.
-  static LiveHeapGauge none() {
-    return new LiveHeapGauge(List.of(), List.of());
-  }
-
-  static LiveHeapGauge ofProcess() {
-    return new LiveHeapGauge(
-        ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
-            // The pauses of G1's marking leave the young generation full of garbage.
-            .filter(collector -> !collector.getName().equals("G1 Concurrent GC"))
-            .toList(),
-        ManagementFactory.getMemoryPoolMXBeans().stream()
-            .filter(pool -> pool.getType() == MemoryType.HEAP)
-            .map(MemoryPoolMXBean::getName)
-            .toList());
+  LiveHeapGauge(Heap heap, LongSupplier nanoTime) {
+    this.heap = heap;
+    this.nanoTime = nanoTime;
+    this.nextCollection = nanoTime.getAsLong();
+    this.lastWithRoom = nextCollection;
   }
 
   /// Reads how much was in use after the last collection, and runs a full one if that is much.
   ///
   /// @return whether live objects fill so much of the heap that there is no room for more data
   boolean sample() {
-    double left = (double) usedAfterCollection() / runtime.maxMemory();
+    long used = heap.usedAfterLastCollection();
+    double left = (double) used / heap.maxBytes();
+    long now = nanoTime.getAsLong();
+    if (left < NEARLY_FULL) {
+      lastWithRoom = now;
+    }
+    boolean mayBeFreedSoon =
+        used > LARGE_HEAP_BYTES && left < FULL_WITH_GARBAGE && now - lastWithRoom < MARKING_NANOS;
     if (left < ENOUGH) {
       isFullOfLiveObjects = false;
-    } else if (isFullOfLiveObjects || left >= NEARLY_FULL) {
-      long now = System.nanoTime();
+    } else if (isFullOfLiveObjects || (left >= NEARLY_FULL && !mayBeFreedSoon)) {
       if (now - nextCollection >= 0) {
-        System.gc();
-        long end = System.nanoTime();
+        double live = (double) heap.collectFully() / heap.maxBytes();
+        long end = nanoTime.getAsLong();
         nextCollection = end + Math.max(MIN_INTERVAL_NANOS, TIME_DIVISOR * (end - now));
-        double live = (double) (runtime.totalMemory() - runtime.freeMemory()) / runtime.maxMemory();
         isFullOfLiveObjects = live >= (isFullOfLiveObjects ? ENOUGH : NEARLY_FULL);
       } else {
         isFullOfLiveObjects |= left >= FULL_WITH_GARBAGE;
       }
     }
     return isFullOfLiveObjects;
-  }
-
-  /// The number of bytes in use after the last collection of any collector.
-  private long usedAfterCollection() {
-    long latest = -1;
-    long used = 0;
-    for (GarbageCollectorMXBean collector : collectors) {
-      GcInfo last = collector.getLastGcInfo();
-      if (last != null && last.getEndTime() > latest) {
-        latest = last.getEndTime();
-        used = 0;
-        for (String pool : heapPools) {
-          MemoryUsage left = last.getMemoryUsageAfterGc().get(pool);
-          used += left == null ? 0 : left.getUsed();
-        }
-      }
-    }
-    return used;
   }
 }
