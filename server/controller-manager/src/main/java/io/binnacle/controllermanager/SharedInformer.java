@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -95,7 +96,15 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
   ///
   /// @param receive gets each existing object with its value
   /// @param join lets it get the changes that follow
-  private record Newcomer(BiConsumer<ObjectHandle, ObjectValue> receive, Runnable join) {}
+  /// @param admitted the outcome of the pass that has included it
+  private record Newcomer(
+      BiConsumer<ObjectHandle, ObjectValue> receive,
+      Runnable join,
+      CompletableFuture<Void> admitted) {
+    Newcomer(BiConsumer<ObjectHandle, ObjectValue> receive, Runnable join) {
+      this(receive, join, new CompletableFuture<>());
+    }
+  }
 
   /// The objects by the values that a function returns for them.
   private static final class ValueIndex implements Index {
@@ -279,21 +288,28 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     newcomers.add(newcomer);
     admission.lock();
     try {
-      if (newcomers.contains(newcomer)) {
+      if (!newcomer.admitted().isDone()) {
         admitWaiting();
       }
     } finally {
-      newcomers.remove(newcomer); // If the pass has failed, the others try again without this one.
       admission.unlock();
     }
+    newcomer.admitted().join();
   }
 
   private void admitWaiting() {
     lock.lock();
     try {
       List<Newcomer> waiting = List.copyOf(newcomers);
-      admitTogether(waiting);
       newcomers.removeAll(waiting);
+      try {
+        admitTogether(waiting);
+      } catch (RuntimeException | Error failure) {
+        // In another pass they would get some objects twice, and controllers that count would err.
+        waiting.forEach(newcomer -> newcomer.admitted().completeExceptionally(failure));
+        throw failure;
+      }
+      waiting.forEach(newcomer -> newcomer.admitted().complete(null));
     } finally {
       lock.unlock();
     }

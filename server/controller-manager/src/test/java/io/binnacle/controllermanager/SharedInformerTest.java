@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -53,8 +55,9 @@ class SharedInformerTest {
         new NoQueue());
   }
 
-  @Test
-  void indexesThatWaitTogetherAreBuiltInOnePass() throws Exception {
+  /// Runs tasks that add indexes or subscriptions, while a pass over two objects keeps them
+  /// waiting.
+  private List<Future<?>> admitTogether(List<Runnable> tasks) throws Exception {
     report("a", 1, "red");
     report("b", 2, "blue");
     Semaphore firstPass = new Semaphore(0);
@@ -69,27 +72,50 @@ class SharedInformerTest {
                           return List.of();
                         })));
     Polling.eventually(Duration.ofMinutes(1), firstPass::hasQueuedThreads);
-    Queue<String> read = new ConcurrentLinkedQueue<>();
-    for (int i = 0; i < 3; i++) {
-      Thread waiting =
-          Thread.ofVirtual()
-              .start(
-                  () ->
-                      informer.index(
-                          object -> {
-                            read.addAll(colour(object));
-                            return List.of();
-                          }));
+    List<Future<?>> outcomes = new ArrayList<>();
+    for (Runnable task : tasks) {
+      FutureTask<?> outcome = new FutureTask<>(task, null);
+      outcomes.add(outcome);
+      Thread waiting = Thread.ofVirtual().start(outcome);
       threads.add(waiting);
       Polling.eventually(Duration.ofMinutes(1), () -> waiting.getState() == Thread.State.WAITING);
     }
-
     firstPass.release(2);
     for (Thread thread : threads) {
       thread.join();
     }
+    return outcomes;
+  }
+
+  @Test
+  void indexesThatWaitTogetherAreBuiltInOnePass() throws Exception {
+    Queue<String> read = new ConcurrentLinkedQueue<>();
+    Runnable index =
+        () ->
+            informer.index(
+                object -> {
+                  read.addAll(colour(object));
+                  return List.of();
+                });
+
+    admitTogether(List.of(index, index, index));
 
     assertThat(read).containsExactly("red", "red", "red", "blue", "blue", "blue");
+  }
+
+  @Test
+  void aSubscriberWhosePassFailsGetsNoObjectTwice() throws Exception {
+    Runnable failingIndex =
+        () ->
+            informer.index(
+                _ -> {
+                  throw new StackOverflowError();
+                });
+
+    List<Future<?>> outcomes = admitTogether(List.of(this::subscribe, failingIndex));
+
+    assertThat(outcomes).extracting(Future::state).containsOnly(Future.State.FAILED);
+    assertThat(changes).containsExactly("Optional.empty Optional[[red]]");
   }
 
   @Test
