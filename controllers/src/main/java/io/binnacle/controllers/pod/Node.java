@@ -30,7 +30,8 @@ public record Node(
     String zone,
     Optional<String> hostnameLabel,
     Optional<String> zoneLabel) {
-  private static final String HOSTNAME = "kubernetes.io/hostname";
+  public static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
+
   private static final String REGION = "topology.kubernetes.io/region";
   private static final String ZONE = "topology.kubernetes.io/zone";
 
@@ -53,7 +54,7 @@ public record Node(
         node.text("metadata", "labels", REGION).orElse("")
             + "/"
             + node.text("metadata", "labels", ZONE).orElse(""),
-        node.text("metadata", "labels", HOSTNAME),
+        node.text("metadata", "labels", HOSTNAME_LABEL),
         node.text("metadata", "labels", ZONE));
   }
 
@@ -61,7 +62,7 @@ public record Node(
   /// hundreds of nodes for each pod, so they need no search.
   public Optional<String> label(String key) {
     return switch (key) {
-      case HOSTNAME -> hostnameLabel;
+      case HOSTNAME_LABEL -> hostnameLabel;
       case ZONE -> zoneLabel;
       default -> labels.text(key);
     };

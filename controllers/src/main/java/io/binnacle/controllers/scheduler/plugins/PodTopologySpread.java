@@ -29,8 +29,7 @@ public record PodTopologySpread(
     implements SchedulingPlugin {
   /// The system defaults of upstream, which prefer to spread pods over nodes and zones.
   public static final List<ObjectValue> SYSTEM_DEFAULTS =
-      List.of(
-          preference(SpreadConstraint.HOSTNAME, 3), preference("topology.kubernetes.io/zone", 5));
+      List.of(preference(Node.HOSTNAME_LABEL, 3), preference("topology.kubernetes.io/zone", 5));
 
   private static ObjectValue preference(String topologyKey, int maxSkew) {
     return ObjectValue.builder()

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
@@ -29,7 +29,6 @@ record SpreadConstraint(
     int minDomains,
     boolean honorsAffinity,
     boolean honorsTaints) {
-  static final String HOSTNAME = "kubernetes.io/hostname";
   static final String HARD = "DoNotSchedule";
   static final String SOFT = "ScheduleAnyway";
 
