@@ -54,7 +54,7 @@ record ScaleOptions(
                 flags.positive("--nodes", 5_000),
                 workload(flags),
                 flags.only("load", "rest", "churn", "restart", "delete"),
-                Duration.ofSeconds(flags.positive("--limit", 600)),
+                Duration.ofSeconds(flags.positive("--limit", 1200)),
                 Duration.ofSeconds(flags.positive("--rest", 30)),
                 flags.positive("--churn-rate", 100),
                 Duration.ofSeconds(flags.positive("--churn", 300)),
