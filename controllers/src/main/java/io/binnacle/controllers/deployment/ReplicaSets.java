@@ -82,6 +82,12 @@ record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
             .toList());
   }
 
+  /// Returns a ReplicaSet as [#with] has last replaced it.
+  ObjectValue newestVersionOf(ObjectValue replicaSet) {
+    String uid = ObjectMeta.uid(replicaSet);
+    return all().stream().filter(set -> ObjectMeta.uid(set).equals(uid)).findFirst().orElseThrow();
+  }
+
   ReplicaSets withCurrent(ObjectValue created) {
     return new ReplicaSets(Optional.of(created), old);
   }

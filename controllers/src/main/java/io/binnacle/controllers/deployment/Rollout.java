@@ -219,6 +219,7 @@ final class Rollout {
   }
 
   private void resize(Resize resize) throws SpiException {
-    replicaSets = replicaSets.with(control.resize(resize));
+    ObjectValue newest = replicaSets.newestVersionOf(resize.replicaSet());
+    replicaSets = replicaSets.with(control.resize(new Resize(newest, resize.size())));
   }
 }

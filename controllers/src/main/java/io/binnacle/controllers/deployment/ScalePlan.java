@@ -30,7 +30,8 @@ record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
     return size + Math.min(missing, room);
   }
 
-  /// Returns which old ReplicaSets can have fewer pods at this point of a rolling update.
+  /// Returns which old ReplicaSets can have fewer pods at this point of a rolling update. As in
+  /// Kubernetes, one that loses both unavailable and available pods is resized twice.
   List<Resize> scaledDownOld() {
     List<ObjectValue> old =
         replicaSets.old().stream().filter(replicaSet -> size(replicaSet) > 0).toList();
@@ -43,16 +44,19 @@ record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
     int available = replicaSets.all().stream().mapToInt(ScalePlan::available).sum();
     int surplus = Math.max(0, available - spec.minAvailable());
     int[] sizes = old.stream().mapToInt(ReplicaSets::size).toArray();
+    List<Resize> reduced = new ArrayList<>();
     for (int i = 0; i < sizes.length; i++) {
       int removed = Math.min(removable, sizes[i] - available(old.get(i)));
       sizes[i] -= removed;
       removable -= removed;
+      if (removed > 0) {
+        reduced.add(new Resize(old.get(i), sizes[i]));
+      }
     }
-    List<Resize> reduced = new ArrayList<>();
     for (int i = 0; i < sizes.length; i++) {
       int removed = Math.min(surplus, sizes[i]);
       surplus -= removed;
-      if (sizes[i] - removed < size(old.get(i))) {
+      if (removed > 0) {
         reduced.add(new Resize(old.get(i), sizes[i] - removed));
       }
     }

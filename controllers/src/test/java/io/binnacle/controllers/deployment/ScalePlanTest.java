@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -97,6 +98,16 @@ class ScalePlanTest {
     List<Resize> plan =
         new ScalePlan(spec(replicas, "0", maxUnavailable), replicaSets, 0).scaledDownOld();
     assertThat(sizes(replicaSets, plan)).isEqualTo(expected + " " + current);
+  }
+
+  @Test
+  void unavailableAndAvailablePodsAreRemovedInSeparateSteps() {
+    ReplicaSets replicaSets =
+        new ReplicaSets(
+            Optional.of(replicaSet(CURRENT, 2, 0, 0)), List.of(replicaSet("v1", 1, 3, 1)));
+    assertThat(new ScalePlan(spec(3, "0", "100%"), replicaSets, 0).scaledDownOld())
+        .extracting(Resize::size)
+        .containsExactly(1, 0);
   }
 
   @ParameterizedTest
