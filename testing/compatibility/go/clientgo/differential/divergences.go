@@ -11,6 +11,7 @@ var divergences = []func(outcome) bool{
 	isRecreateAfterRelabeling,
 	isZoneOfEphemeralVolume,
 	isVictimAmongUnstartedPods,
+	isPreemptorLeftPending,
 	isLateDependentOfForegroundDeletion,
 }
 
@@ -58,6 +59,21 @@ func isVictimAmongUnstartedPods(first outcome) bool {
 		}
 	}
 	return len(ours) > 0 && len(theirs) > 0 && slices.Max(ours) == slices.Max(theirs)
+}
+
+// isPreemptorLeftPending: kube-scheduler does not retry a pod whose victims were gone at once.
+func isPreemptorLeftPending(first outcome) bool {
+	reference := first.reference()
+	return slices.ContainsFunc(reference.ofKind("Pod"), func(pod canonicalObject) bool {
+		node := get[string](pod.actual, "status", "nominatedNodeName")
+		isTerminatingThere := func(o object) bool {
+			return get[string](o, "spec", "nodeName") == node && get[any](o, "metadata", "deletionTimestamp") != nil
+		}
+		isBoundOnlyHere := func(d difference) bool {
+			return d.name == pod.alias && d.path == ".spec.nodeName" && d.reference == absent
+		}
+		return node != "" && !reference.has("Pod", isTerminatingThere) && slices.ContainsFunc(first.differences, isBoundOnlyHere)
+	})
 }
 
 // isLateDependentOfForegroundDeletion: Kubernetes deletes only the dependents that an owner had when its deletion started.

@@ -15,6 +15,8 @@ var exemptions = []*regexp.Regexp{
 	regexp.MustCompile(`Binnacle has nothing, Kubernetes has Warning .*the object has been modified`),
 	// The volume binder notices pods on a timer.
 	regexp.MustCompile(`^PersistentVolumeClaim \S+ Event WaitForPodScheduled:`),
+	// It also looks at the requested volume of an unbound claim on a timer, and so can miss its deletion.
+	regexp.MustCompile(`^PersistentVolumeClaim \S+ Event VolumeMismatch: .*marked for deletion.* Kubernetes has nothing`),
 	// Kubernetes loses the field when it updates a mirrored slice.
 	regexp.MustCompile(`^EndpointSlice \S+ .metadata.generateName: .* Kubernetes has nothing`),
 	// Binnacle also refreshes these annotations on a ReplicaSet that keeps its size.
