@@ -11,7 +11,6 @@ var divergences = []func(outcome) bool{
 	isRecreateAfterRelabeling,
 	isZoneOfEphemeralVolume,
 	isVictimAmongUnstartedPods,
-	isPreemptorLeftPending,
 	isLateDependentOfForegroundDeletion,
 }
 
@@ -43,7 +42,7 @@ func isVictimAmongUnstartedPods(first outcome) bool {
 	var ours, theirs []int
 	for _, pod := range first.reference().ofKind("Pod") {
 		i := slices.IndexFunc(first.differences, func(d difference) bool {
-			return d.name == pod.alias && strings.HasSuffix(d.path, "[DisruptionTarget]")
+			return d.name == pod.alias && (strings.HasSuffix(d.path, "[DisruptionTarget]") || isGoneAtOnce(pod, d))
 		})
 		if i < 0 {
 			continue
@@ -52,7 +51,7 @@ func isVictimAmongUnstartedPods(first outcome) bool {
 			return false
 		}
 		priority := int(get[float64](pod.actual, "spec", "priority"))
-		if first.differences[i].subject == absent {
+		if d := first.differences[i]; d.subject == absent && !isGoneAtOnce(pod, d) {
 			theirs = append(theirs, priority)
 		} else {
 			ours = append(ours, priority)
@@ -61,19 +60,9 @@ func isVictimAmongUnstartedPods(first outcome) bool {
 	return len(ours) > 0 && len(theirs) > 0 && slices.Max(ours) == slices.Max(theirs)
 }
 
-// isPreemptorLeftPending: kube-scheduler does not retry a pod whose victims were gone at once.
-func isPreemptorLeftPending(first outcome) bool {
-	reference := first.reference()
-	return slices.ContainsFunc(reference.ofKind("Pod"), func(pod canonicalObject) bool {
-		node := get[string](pod.actual, "status", "nominatedNodeName")
-		isTerminatingThere := func(o object) bool {
-			return get[string](o, "spec", "nodeName") == node && get[any](o, "metadata", "deletionTimestamp") != nil
-		}
-		isBoundOnlyHere := func(d difference) bool {
-			return d.name == pod.alias && d.path == ".spec.nodeName" && d.reference == absent
-		}
-		return node != "" && !reference.has("Pod", isTerminatingThere) && slices.ContainsFunc(first.differences, isBoundOnlyHere)
-	})
+// isGoneAtOnce reports whether Binnacle has deleted a pod without a grace period, which leaves no condition behind.
+func isGoneAtOnce(pod canonicalObject, d difference) bool {
+	return d.path == "object" && d.subject == absent && get[any](pod.actual, "spec", "terminationGracePeriodSeconds") == 0.0
 }
 
 // isLateDependentOfForegroundDeletion: Kubernetes deletes only the dependents that an owner had when its deletion started.
