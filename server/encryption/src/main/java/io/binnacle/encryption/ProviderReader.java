@@ -207,8 +207,13 @@ final class ProviderReader {
       URI address = new URI(endpoint);
       String scheme = Optional.ofNullable(address.getScheme()).orElse("");
       if (scheme.equals("unix")) {
-        // Also kube-apiserver's `unix:///@name`, a socket without a file, which Java cannot open.
-        return Optional.ofNullable(address.getPath()).orElse("");
+        String socket = Optional.ofNullable(address.getPath()).orElse("");
+        if (socket.startsWith("/@")) {
+          errors.add(
+              FieldError.invalid(
+                  path, quoted, "Java cannot connect to an abstract socket; use a socket file"));
+        }
+        return socket;
       }
       errors.add(
           FieldError.invalid(

@@ -34,6 +34,7 @@ class EncryptionConfigurationTest {
           [{resources: [secrets], providers: [{aescbc: {keys: [{name: a, secret: YWJj}]}}]}] | resources[0].providers[0].aescbc.keys[0].secret: Invalid value: "REDACTED": secret is not of the expected length, got 3, expected one of [16 24 32]
           [{resources: [secrets], providers: [{secretbox: {}}]}] | resources[0].providers[0].secretbox.keys: Required value: at least one keys is required
           [{resources: [secrets], providers: [{kms: {apiVersion: v2, name: a, endpoint: 'http://a'}}]}] | resources[0].providers[0].kms.endpoint: Invalid value: "http://a": unsupported scheme "http" for KMS provider, only unix is supported
+          [{resources: [secrets], providers: [{kms: {apiVersion: v2, name: a, endpoint: 'unix:///@kms'}}]}] | resources[0].providers[0].kms.endpoint: Invalid value: "unix:///@kms": Java cannot connect to an abstract socket; use a socket file
           [{resources: [secrets], providers: [{kms: {apiVersion: v2, name: a}}]}] | resources[0].providers[0].kms.endpoint: Invalid value: "": endpoint is a mandatory field for a kms
           [{resources: [secrets], providers: [{identify: {}}]}] | strict decoding error: unknown field "resources[0].providers[0].identify"
           [{resources: ['*.*'], providers: [{identity: {}}]}, {resources: [secrets], providers: [{identity: {}}]}] | resource "secrets" is masked by earlier rule "*.*"
