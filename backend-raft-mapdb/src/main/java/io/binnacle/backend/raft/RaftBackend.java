@@ -199,8 +199,9 @@ final class RaftBackend implements StorageBackend {
       return StorageHealth.down(member.failure().get());
     }
     if (member.leader().isEmpty()) {
-      // A member without peers lacks a leader only until it has elected itself.
-      String reason = network.isEmpty() ? STARTING : "there is no leader with a quorum";
+      // The only voter lacks a leader only until it has elected itself.
+      String reason =
+          network.isEmpty() || member.isOnlyVoter() ? STARTING : "there is no leader with a quorum";
       return StorageHealth.down(member.snapshotProgress().orElse(reason));
     }
     boolean caughtUp = member.hasCaughtUp();

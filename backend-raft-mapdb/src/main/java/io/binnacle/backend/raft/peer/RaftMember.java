@@ -166,7 +166,7 @@ public final class RaftMember {
     RaftServer.Division division = server.getDivision(identity.groupId());
 
     status = new RaftStatus(division);
-    leaderMonitor = new LeaderMonitor(status::leader);
+    leaderMonitor = new LeaderMonitor(status::leader, status::isOnlyVoter);
     LeaderCalls leaderCalls = new LeaderCalls(connections, status::leader);
     AppliedIndex applied = new AppliedIndex();
     lag = new ReplicationLag(applied::get, status::commitIndex, System::nanoTime);
@@ -366,6 +366,10 @@ public final class RaftMember {
   /// Returns the name of the leader, when there is one.
   public Optional<String> leader() {
     return status.leader().map(members::name);
+  }
+
+  public boolean isOnlyVoter() {
+    return status.isOnlyVoter();
   }
 
   public boolean isLeader() {

@@ -129,7 +129,7 @@ final class PendingOperation {
       throw new StorageException(
           StorageException.Code.INDETERMINATE, "the write to the Raft log failed", e);
     } catch (TimeoutException e) {
-      fail(StorageException.Code.TIMEOUT, "no quorum responded before the deadline");
+      fail(StorageException.Code.TIMEOUT, "the write was not confirmed before the deadline");
       return outcomeAfterWait();
     } catch (InterruptedException e) {
       fail(StorageException.Code.TIMEOUT, "the wait was interrupted");

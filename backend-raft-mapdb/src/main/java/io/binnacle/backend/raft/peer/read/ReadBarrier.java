@@ -43,7 +43,7 @@ public final class ReadBarrier {
                 : String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
       } catch (TimeoutException e) {
         throw new StorageException(
-            StorageException.Code.TIMEOUT, "no quorum responded before the deadline", e);
+            StorageException.Code.TIMEOUT, "the read was not confirmed before the deadline", e);
       } catch (InterruptedException e) {
         throw interrupted(e);
       }

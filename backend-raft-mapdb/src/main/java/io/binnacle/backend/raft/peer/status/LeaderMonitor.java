@@ -4,6 +4,7 @@ import io.binnacle.spi.storage.StorageException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,15 +23,22 @@ public final class LeaderMonitor {
   /// was suspended must first hear from the others.
   private static final int ELECTION_POLLS = 10;
 
+  /// A server that has stalled steps down, and then elects itself again.
+  private static final String ONLY_VOTER_STALLED =
+      "the store is not ready for a moment, because the server is starting, overloaded or was paused";
+
   private final Supplier<Optional<String>> leader;
+  private final BooleanSupplier isOnlyVoter;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /// The number of polls since a leader was known. Written by one thread.
   private volatile int pollsWithoutLeader;
 
   /// @param leader returns the leader's id as far as this member knows it
-  public LeaderMonitor(Supplier<Optional<String>> leader) {
+  /// @param isOnlyVoter whether this member needs no others, and so has no quorum to lose
+  public LeaderMonitor(Supplier<Optional<String>> leader, BooleanSupplier isOnlyVoter) {
     this.leader = leader;
+    this.isOnlyVoter = isOnlyVoter;
   }
 
   /// A request that needs a leader.
@@ -58,7 +66,7 @@ public final class LeaderMonitor {
 
   /// Called at regular intervals.
   void poll() {
-    int polls = leader.get().isPresent() ? 0 : pollsWithoutLeader + 1;
+    int polls = leader.get().isPresent() || isOnlyVoter.getAsBoolean() ? 0 : pollsWithoutLeader + 1;
     pollsWithoutLeader = polls;
     if (polls == ELECTION_POLLS) {
       LOG.atWarn()
@@ -85,6 +93,9 @@ public final class LeaderMonitor {
     try {
       return request.run();
     } catch (StorageException e) {
+      if (e.reason() == StorageException.Code.NO_LEADER && isOnlyVoter.getAsBoolean()) {
+        throw new StorageException(e.reason(), ONLY_VOTER_STALLED, e);
+      }
       if (e.reason() == StorageException.Code.NO_LEADER && isLeaderMissing()) {
         throw StorageException.lasting(e.reason(), String.valueOf(e.getMessage()));
       }

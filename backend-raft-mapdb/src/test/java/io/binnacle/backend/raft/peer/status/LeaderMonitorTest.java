@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class LeaderMonitorTest {
   private Optional<String> leader = Optional.empty();
   private int requests;
-  private final LeaderMonitor monitor = new LeaderMonitor(() -> leader);
+  private boolean isOnlyVoter;
+  private final LeaderMonitor monitor = new LeaderMonitor(() -> leader, () -> isOnlyVoter);
 
   private int request() throws StorageException {
     return monitor.run(
@@ -31,6 +32,17 @@ class LeaderMonitorTest {
               assertThat(e.reason()).isEqualTo(StorageException.Code.NO_LEADER);
               assertThat(e.isLasting()).isEqualTo(lasting);
             });
+  }
+
+  @Test
+  void theOnlyVoterNeverBlamesOtherMembers() {
+    isOnlyVoter = true;
+    leader = Optional.empty();
+    for (int i = 0; i < 100; i++) {
+      monitor.poll();
+    }
+    assertFails(/* lasting= */ false);
+    assertThatThrownBy(this::request).hasMessageContaining("starting, overloaded or was paused");
   }
 
   @Test
