@@ -4,18 +4,14 @@ import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.webhook.WebhookClient.CallFailure;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Decides whether a request fails after the call of a webhook, by the `failurePolicy` if the call
-/// failed. Logs failed calls.
+/// failed. Logs failed calls. Thread-safe.
 final class FailurePolicy {
-  private static final Logger LOG = LoggerFactory.getLogger(FailurePolicy.class);
-
-  private FailurePolicy() {}
+  private final WebhookFailureLog failures = new WebhookFailureLog(System::nanoTime);
 
   /// Returns the error for the request; empty if the request may go on.
-  static Optional<Status> refusal(Webhook webhook, Outcome outcome, AdmissionContext context) {
+  Optional<Status> refusal(Webhook webhook, Outcome outcome, AdmissionContext context) {
     return switch (outcome) {
       case Outcome.Allowed _ -> Optional.empty();
       case Outcome.Denied denied -> Optional.of(denied.status());
@@ -24,16 +20,8 @@ final class FailurePolicy {
     };
   }
 
-  private static Optional<Status> refusal(
-      Webhook webhook, CallFailure failure, AdmissionContext context) {
-    LOG.atWarn()
-        .addKeyValue("webhook", webhook.name())
-        .addKeyValue("configuration", webhook.configuration())
-        .addKeyValue("reason", failure.getMessage())
-        .log(
-            webhook.failsOpen()
-                ? "an admission webhook failed; its failurePolicy allows the request"
-                : "an admission webhook failed; its failurePolicy rejects the request");
+  private Optional<Status> refusal(Webhook webhook, CallFailure failure, AdmissionContext context) {
+    failures.log(webhook, String.valueOf(failure.getMessage()));
     if (context.remainingTime().isZero()) {
       return Optional.of(WebhookErrors.timeout());
     }

@@ -22,6 +22,7 @@ final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Ch
   private static final String AUDIT_KEY_PREFIX = "mutation.webhook.admission.k8s.io/";
 
   private final ConfiguredWebhooks webhooks;
+  private final FailurePolicy failurePolicy = new FailurePolicy();
 
   MutatingAdmissionWebhook(ConfiguredWebhooks webhooks) {
     this.webhooks = webhooks;
@@ -102,7 +103,7 @@ final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Ch
     int round = context.isReinvocation() ? 1 : 0;
     String key = AUDIT_KEY_PREFIX + "round_" + round + "_index_" + invocation.position();
     context.annotateAudit(key, auditAnnotation(webhook, changed.isPresent()));
-    Optional<Status> refusal = FailurePolicy.refusal(webhook, outcome, context);
+    Optional<Status> refusal = failurePolicy.refusal(webhook, outcome, context);
     if (refusal.isPresent()) {
       throw new RequestRefused(refusal.get());
     }

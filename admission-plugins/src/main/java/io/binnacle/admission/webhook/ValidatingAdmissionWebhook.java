@@ -23,6 +23,7 @@ final class ValidatingAdmissionWebhook implements ValidatingAdmission, Lifecycle
   private static final String FAILED_OPEN = "failed-open.validating.webhook.admission.k8s.io/";
 
   private final ConfiguredWebhooks webhooks;
+  private final FailurePolicy failurePolicy = new FailurePolicy();
 
   ValidatingAdmissionWebhook(ConfiguredWebhooks webhooks) {
     this.webhooks = webhooks;
@@ -86,7 +87,7 @@ final class ValidatingAdmissionWebhook implements ValidatingAdmission, Lifecycle
     List<Status> refusals = new ArrayList<>();
     for (int i = 0; i < outcomes.size(); i++) {
       Webhook webhook = invocations.get(i).webhook();
-      Optional<Status> refusal = FailurePolicy.refusal(webhook, outcomes.get(i), context);
+      Optional<Status> refusal = failurePolicy.refusal(webhook, outcomes.get(i), context);
       refusal.ifPresent(refusals::add);
       if (refusal.isEmpty() && outcomes.get(i) instanceof Outcome.Failed) {
         context.annotateAudit(FAILED_OPEN + "round_0_index_" + i, webhook.name());

@@ -8,11 +8,13 @@ import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Decides whether this server runs the controllers of a Lease.
 ///
@@ -27,6 +29,7 @@ final class LeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
   /// Without a renewal for this time, the controllers end, since the Lease expires soon.
   private static final Duration RENEWAL_DEADLINE = Duration.ofSeconds(10);
@@ -49,6 +52,7 @@ final class LeaderElection {
   private Optional<Term> term = Optional.empty();
 
   private long renewedAt;
+  private OptionalLong warnedAt = OptionalLong.empty();
 
   /// When this server became the leader of the store.
   private long leaderSince;
@@ -88,10 +92,7 @@ final class LeaderElection {
         try {
           step();
         } catch (SpiException | RuntimeException e) {
-          LOG.atLevel(ShutdownLogging.failureLevel())
-              .addKeyValue("lease", lease.name())
-              .addKeyValue("cause", e.toString())
-              .log("cannot read or write a controller Lease; retrying");
+          logFailure(e);
           endIfExpiring(time.nanoTime());
         }
         awaitNextStep();
@@ -107,6 +108,19 @@ final class LeaderElection {
         }
       }
     }
+  }
+
+  /// A broken webhook makes each step fail, so warnings are limited.
+  private void logFailure(Exception failure) {
+    long now = time.nanoTime();
+    boolean isDue = warnedAt.isEmpty() || now - warnedAt.getAsLong() >= WARNING_INTERVAL.toNanos();
+    if (isDue) {
+      warnedAt = OptionalLong.of(now);
+    }
+    LOG.atLevel(isDue ? ShutdownLogging.failureLevel() : Level.DEBUG)
+        .addKeyValue("lease", lease.name())
+        .addKeyValue("cause", failure.toString())
+        .log("cannot read or write a controller Lease; retrying");
   }
 
   /// Waits for the poll interval, or until a rejected write ends the term.
