@@ -15,6 +15,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// A server with the Kubernetes API, as the program that runs it sees it. [ServerAssembly] and
@@ -195,6 +196,11 @@ public final class BinnacleServer implements NodeServer {
   @Override
   public boolean awaitStop() throws InterruptedException {
     return context.lifecycle().awaitStop();
+  }
+
+  @Override
+  public Optional<String> failure() {
+    return context.lifecycle().failure();
   }
 
   /// Stops the server: refuses new requests, ends watches and finishes writes.

@@ -6,6 +6,7 @@ import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.options.ServerOptions;
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// The server of one node: with the Kubernetes API, or with the store alone. Thread-safe.
@@ -50,6 +51,9 @@ public sealed interface NodeServer extends AutoCloseable permits BinnacleServer,
   ///
   /// @return true after [#close], false after a failure
   boolean awaitStop() throws InterruptedException;
+
+  /// Returns the reason of the fatal error that has stopped the server.
+  Optional<String> failure();
 
   @Override
   void close();

@@ -230,7 +230,7 @@ final class StoreOnlyServer implements NodeServer {
               new MembershipHandler(backend).routes()));
       // Before the quorum, so that the command `status` can tell what the node waits for.
       keys.writeAdminKubeconfig(options, address);
-      progress.enter("waiting for a quorum");
+      progress.enter("waiting for the store");
       var _ =
           StoreRetries.whileUnavailable(() -> backend.store().revision(Consistency.LINEARIZABLE));
       runningParts.add(StoreRetries.whileUnavailable(maintenance::start));
@@ -268,6 +268,11 @@ final class StoreOnlyServer implements NodeServer {
   @Override
   public boolean awaitStop() throws InterruptedException {
     return lifecycle.awaitStop();
+  }
+
+  @Override
+  public Optional<String> failure() {
+    return lifecycle.failure();
   }
 
   @Override

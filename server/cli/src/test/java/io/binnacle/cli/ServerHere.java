@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -103,6 +104,11 @@ public final class ServerHere implements AutoCloseable {
     @Override
     public boolean awaitStop() throws InterruptedException {
       return server.awaitStop();
+    }
+
+    @Override
+    public Optional<String> failure() {
+      return server.failure();
     }
 
     @Override

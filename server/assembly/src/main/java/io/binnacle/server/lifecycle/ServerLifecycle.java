@@ -3,6 +3,7 @@ package io.binnacle.server.lifecycle;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -136,7 +137,9 @@ public final class ServerLifecycle {
         break;
       }
     }
-    failure = reason;
+    if (failure == null) {
+      failure = reason; // Later failures follow from the first one.
+    }
     LOG.atError()
         .setCause(cause)
         .addKeyValue("reason", reason)
@@ -157,6 +160,11 @@ public final class ServerLifecycle {
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /// Returns the reason of the fatal error that has stopped the server.
+  public Optional<String> failure() {
+    return Optional.ofNullable(failure);
   }
 
   /// Ends the start if it is under way, and closes all parts.

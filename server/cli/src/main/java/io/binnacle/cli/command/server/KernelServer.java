@@ -6,6 +6,7 @@ import io.binnacle.server.NodeServer;
 import io.binnacle.server.lifecycle.StartException;
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 
 /// Adapts [NodeServer] to [RunningServer], by which commands control a server.
 ///
@@ -38,6 +39,11 @@ public record KernelServer(NodeServer server, Runnable whenReady) implements Run
   @Override
   public boolean awaitStop() throws InterruptedException {
     return server.awaitStop();
+  }
+
+  @Override
+  public Optional<String> failure() {
+    return server.failure();
   }
 
   @Override

@@ -131,14 +131,14 @@ final class ServerRun {
       RunningServer server = starter.start(options, plugins);
       shutdown.setStopAction(server::stop);
       if (!server.awaitReady()) {
-        return server.awaitStop() ? ExitStatus.CLEAN : ExitStatus.FAILURE;
+        return awaitStop(server);
       }
       environment.out().println(String.join(System.lineSeparator(), readyLines(server, options)));
       environment.out().flush();
       if (options.peers().isEmpty() && !options.isStoreOnly()) {
         ReadyNotes.print(configuration, environment, options, server.runsDefaultControllers());
       }
-      return server.awaitStop() ? ExitStatus.CLEAN : ExitStatus.FAILURE;
+      return awaitStop(server);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitStatus.FAILURE;
@@ -146,6 +146,17 @@ final class ServerRun {
       throw new StartException(
           ErrorKind.UNAVAILABLE, directory.path() + ": cannot release the lock: " + e, e);
     }
+  }
+
+  /// @throws SpiException after a fatal error, whose reason then becomes the last line of output
+  private static int awaitStop(RunningServer server) throws SpiException, InterruptedException {
+    if (server.awaitStop()) {
+      return ExitStatus.CLEAN;
+    }
+    throw new SpiException(
+        ErrorKind.UNAVAILABLE,
+        "FATAL",
+        "the server stopped: " + server.failure().orElse("see the log for the cause"));
   }
 
   private static List<String> readyLines(RunningServer server, ServerOptions options) {

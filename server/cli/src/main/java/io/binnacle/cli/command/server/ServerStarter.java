@@ -5,6 +5,7 @@ import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.options.ServerOptions;
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 
 /// Starts a server.
 @FunctionalInterface
@@ -38,6 +39,9 @@ public interface ServerStarter {
     ///
     /// @return whether it was stopped, as opposed to failed
     boolean awaitStop() throws InterruptedException;
+
+    /// Returns the reason of the fatal error that has stopped the server.
+    Optional<String> failure();
 
     /// Stops the server: it accepts no more requests, closes watches, and writes everything to
     /// disk.
