@@ -39,6 +39,11 @@ import org.slf4j.LoggerFactory;
 public final class ConsulServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ConsulServer.class);
   private static final String PATH = "/v1/kv/";
+  private static final String AGENT_PATH = "/v1/agent/self";
+
+  /// `consul watch` reads the agent's name to check the connection, and does nothing else with it.
+  private static final String AGENT = "{\"Config\":{\"NodeName\":\"binnacle\"}}";
+
   private static final String BASIC = "Basic ";
 
   /// A client that has gone is not noticed before its query ends, so their number has a limit.
@@ -117,7 +122,8 @@ public final class ConsulServer implements AutoCloseable {
 
   private Response answerOrRefuse(HttpsExchange exchange) throws IOException {
     URI uri = exchange.getRequestURI();
-    if (!uri.getRawPath().startsWith(PATH)) {
+    boolean isAgent = uri.getRawPath().equals(AGENT_PATH);
+    if (!isAgent && !uri.getRawPath().startsWith(PATH)) {
       return Response.text(404, "Invalid URL path: only " + PATH + " is served");
     }
     if (!exchange.getRequestMethod().equals("GET")) {
@@ -127,6 +133,9 @@ public final class ConsulServer implements AutoCloseable {
           exchange.getRequestMethod().equals("HEAD")
               ? ""
               : "the Consul API is read-only; use the etcd API to write keys");
+    }
+    if (isAgent) {
+      return Response.json(AGENT);
     }
     try {
       KvQuery query =

@@ -77,6 +77,14 @@ class ConsulTest {
   }
 
   @Test
+  void consulWatchFindsAnAgentButNoOtherApi() {
+    URI api = URI.create("https://127.0.0.1:" + port + "/v1/");
+    assertThat(send(request("").uri(api.resolve("agent/self"))).join())
+        .isEqualTo("200 - {\"Config\":{\"NodeName\":\"binnacle\"}}");
+    assertThat(send(request("").uri(api.resolve("agent/members"))).join()).startsWith("404");
+  }
+
+  @Test
   void aQueryWaitsUntilItsOwnKeysChange() {
     var key = send(request("a/x?raw&index=2"));
     var prefix = send(request("a/y/?keys&index=5"));
