@@ -732,6 +732,15 @@ public enum Setting {
       "",
       "FILE",
       "Key for encrypting scheduled backups: 32 bytes, raw, base64 or hexadecimal."),
+  BACKUP_HOOK(
+      Topic.BACKUPS,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Program to run after each scheduled backup, for example to copy it off-site. Its only"
+          + " argument is the path of the backup."),
+  BACKUP_HOOK_TIMEOUT(
+      Topic.BACKUPS, Kind.DURATION, "10m", "DURATION", "Time after which the hook is killed."),
   LOG_LEVEL(
       Topic.LOGGING, Kind.LEVEL, "info", "LEVEL", "Log level: error, warn, info, debug or trace."),
   LOGGING_FORMAT(

@@ -63,6 +63,8 @@ public final class EtcdSettings {
           Setting.BACKUP_INTERVAL,
           Setting.BACKUP_KEEP,
           Setting.BACKUP_KEY_FILE,
+          Setting.BACKUP_HOOK,
+          Setting.BACKUP_HOOK_TIMEOUT,
           Setting.LOG_LEVEL,
           Setting.LOGGING_FORMAT,
           // These have no effect, but are often set for all servers of a shell.

@@ -4,10 +4,14 @@ import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.backup.BackupKey;
+import io.binnacle.cluster.maintenance.BackupHook;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.cluster.maintenance.QuotaSetting;
+import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.mvcc.Backup;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -15,8 +19,9 @@ import java.util.Optional;
 final class MaintenanceSettings {
   private MaintenanceSettings() {}
 
-  /// @throws BackupException naming the setting with an invalid key file
-  static MaintenanceOptions of(Configuration configuration) throws BackupException {
+  /// @throws SpiException naming the setting with an invalid key file or hook
+  static MaintenanceOptions of(Configuration configuration) throws SpiException {
+    Optional<BackupHook> hook = hook(configuration);
     Optional<Path> directory = configuration.path(Setting.BACKUP_DIR);
     if (directory.isEmpty()) {
       return new MaintenanceOptions(quota(configuration), Optional.empty());
@@ -29,7 +34,29 @@ final class MaintenanceSettings {
                 configuration.duration(Setting.BACKUP_INTERVAL),
                 configuration.number(Setting.BACKUP_KEEP),
                 key(configuration),
+                hook,
                 Backup::readEntries)));
+  }
+
+  private static Optional<BackupHook> hook(Configuration configuration)
+      throws ConfigurationException {
+    Optional<Path> program = configuration.path(Setting.BACKUP_HOOK);
+    if (program.isEmpty()) {
+      return Optional.empty();
+    }
+    String source = configuration.sourceOf(Setting.BACKUP_HOOK);
+    if (!configuration.isSet(Setting.BACKUP_DIR)) {
+      throw new ConfigurationException(source, "must be set with --backup-dir");
+    }
+    if (!Files.isRegularFile(program.get()) || !Files.isExecutable(program.get())) {
+      throw new ConfigurationException(
+          source,
+          program.get()
+              + " is not an executable file; specify the path of a program or script, without"
+              + " arguments");
+    }
+    return Optional.of(
+        new BackupHook(program.get(), configuration.duration(Setting.BACKUP_HOOK_TIMEOUT)));
   }
 
   private static QuotaSetting quota(Configuration configuration) {

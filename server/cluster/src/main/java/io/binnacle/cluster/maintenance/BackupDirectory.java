@@ -48,6 +48,10 @@ final class BackupDirectory {
     this.ancestry = new BackupAncestry(storage.store(), schedule);
   }
 
+  static boolean isBackupName(String name) {
+    return NAME.matcher(name).matches();
+  }
+
   /// Returns the ID for the header of a new backup.
   String cluster() throws IOException {
     return identity.ids(storage).getLast();

@@ -44,6 +44,11 @@ public final class BackupIdentity {
     DurableFile.write(data.resolve(RESTORED), ReadAccess.EVERYBODY, "");
   }
 
+  /// Returns the file that names the backup for which the hook has not succeeded yet.
+  Path pendingHookFile() {
+    return data.resolve("backup-hook-pending");
+  }
+
   boolean isRestored() {
     return Files.exists(data.resolve(RESTORED));
   }

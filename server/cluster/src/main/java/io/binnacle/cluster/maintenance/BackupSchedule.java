@@ -15,12 +15,14 @@ import java.util.function.Consumer;
 /// @param interval the time between two backups
 /// @param keep how many backups to keep
 /// @param key the encryption key; empty for unencrypted backups
+/// @param hook the program to run after each backup; empty for none
 /// @param snapshots reads the snapshots in backups that do not name their cluster
 public record BackupSchedule(
     Path directory,
     Duration interval,
     int keep,
     Optional<BackupKey> key,
+    Optional<BackupHook> hook,
     SnapshotFormat snapshots) {
   /// Reads the entries of a snapshot, whose format the kernel does not know.
   @FunctionalInterface

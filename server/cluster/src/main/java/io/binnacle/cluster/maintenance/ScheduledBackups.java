@@ -3,6 +3,7 @@ package io.binnacle.cluster.maintenance;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.maintenance.BackupDirectory.OwnBackup;
 import io.binnacle.files.DurableDirectory;
+import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.storage.StorageBackend;
@@ -23,8 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /// Makes backups on a schedule and removes this cluster's old ones. Only the leader does so.
 ///
-/// The file names contain the times of the backups, so that the schedule survives restarts.
-/// Confined to one thread: backups do not overlap.
+/// The file names contain the times of the backups, so that the schedule survives restarts. One
+/// thread runs it, so backups and hooks do not overlap. Any thread may read the results.
 public final class ScheduledBackups {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
@@ -37,7 +38,9 @@ public final class ScheduledBackups {
   private final Clock clock;
   private final Meters.Counter successes;
   private final Meters.Counter failures;
+  private final BackupHookRuns hook;
   private final AtomicLong newestSeconds = new AtomicLong();
+  private volatile Optional<String> lastFailure = Optional.empty();
 
   public ScheduledBackups(
       BackupSchedule schedule,
@@ -54,13 +57,43 @@ public final class ScheduledBackups {
     this.successes = meters.counter("runs", "result", "success");
     this.failures = meters.counter("runs", "result", "failure");
     meters.gauge("newest_timestamp_seconds", newestSeconds::get);
+    this.hook = new BackupHookRuns(schedule, identity.pendingHookFile(), clock, meters);
+  }
+
+  /// Returns the time of the newest backup that this server has seen as the leader.
+  public Optional<Instant> newestBackup() {
+    return Optional.of(newestSeconds.get()).filter(time -> time > 0).map(Instant::ofEpochSecond);
+  }
+
+  /// Returns why the last backup failed; empty if it succeeded, or if this server does not lead.
+  public Optional<String> lastBackupFailure() {
+    return lastFailure;
+  }
+
+  /// Returns why the last run of the hook failed; empty if it succeeded. The server that wrote the
+  /// backup retries the hook, even if it no longer leads.
+  public Optional<String> lastHookFailure() {
+    return hook.lastFailure();
   }
 
   /// Runs until interrupted.
   public void run() throws InterruptedException {
     while (true) {
-      Thread.sleep(backUpIfNeeded());
+      Thread.sleep(runOnce());
     }
+  }
+
+  /// Makes a backup and runs the hook, as far as they are due.
+  ///
+  /// @return how long to wait before the next call
+  Duration runOnce() throws InterruptedException {
+    Duration wait = backUpIfNeeded();
+    Instant hookStart = clock.instant();
+    hook.runIfPending();
+    wait = wait.minus(Duration.between(hookStart, clock.instant()).abs());
+    return hook.lastFailure().isPresent() && wait.compareTo(BackupHookRuns.RETRY_INTERVAL) > 0
+        ? BackupHookRuns.RETRY_INTERVAL
+        : wait;
   }
 
   /// Makes a backup if the newest one is older than the interval.
@@ -68,6 +101,7 @@ public final class ScheduledBackups {
   /// @return how long to wait before the next call
   Duration backUpIfNeeded() {
     if (!StoreMetrics.isLeader(storage)) {
+      lastFailure = Optional.empty();
       return capAtInterval(LEADER_CHECK_INTERVAL);
     }
     try {
@@ -76,13 +110,20 @@ public final class ScheduledBackups {
       Optional<Instant> newest = newestBackupTime(now);
       newest.ifPresent(time -> newestSeconds.set(time.getEpochSecond()));
       if (newest.isPresent() && now.isBefore(newest.get().plus(schedule.interval()))) {
+        lastFailure = Optional.empty();
         return Duration.between(now, newest.get().plus(schedule.interval()));
       }
       makeBackup(now);
       removeOld(now);
+      lastFailure = Optional.empty();
       return schedule.interval();
     } catch (IOException | StorageException e) {
       failures.increment();
+      lastFailure =
+          Optional.of(
+              e instanceof IOException io
+                  ? schedule.directory() + ": " + FileErrors.reason(io, schedule.directory())
+                  : String.valueOf(e.getMessage()));
       LOG.atError()
           .setCause(e)
           .addKeyValue("directory", schedule.directory())
@@ -122,6 +163,7 @@ public final class ScheduledBackups {
         .addKeyValue("revision", revision[0])
         .addKeyValue("bytes", Files.size(file))
         .log("created a backup");
+    hook.request(file);
   }
 
   /// Returns the time of the newest backup. Ignores times in the future, which come from a clock

@@ -62,7 +62,8 @@ class ScheduledBackupsTest {
   }
 
   private ScheduledBackups backups(Path directory, int keep, Optional<BackupKey> key) {
-    return backups(folder, new BackupSchedule(directory, INTERVAL, keep, key, (_, _) -> {}));
+    return backups(
+        folder, new BackupSchedule(directory, INTERVAL, keep, key, Optional.empty(), (_, _) -> {}));
   }
 
   private ScheduledBackups backups(Path data, BackupSchedule schedule) {
@@ -174,7 +175,13 @@ class ScheduledBackupsTest {
     ScheduledBackups other =
         backups(
             Files.createDirectory(folder.resolve("other")),
-            new BackupSchedule(folder.resolve("b"), INTERVAL, 1, Optional.empty(), (_, _) -> {}));
+            new BackupSchedule(
+                folder.resolve("b"),
+                INTERVAL,
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                (_, _) -> {}));
 
     for (int i = 0; i < 3; i++) {
       other.backUpIfNeeded();
@@ -193,7 +200,13 @@ class ScheduledBackupsTest {
     ScheduledBackups next =
         backups(
             Files.createDirectory(folder.resolve("next")),
-            new BackupSchedule(folder.resolve("b"), INTERVAL, 1, Optional.empty(), (_, _) -> {}));
+            new BackupSchedule(
+                folder.resolve("b"),
+                INTERVAL,
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                (_, _) -> {}));
     clock.pass(Duration.ofHours(1));
     assertThat(next.backUpIfNeeded()).isEqualTo(Duration.ofHours(5));
     clock.pass(Duration.ofHours(5));
@@ -249,5 +262,71 @@ class ScheduledBackupsTest {
     try (BackupInput in = BackupFile.open(file, key)) {
       assertThat(in.readAllBytes()).isEqualTo(storage.snapshot);
     }
+  }
+
+  private BackupHook hook(String script, Duration timeout) throws Exception {
+    Path program =
+        Files.writeString(folder.resolve("hook"), "#!/bin/sh\ncd \"${0%/*}\"\n" + script);
+    assertThat(program.toFile().setExecutable(true)).isTrue();
+    return new BackupHook(program, timeout);
+  }
+
+  private ScheduledBackups withHook(Path directory, String script) throws Exception {
+    Optional<BackupHook> hook = Optional.of(hook(script, Duration.ofMinutes(1)));
+    return backups(
+        folder, new BackupSchedule(directory, INTERVAL, 7, Optional.empty(), hook, (_, _) -> {}));
+  }
+
+  @Test
+  void theHookGetsEachBackupOnceAsOneArgument() throws Exception {
+    Path directory = folder.resolve("a b;$(touch x)*");
+    ScheduledBackups backups = withHook(directory, "test -s \"$1\" && echo \"$#:$1\" >> runs");
+    assertThat(backups.runOnce()).isEqualTo(INTERVAL);
+    clock.pass(Duration.ofHours(1));
+    backups.runOnce();
+    assertThat(Files.readAllLines(folder.resolve("runs")))
+        .containsExactly("1:" + directory.resolve("binnacle-20260301T230000.000Z.backup"));
+    assertThat(backups.lastHookFailure()).isEmpty();
+    assertThat(backups.newestBackup()).contains(Instant.parse("2026-03-01T23:00:00Z"));
+  }
+
+  @Test
+  void aFailedHookIsReportedAndRetriedEvenAfterARestart() throws Exception {
+    String script = "echo password; test -e fixed || exit 3";
+    ScheduledBackups backups = withHook(folder.resolve("b"), script);
+    assertThat(backups.runOnce()).isEqualTo(Duration.ofMinutes(1));
+    assertThat(backups.lastHookFailure().orElseThrow())
+        .contains("exited with status 3")
+        .doesNotContain("password");
+    assertThat(backups.lastBackupFailure()).isEmpty();
+    assertThat(scraped())
+        .contains("binnacle_backup_hook_failed 1.0", "binnacle_backup_hook_failures_total 1.0");
+    assertThat(folder.resolve("backup-hook-pending")).hasContent(files().getFirst());
+
+    ScheduledBackups restarted = withHook(folder.resolve("b"), script);
+    restarted.runOnce();
+    assertThat(restarted.lastHookFailure()).isPresent();
+    Files.createFile(folder.resolve("fixed"));
+    clock.pass(Duration.ofMinutes(1));
+    assertThat(restarted.runOnce()).isEqualTo(INTERVAL.minusMinutes(1));
+    assertThat(restarted.lastHookFailure()).isEmpty();
+    assertThat(files()).hasSize(1);
+  }
+
+  @Test
+  void onlyTheEndOfAHooksOutputIsKept() throws Exception {
+    BackupHook hook =
+        hook("cat; yes | head -c 1000000; echo last >&2; exit 1", Duration.ofMinutes(1));
+    assertThat(hook.run(folder).orElseThrow().output())
+        .endsWith("last")
+        .hasSizeLessThanOrEqualTo(BackupHook.MAX_OUTPUT_BYTES);
+  }
+
+  @Test
+  void aHookThatHangsIsKilled() throws Exception {
+    BackupHook hook = hook("sleep 600", Duration.ofMillis(300));
+    assertThat(hook.run(folder).orElseThrow().reason()).contains("killed");
+    assertThat(new BackupHook(folder.resolve("gone"), INTERVAL).run(folder).orElseThrow().reason())
+        .startsWith("could not be started");
   }
 }
