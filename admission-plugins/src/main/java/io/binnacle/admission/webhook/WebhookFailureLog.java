@@ -1,8 +1,6 @@
 package io.binnacle.admission.webhook;
 
-import io.binnacle.apimachinery.cache.LruMap;
-import java.time.Duration;
-import java.util.Map;
+import io.binnacle.apimachinery.cache.LogRateLimiter;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,16 +11,13 @@ import org.slf4j.event.Level;
 final class WebhookFailureLog {
   // Users may have set a level for this name.
   private static final Logger LOG = LoggerFactory.getLogger(FailurePolicy.class);
-  private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
-  private static final int REMEMBERED_FAILURES = 1_000;
 
-  private final LongSupplier nanoTime;
-  private final Map<Failure, Long> warnedAt = new LruMap<>(REMEMBERED_FAILURES);
+  private final LogRateLimiter<Failure> warnings;
 
   private record Failure(String webhookId, String reason) {}
 
   WebhookFailureLog(LongSupplier nanoTime) {
-    this.nanoTime = nanoTime;
+    this.warnings = new LogRateLimiter<>(nanoTime);
   }
 
   void log(Webhook webhook, String reason) {
@@ -37,14 +32,7 @@ final class WebhookFailureLog {
   }
 
   /// Records a failure, and returns the level at which it is logged.
-  synchronized Level nextLevel(String webhookId, String reason) {
-    Failure failure = new Failure(webhookId, reason);
-    long now = nanoTime.getAsLong();
-    Long last = warnedAt.get(failure);
-    if (last != null && now - last < WARNING_INTERVAL.toNanos()) {
-      return Level.DEBUG;
-    }
-    warnedAt.put(failure, now);
-    return Level.WARN;
+  Level nextLevel(String webhookId, String reason) {
+    return warnings.tryAcquire(new Failure(webhookId, reason)) ? Level.WARN : Level.DEBUG;
   }
 }

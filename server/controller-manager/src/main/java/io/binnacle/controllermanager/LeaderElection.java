@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.apimachinery.cache.LogRateLimiter;
 import io.binnacle.controllermanager.ControllerLease.State;
 import io.binnacle.controllermanager.fence.Term;
 import io.binnacle.controllermanager.fence.TermKey;
@@ -8,7 +9,6 @@ import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -29,7 +29,6 @@ final class LeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(5);
-  private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
   /// Without a renewal for this time, the controllers end, since the Lease expires soon.
   private static final Duration RENEWAL_DEADLINE = Duration.ofSeconds(10);
@@ -45,6 +44,7 @@ final class LeaderElection {
   private final Runnable stop;
   private final WorkQueueMetrics metrics;
   private final ServerTime time;
+  private final LogRateLimiter<String> warnings;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition termEnded;
 
@@ -52,7 +52,6 @@ final class LeaderElection {
   private Optional<Term> term = Optional.empty();
 
   private long renewedAt;
-  private OptionalLong warnedAt = OptionalLong.empty();
 
   /// When this server became the leader of the store.
   private long leaderSince;
@@ -81,6 +80,7 @@ final class LeaderElection {
     this.stop = stop;
     this.metrics = metrics;
     this.time = time;
+    this.warnings = new LogRateLimiter<>(time::nanoTime);
     this.termEnded = time.idleCondition(lock);
   }
 
@@ -110,14 +110,9 @@ final class LeaderElection {
     }
   }
 
-  /// A broken webhook makes each step fail, so warnings are limited.
+  /// Without a quorum each step fails, so warnings are limited.
   private void logFailure(Exception failure) {
-    long now = time.nanoTime();
-    boolean isDue = warnedAt.isEmpty() || now - warnedAt.getAsLong() >= WARNING_INTERVAL.toNanos();
-    if (isDue) {
-      warnedAt = OptionalLong.of(now);
-    }
-    LOG.atLevel(isDue ? ShutdownLogging.failureLevel() : Level.DEBUG)
+    LOG.atLevel(warnings.tryAcquire(lease.name()) ? ShutdownLogging.failureLevel() : Level.DEBUG)
         .addKeyValue("lease", lease.name())
         .addKeyValue("cause", failure.toString())
         .log("cannot read or write a controller Lease; retrying");
