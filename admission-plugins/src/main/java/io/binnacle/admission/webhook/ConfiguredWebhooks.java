@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// Finds and calls the webhooks of all MutatingWebhookConfigurations or of all
 /// ValidatingWebhookConfigurations. Thread-safe after [#start].
 final class ConfiguredWebhooks implements Lifecycle, Checkable {
-  private static final String REGISTRATION = "admissionregistration.k8s.io";
-
   private final GroupVersionResource resource;
   private final boolean mutating;
   private final Optional<Path> kubeconfig;
@@ -34,7 +32,7 @@ final class ConfiguredWebhooks implements Lifecycle, Checkable {
   /// @param kubeconfig the file with the credentials for webhooks; empty for none
   ConfiguredWebhooks(
       String resource, boolean mutating, Optional<Path> kubeconfig, PluginContext context) {
-    this.resource = new GroupVersionResource(REGISTRATION, "v1", resource);
+    this.resource = new GroupVersionResource(WebhookExemptions.REGISTRATION, "v1", resource);
     this.mutating = mutating;
     this.kubeconfig = kubeconfig;
     this.context = context;
@@ -59,17 +57,14 @@ final class ConfiguredWebhooks implements Lifecycle, Checkable {
     }
   }
 
-  /// Returns whether webhooks are called for a resource. Webhook configurations and admission
-  /// policies are exempt: otherwise a broken webhook could prevent its own removal.
-  static boolean mayApplyTo(GroupVersionResource resource) {
-    return !resource.group().equals(REGISTRATION);
-  }
-
   /// Returns the webhooks with a rule that matches a request, in the order in which they are
   /// called.
   ///
   /// @throws RequestRefused when the configurations are not loaded yet
   List<Match> find(AdmissionRequest request, AdmissionContext admission) throws RequestRefused {
+    if (WebhookExemptions.isExempt(request)) {
+      return List.of();
+    }
     return configurations
         .webhooks()
         .orElseThrow(

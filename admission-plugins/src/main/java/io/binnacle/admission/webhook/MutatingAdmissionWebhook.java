@@ -45,7 +45,7 @@ final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Ch
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return ConfiguredWebhooks.mayApplyTo(resource);
+    return !WebhookExemptions.isExempt(resource);
   }
 
   @Override

@@ -46,7 +46,7 @@ final class ValidatingAdmissionWebhook implements ValidatingAdmission, Lifecycle
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return ConfiguredWebhooks.mayApplyTo(resource);
+    return !WebhookExemptions.isExempt(resource);
   }
 
   @Override

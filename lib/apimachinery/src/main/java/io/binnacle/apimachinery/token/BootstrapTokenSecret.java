@@ -17,6 +17,9 @@ public record BootstrapTokenSecret(ObjectValue secret) {
   public static final String NAMESPACE = "kube-system";
   public static final String TYPE = "bootstrap.kubernetes.io/token";
 
+  /// The key that marks a token with which a server joins the cluster.
+  public static final String JOIN_USAGE = "usage-bootstrap-binnacle-member";
+
   private static final Pattern ID = Pattern.compile(BootstrapToken.ID);
 
   /// Returns where the Secret of a token is.
@@ -64,6 +67,11 @@ public record BootstrapTokenSecret(ObjectValue secret) {
 
   public boolean hasExpired(Instant now) {
     return expiration().filter(end -> !end.isAfter(now)).isPresent();
+  }
+
+  /// Whether a server can join the cluster with this token, unless it has expired.
+  public boolean isJoinToken() {
+    return data(JOIN_USAGE).equals("true");
   }
 
   /// Whether `cluster-info` must be signed with this token.

@@ -19,9 +19,7 @@ import java.util.random.RandomGenerator;
 /// @param id identifies the token; not secret
 /// @param secret the secret part
 public record JoinToken(String id, String secret) {
-  /// The key in the Secret that marks a bootstrap token as one for joining nodes.
-  static final String USAGE = "usage-bootstrap-binnacle-member";
-
+  static final String USAGE = BootstrapTokenSecret.JOIN_USAGE;
   static final String NAMESPACE = BootstrapTokenSecret.NAMESPACE;
   static final String TYPE = BootstrapTokenSecret.TYPE;
   static final String ID = "token-id";

@@ -81,7 +81,7 @@ final class JoinTokenSecrets {
     if (hasExpired(secret)) {
       return Optional.of("token " + id + " has expired");
     }
-    if (!value(secret, JoinToken.USAGE).equals("true")) {
+    if (!new BootstrapTokenSecret(secret).isJoinToken()) {
       return Optional.of("token " + id + " lacks " + JoinToken.USAGE);
     }
     return Optional.empty();
@@ -125,7 +125,7 @@ final class JoinTokenSecrets {
   List<ObjectValue> expiredSecrets(ObjectReader objects) throws SpiException {
     return objects.list(SECRETS, JoinToken.NAMESPACE).stream()
         .filter(secret -> secret.text("type").orElse("").equals(JoinToken.TYPE))
-        .filter(secret -> value(secret, JoinToken.USAGE).equals("true"))
+        .filter(secret -> new BootstrapTokenSecret(secret).isJoinToken())
         .filter(this::hasExpired)
         .toList();
   }

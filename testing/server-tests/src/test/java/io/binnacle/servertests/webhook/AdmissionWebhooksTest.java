@@ -3,10 +3,14 @@ package io.binnacle.servertests.webhook;
 import static io.binnacle.servertests.webhook.WebhookedServer.CONFIGMAPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.cluster.join.JoinToken;
 import io.binnacle.servertests.webhook.WebhookedServer.Answer;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -134,6 +138,62 @@ class AdmissionWebhooksTest {
     server.remove(configuration);
     assertThat(server.create("/api/v1/namespaces", "{\"metadata\": {\"name\": \"n\"}}").code())
         .isEqualTo(201);
+  }
+
+  @Test
+  void aWebhookCannotBlockLeaderElectionOrJoinTokens() throws Exception {
+    String rules =
+        """
+        {"rules": [{"operations": ["*"], "apiGroups": ["*"], "apiVersions": ["*"],
+                    "resources": ["leases", "secrets"]}],
+         "objectSelector": {"matchLabels": {"watched": "true"}}}
+        """;
+    server.create(
+        "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings",
+        """
+        {"metadata": {"name": "writers"}, "subjects": [{"kind": "Group", "name": "writers"}],
+         "roleRef": {"kind": "ClusterRole", "name": "cluster-admin"}}
+        """);
+    String lease = "{\"metadata\": {\"name\": \"l\", \"labels\": {\"watched\": \"true\"}}}";
+    String leases = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
+    String secrets = "/api/v1/namespaces/kube-system/secrets";
+    ObjectValue token =
+        new JoinToken("abcdef", "0123456789abcdef")
+            .toSecret(Instant.now())
+            .withAt(Value.of("true"), "metadata", "labels", "watched");
+    String joinToken = JsonWriter.text(token);
+    String nodeToken = joinToken.replace("binnacle-member", "authentication");
+
+    for (String kind : List.of("mutating", "validating")) {
+      String configuration = server.configure(kind, webhooks.webhook("all", DENY, rules));
+
+      assertThat(dryRunAs("system:apiserver", "system:masters", leases, lease).code())
+          .isEqualTo(201);
+      assertThat(dryRunAs("admin", "system:masters", secrets, joinToken).code()).isEqualTo(201);
+      assertThat(
+              List.of(
+                  dryRunAs("admin", "system:masters", leases, lease),
+                  dryRunAs("admin", "system:masters", secrets, nodeToken),
+                  dryRunAs("system:apiserver", "writers", leases, lease),
+                  dryRunAs("admin", "writers", secrets, joinToken)))
+          .allSatisfy(answer -> assertThat(answer.message()).contains("denied the request"));
+      server.remove(configuration);
+    }
+  }
+
+  private static WebhookedServer.Answer dryRunAs(
+      String user, String group, String path, String object) {
+    return server.send(
+        "POST",
+        path + "?dryRun=All",
+        Map.of(
+            "content-type",
+            "application/json",
+            "impersonate-user",
+            user,
+            "impersonate-group",
+            group),
+        object);
   }
 
   @Test
