@@ -1,5 +1,6 @@
 package io.binnacle.cluster.presence;
 
+import io.binnacle.apimachinery.cache.LogRateLimiter;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
 import io.binnacle.cluster.presence.MasterLeases.Server;
 import io.binnacle.kernel.time.ServerTime;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Reconciles the endpoints of the Service `kubernetes`, as kube-apiserver's lease endpoint
 /// reconciler does: each server renews its own master lease and writes the endpoints of all servers
@@ -30,6 +32,7 @@ public final class LeaseEndpointReconciler {
   private final ObjectReconciler reconciler;
   private final ObjectReader objects;
   private final ServerTime time;
+  private final LogRateLimiter<String> warnings;
 
   public LeaseEndpointReconciler(
       MasterLeases leases, ObjectReconciler reconciler, ObjectReader objects, ServerTime time) {
@@ -37,6 +40,7 @@ public final class LeaseEndpointReconciler {
     this.reconciler = reconciler;
     this.objects = objects;
     this.time = time;
+    this.warnings = new LogRateLimiter<>(time::nanoTime);
   }
 
   /// Runs until interrupted, and then removes this server from the endpoints.
@@ -68,7 +72,7 @@ public final class LeaseEndpointReconciler {
     KubernetesServiceEndpoints wanted = new KubernetesServiceEndpoints(live);
     Optional<String> refusal = reconciler.tryReconcile(wanted);
     if (refusal.isPresent()) {
-      LOG.atLevel(ShutdownLogging.failureLevel())
+      LOG.atLevel(warnings.tryAcquire(refusal.get()) ? ShutdownLogging.failureLevel() : Level.DEBUG)
           .addKeyValue("cause", refusal.get())
           .log("cannot write the endpoints of the kubernetes Service");
       return;
