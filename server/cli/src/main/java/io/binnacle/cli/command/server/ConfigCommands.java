@@ -41,7 +41,7 @@ public final class ConfigCommands {
       if (!sections.isEmpty()) {
         environment.out().printf("%-50s # %s%n", point.key() + ":", configuration.fileName());
         for (String name : sections.names()) {
-          ObjectValue section = sections.object(name).orElse(ObjectValue.empty());
+          Value section = HiddenPasswords.in(sections.object(name).orElse(ObjectValue.empty()));
           environment.out().println("  " + quoted(name) + ": " + JsonWriter.text(section));
         }
       }
@@ -51,7 +51,7 @@ public final class ConfigCommands {
 
   private static String toYaml(Setting setting, SettingValue value) {
     if (setting.isSecret() && !value.text().isEmpty()) {
-      return "(hidden)";
+      return HiddenPasswords.HIDDEN;
     }
     return switch (setting.kind()) {
       case PORT, BOOLEAN, COUNT, NUMBER, RATE -> value.text();

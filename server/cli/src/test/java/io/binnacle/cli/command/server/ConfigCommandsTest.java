@@ -25,6 +25,22 @@ class ConfigCommandsTest {
   }
 
   @Test
+  void printHidesPasswordsInSections() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("passwords.yaml"),
+            """
+            storage:
+              a: {url: 'jdbc:postgresql://db:5432/b?password=s3"cret&user=ann&sslpassword=s3cret'}
+              b: {url: 'https://ann:s3cret@db:2379', bind-password: s3cret, password-file: /p}
+            """);
+    assertThat(CommandRun.of(folder, "config", "print", "--config=" + file).out())
+        .contains("//db:5432/b?password=(hidden)", "user=ann", "sslpassword=(hidden)\"")
+        .contains("https://ann:(hidden)@db:2379", "\"password-file\":\"/p\"")
+        .doesNotContain("s3");
+  }
+
+  @Test
   void aNodeOfAClusterIsCheckedAsOne() {
     assertThat(CommandRun.of(folder, "config", "check", "--init", "--name", "a"))
         .isEqualTo(

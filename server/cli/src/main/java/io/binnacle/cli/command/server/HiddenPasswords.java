@@ -1,0 +1,38 @@
+package io.binnacle.cli.command.server;
+
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.regex.Pattern;
+
+/// Hides the passwords in a plugin's configuration section before it is printed: the value of a key
+/// or URL parameter that ends in `password`, and the password before the host of a URL.
+final class HiddenPasswords {
+  static final String HIDDEN = "(hidden)";
+
+  private static final Pattern IN_PARAMETER = Pattern.compile("(?i)(password=)[^&]+");
+  private static final Pattern BEFORE_HOST = Pattern.compile("(://[^:/?@]*+:)[^/?]+(?=@)");
+
+  private HiddenPasswords() {}
+
+  static Value in(Value value) {
+    return switch (value) {
+      case ObjectValue object -> {
+        ObjectValue.Builder result = ObjectValue.builder();
+        for (int i = 0; i < object.size(); i++) {
+          String key = object.nameAt(i);
+          result.put(key, key.endsWith("password") ? Value.of(HIDDEN) : in(object.valueAt(i)));
+        }
+        yield result.build();
+      }
+      case ListValue list -> new ListValue(list.items().stream().map(HiddenPasswords::in).toList());
+      case TextValue(String text) -> Value.of(hide(BEFORE_HOST, hide(IN_PARAMETER, text)));
+      default -> value;
+    };
+  }
+
+  private static String hide(Pattern password, String text) {
+    return password.matcher(text).replaceAll("$1" + HIDDEN);
+  }
+}
