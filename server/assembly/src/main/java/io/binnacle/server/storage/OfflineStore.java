@@ -158,6 +158,8 @@ public final class OfflineStore implements AutoCloseable {
   }
 
   /// As [#salvage]. A store that cannot do that is started as a server would, and closed.
+  ///
+  /// @throws SpiException also when other servers use a shared store, whose writes would be missed
   public Salvage read(OutputStream snapshot) throws SpiException {
     Optional<Salvage> salvaged = salvage(snapshot);
     if (salvaged.isPresent()) {
@@ -165,17 +167,39 @@ public final class OfflineStore implements AutoCloseable {
     }
     storage.start();
     try {
+      requireNoOtherServers();
       // All at one revision, since a lease may expire meanwhile.
       long revision = storage.maintenance().snapshot(snapshot);
       ListOptions count = new ListOptions(ReadOptions.at(revision), 1, /* keysOnly= */ true);
       Page page = storage.store().list(KeyRange.all(), count);
       Bytes digest = storage.maintenance().hash(revision).digest();
       requireNoFatalError();
+      requireNoOtherServers();
       return new Salvage(
           revision, page.entries().size() + page.remaining(), digest, Optional.empty());
     } finally {
       storage.close();
     }
+  }
+
+  private void requireNoOtherServers() throws StartException {
+    List<String> others =
+        storage.leadership().stream()
+            .flatMap(view -> view.servers().stream().filter(name -> !name.equals(view.self())))
+            .toList();
+    if (!others.isEmpty()) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          "other servers use it ("
+              + String.join(", ", others)
+              + "); stop them first. A server that was killed is listed for a few more seconds");
+    }
+  }
+
+  /// Whether the data is in a database that several servers can use, not in the data directory.
+  public boolean isShared() {
+    return storage.leadership().isPresent()
+        && !storage.capabilities().contains(Capability.REPLICATED);
   }
 
   /// After [#restore], makes the store the only member of a cluster that replaces that of `former`.

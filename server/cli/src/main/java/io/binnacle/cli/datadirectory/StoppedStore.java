@@ -87,6 +87,13 @@ public final class StoppedStore implements AutoCloseable {
     return store;
   }
 
+  /// Whether the data is in an external database, which a replacement leaves as it is.
+  public boolean isShared() throws SpiException {
+    try (OfflineStore files = OfflineStore.of(data, store, plugins)) {
+      return files.isShared();
+    }
+  }
+
   /// Reads the files without changing them; empty if the store cannot do that.
   public Optional<Salvage> inspect() throws SpiException {
     try (OfflineStore files = OfflineStore.of(data, store, plugins)) {

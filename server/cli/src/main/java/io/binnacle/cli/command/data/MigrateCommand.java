@@ -18,11 +18,14 @@ import io.binnacle.spi.storage.Salvage;
 import java.io.PrintStream;
 import java.nio.file.Path;
 
-/// Moves the data of a stopped node into another store, within its data directory.
+/// Moves the data of a stopped node into another store. The old store is kept.
 public final class MigrateCommand {
   public static final Parameter TO =
       Parameter.flag(
-          "--to", "STORE", "Target store: raft-mapdb or h2; required.", Parameter.NO_DEFAULT);
+          "--to",
+          "STORE",
+          "Target store, such as raft-mapdb, h2, postgres or etcd; required.",
+          Parameter.NO_DEFAULT);
 
   private MigrateCommand() {}
 
@@ -53,6 +56,7 @@ public final class MigrateCommand {
       out.println(source.data() + ": already uses the store " + target.name());
       return;
     }
+    boolean wasShared = source.isShared();
     // No revision is lost, so a client that has seen the newest one can go on from it.
     long revisionBump = 0;
     StoppedStore.Replaced replaced =
@@ -67,13 +71,18 @@ public final class MigrateCommand {
     out.printf(
         "Start the server with --store %s. When it works, delete the old store: %s%n",
         target.name(), replaced.previous());
+    if (wasShared) {
+      out.printf(
+          "%s still has a copy of the data; do not start other servers on it, and delete it later.%n",
+          source.store().name());
+    }
   }
 
   private static ExtensionChoice target(Configuration configuration, Arguments arguments)
       throws SpiException {
     String name = arguments.get(TO.name());
     if (name.isEmpty()) {
-      throw SpiException.misconfigured(TO.name() + " STORE is required: raft-mapdb or h2");
+      throw SpiException.misconfigured(TO.name() + " STORE is required, such as raft-mapdb or h2");
     }
     ExtensionChoice configured =
         EnabledExtensions.choice(configuration, ExtensionPoint.STORAGE, name, Setting.STORE);
