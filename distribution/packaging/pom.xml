@@ -41,6 +41,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The drop-ins are built first, because this module lists their licenses. -->
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>backend-postgres</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
@@ -58,7 +72,6 @@
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.3</version>
         <executions>
           <execution>
             <id>bill-of-materials</id>
@@ -67,10 +80,7 @@
               <goal>makeBom</goal>
             </goals>
             <configuration>
-              <projectType>application</projectType>
-              <outputFormat>json</outputFormat>
               <outputName>binnacle.cdx</outputName>
-              <skipAttach>true</skipAttach>
             </configuration>
           </execution>
         </executions>
@@ -108,9 +118,12 @@
                 <argument>-cp</argument>
                 <classpath/>
                 <argument>src/build/LicenseList.java</argument>
-                <argument>${project.build.directory}/binnacle.cdx.json</argument>
+                <argument>${settings.localRepository}</argument>
                 <argument>licenses</argument>
+                <argument>${project.build.directory}/binnacle.cdx.json</argument>
                 <argument>${project.build.directory}/THIRD-PARTY.txt</argument>
+                <argument>../../backend-postgres/target/binnacle-store-postgres.cdx.json</argument>
+                <argument>${project.build.directory}/binnacle-store-postgres-THIRD-PARTY.txt</argument>
               </arguments>
             </configuration>
           </execution>

@@ -1,6 +1,5 @@
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,15 +15,15 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/// Writes the list of the libraries in the jar, with the texts of their licenses and notices. The
-/// libraries are on the class path. Fails for a library whose license has no text.
+/// Writes the list of the libraries in a jar, with the texts of their licenses and notices. Fails
+/// for a library whose license has no text.
 final class LicenseList {
   private static final Pattern LEGAL_FILE =
       Pattern.compile("(?i)(META-INF/.*|[^/]*)(licen[cs]e|notice)[^/]*(?<!\\.class)");
 
   private static final String INTRODUCTION =
       """
-      Libraries in binnacle.jar
+      Libraries in %s
 
       The source of each is in Maven Central under its name. Where a library has several
       licenses, it offers a choice. The numbers are those of the texts below the list.
@@ -54,29 +53,40 @@ final class LicenseList {
     }
   }
 
+  private final Path repository;
   private final Path folder;
 
   /// The number of each text, since most libraries share theirs with others.
   private final Map<String, Integer> numbers = new LinkedHashMap<>();
 
-  private LicenseList(Path folder) {
+  private LicenseList(Path repository, Path folder) {
+    this.repository = repository;
     this.folder = folder;
   }
 
-  /// @param arguments the bill of materials; the folder with texts; the file to write
+  /// @param arguments the local Maven repository; the folder with texts; then for each `NAME.jar`
+  ///   its bill of materials `NAME.cdx.json` and the file to write
   public static void main(String[] arguments) throws Exception {
-    ObjectValue bill = (ObjectValue) JsonReader.read(Files.readAllBytes(Path.of(arguments[0])));
+    for (int i = 2; i < arguments.length; i += 2) {
+      new LicenseList(Path.of(arguments[0]), Path.of(arguments[1]))
+          .write(Path.of(arguments[i]), Path.of(arguments[i + 1]));
+    }
+  }
+
+  private void write(Path billFile, Path output) throws Exception {
+    ObjectValue bill = (ObjectValue) JsonReader.read(Files.readAllBytes(billFile));
     List<Library> libraries =
         bill.items("components").stream()
             .map(component -> Library.of((ObjectValue) component))
             .filter(library -> !library.group().equals("io.binnacle"))
             .sorted(Comparator.comparing(Library::coordinates))
             .toList();
-    Files.writeString(Path.of(arguments[2]), new LicenseList(Path.of(arguments[1])).of(libraries));
+    String jar = billFile.getFileName().toString().replace(".cdx.json", ".jar");
+    Files.writeString(output, of(jar, libraries));
   }
 
-  private String of(List<Library> libraries) throws IOException {
-    StringBuilder list = new StringBuilder(INTRODUCTION);
+  private String of(String jar, List<Library> libraries) throws IOException {
+    StringBuilder list = new StringBuilder(INTRODUCTION.formatted(jar));
     for (Library library : libraries) {
       List<Integer> references =
           texts(library).stream().map(this::number).distinct().sorted().toList();
@@ -104,7 +114,7 @@ final class LicenseList {
       }
     }
     boolean hasLicense = !texts.isEmpty();
-    try (ZipFile jar = new ZipFile(jar(library))) {
+    try (ZipFile jar = new ZipFile(jar(library).toFile())) {
       for (ZipEntry entry : Collections.list(jar.entries())) {
         if (LEGAL_FILE.matcher(entry.getName()).matches()) {
           texts.add(new String(jar.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8));
@@ -123,12 +133,12 @@ final class LicenseList {
     return texts;
   }
 
-  private static String jar(Library library) {
-    Path place = Path.of(library.group().replace('.', '/'), library.name(), library.version());
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(entry -> Path.of(entry).getParent().endsWith(place))
-        .findFirst()
-        .orElseThrow(
-            () -> new IllegalStateException(library.coordinates() + " is not on the class path"));
+  private Path jar(Library library) {
+    return repository.resolve(
+        Path.of(
+            library.group().replace('.', '/'),
+            library.name(),
+            library.version(),
+            library.name() + "-" + library.version() + ".jar"));
   }
 }

@@ -68,7 +68,7 @@ class GoldenIT {
           Goal.all("reviews"));
 
   @ParameterizedTest
-  @Arrangements(usual = "raft-mapdb")
+  @Arrangements(usual = "raft-mapdb", external = true)
   void answersAsKubeApiserverDid(Arrangement arrangement) throws Exception {
     List<String> missed = new ArrayList<>();
     try (Served server = arrangement.start(folder)) {

@@ -4,74 +4,46 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.distribution.server.ExampleBuild;
+import io.binnacle.distribution.server.ExternalStores;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.PostgresServer;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `examples/postgres-store`, built with its tests and used as its README says.
+/// The PostgreSQL drop-in, used as `docs/operations/postgres-store.md` describes.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag(Tier.LONG)
-@Tag(Suite.DOCS)
+@Tag(Suite.OPERATIONS)
 class PostgresStoreIT {
   private static final String MAPS = "/api/v1/namespaces/default/configmaps";
   private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
 
-  @TempDir static Path work;
-
   private final List<AutoCloseable> running = new ArrayList<>();
-
-  /// Not below the test's folder, which the user of the database may be unable to enter.
-  private final Path database =
-      Path.of(System.getProperty("java.io.tmpdir"), "postgres-store-" + UUID.randomUUID());
 
   @TempDir Path folder;
 
-  @BeforeAll
-  static void build() throws Exception {
-    Path jar = ExampleBuild.jar("postgres-store", work, "spi", "testing/spi-tck");
-    Path plugin = Files.createDirectories(work.resolve("plugins/postgres"));
-    Files.copy(jar, plugin.resolve(jar.getFileName()));
-    try (Stream<Path> libraries = Files.list(jar.resolveSibling("lib"))) {
-      for (Path library : libraries.toList()) {
-        Files.copy(library, plugin.resolve(library.getFileName()));
-      }
-    }
-  }
-
   @BeforeEach
-  void createDatabase() throws Exception {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
+  void createDatabases() throws Exception {
+    for (String name : List.of("database", "other-database")) {
+      ExternalStores.configuration(
+          folder.resolve(name), Map.of("postgres", ExternalStores.newSection("postgres")));
     }
-    controlDatabase("create", Integer.toString(port));
-    running.add(() -> controlDatabase("remove"));
-    // Every PostgreSQL has these two databases.
-    configure("binnacle.yaml", port, "postgres");
-    configure("other-database.yaml", port, "template1");
   }
 
   @AfterEach
@@ -79,30 +51,6 @@ class PostgresStoreIT {
     for (AutoCloseable part : running.reversed()) {
       part.close();
     }
-  }
-
-  private void configure(String file, int port, String name) throws IOException {
-    Files.writeString(
-        folder.resolve(file),
-        """
-        plugins-dir: %s
-        store: postgres
-        storage:
-          postgres:
-            url: jdbc:postgresql://127.0.0.1:%d/%s?user=binnacle
-            password-file: %s
-        """
-            .formatted(work.resolve("plugins"), port, name, database.resolve("password")));
-  }
-
-  private void controlDatabase(String verb, String... more) throws Exception {
-    Path script = work.resolve("postgres-store/test-database");
-    List<String> command =
-        new ArrayList<>(List.of("sh", script.toString(), verb, database.toString()));
-    command.addAll(List.of(more));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as("%s: %s", command, output).isZero();
   }
 
   private static String[] server(String name, List<String> flags, String... more) {
@@ -115,7 +63,7 @@ class PostgresStoreIT {
   }
 
   private JarProcess start(String name, List<String> flags) throws Exception {
-    String[] words = server(name, flags, "--config", "binnacle.yaml");
+    String[] words = server(name, flags, "--store=postgres", "--config=database/stores.yaml");
     JarProcess started = JarProcess.start(JarProcess.java(), folder, Map.of(), words);
     running.add(started);
     started.readyLine();
@@ -210,11 +158,14 @@ class PostgresStoreIT {
     assertThat(accepts(onRestartedA, token)).isTrue();
     assertThat(json(onRestartedA.get("/binnacle/status").body()).text("leader")).contains("b");
 
-    controlDatabase("crash");
-    eventually(() -> onB.get("/readyz").statusCode() == 500);
-    assertThat(onB.get("/livez").body()).isEqualTo("ok");
-    assertThat(onB.post(MAPS, "{\"metadata\":{\"name\":\"lost\"}}").statusCode()).isIn(503, 504);
-    controlDatabase("start");
+    PostgresServer.shared().crash();
+    try {
+      eventually(() -> onB.get("/readyz").statusCode() == 500);
+      assertThat(onB.get("/livez").body()).isEqualTo("ok");
+      assertThat(onB.post(MAPS, "{\"metadata\":{\"name\":\"lost\"}}").statusCode()).isIn(503, 504);
+    } finally {
+      PostgresServer.shared().start();
+    }
     eventually(() -> onRestartedA.get("/readyz").statusCode() == 200);
     eventually(() -> onB.get("/readyz").statusCode() == 200);
     createMap(onRestartedA, "after-crash");
@@ -227,33 +178,20 @@ class PostgresStoreIT {
   void aServerWithOtherKeysOrAnotherStoreIsRefused() throws Exception {
     List<String> join = joinFlags(start("a", List.of("--init")));
 
-    assertThat(complaint(server("c", List.of("--init"), "--config", "binnacle.yaml")))
+    assertThat(
+            complaint(
+                server(
+                    "c", List.of("--init"), "--store=postgres", "--config=database/stores.yaml")))
         .contains("the server \"a\" uses this store with a different CA");
     assertThat(complaint(server("b", join)))
         .contains("\"raft-mapdb\" is not the cluster's shared store");
-    assertThat(complaint(server("b", join, "--config", "other-database.yaml")))
+    assertThat(
+            complaint(server("b", join, "--store=postgres", "--config=other-database/stores.yaml")))
         .contains("\"postgres\" does not contain the data of the cluster that this server joined");
     assertThat(admin(start("b", join)).get("/readyz").body()).isEqualTo("ok");
   }
 
   private String complaint(String... words) throws Exception {
     return JarProcess.run(folder, words).errorLine();
-  }
-
-  @Test
-  void backupsMoveDataFromAnotherStoreAndBack() throws Exception {
-    try (JarProcess h2 = JarProcess.ready(folder, "--store", "h2", "--data-dir", "before")) {
-      createMap(admin(h2), "moved");
-      output("backup", "of-h2", "--data-dir", "before");
-    }
-    output("restore", "of-h2", "--config", "binnacle.yaml", "--data-dir", "a");
-    try (JarProcess a = start("a", List.of())) {
-      assertThat(admin(a).get(MAPS + "/moved").statusCode()).isEqualTo(200);
-      output("backup", "of-postgres", "--data-dir", "a");
-    }
-    output("restore", "of-postgres", "--store", "h2", "--data-dir", "after");
-    try (JarProcess h2 = JarProcess.ready(folder, "--store", "h2", "--data-dir", "after")) {
-      assertThat(admin(h2).get(MAPS + "/moved").statusCode()).isEqualTo(200);
-    }
   }
 }

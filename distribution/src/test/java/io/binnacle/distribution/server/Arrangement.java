@@ -36,6 +36,7 @@ public record Arrangement(String store, int nodes, Door door) {
         alone("memory"),
         alone("h2"),
         alone(REPLICATED),
+        alone("postgres"),
         follower(),
         new Arrangement(REPLICATED, 3, Door.EACH_IN_TURN));
   }
@@ -48,6 +49,11 @@ public record Arrangement(String store, int nodes, Door door) {
     return nodes == 1
         ? JarServer.ready(directory, store, more)
         : JarCluster.ready(directory, nodes, door, more);
+  }
+
+  /// Whether the store is a drop-in that needs a database.
+  boolean isExternal() {
+    return ExternalStores.NAMES.contains(store);
   }
 
   /// Whether the data outlives the process.

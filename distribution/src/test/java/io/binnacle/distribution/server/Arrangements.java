@@ -29,6 +29,10 @@ public @interface Arrangements {
   /// Whether the test needs a server that is not part of a cluster.
   boolean alone() default false;
 
+  /// Whether those suites also run the test on the [ExternalStores]. It must then start its servers
+  /// with [Arrangement#start], and without a configuration file of its own.
+  boolean external() default false;
+
   /// Makes a class or a method run against a follower of three as well as its usual stores.
   @Target({ElementType.TYPE, ElementType.METHOD})
   @Retention(RetentionPolicy.RUNTIME)
@@ -42,6 +46,7 @@ public @interface Arrangements {
       return ofThisRun(test, context)
           .filter(arrangement -> arrangement.isDurable() || !test.durable())
           .filter(arrangement -> arrangement.nodes() == 1 || !test.alone())
+          .filter(arrangement -> test.external() || !arrangement.isExternal())
           .map(Arguments::of);
     }
 

@@ -65,6 +65,7 @@ public final class JarServer implements Served {
     List<String> arguments =
         new ArrayList<>(List.of("dev", "--store", store, "--secure-port", "0", "--data-dir"));
     arguments.add(directory.resolve("data").toString());
+    arguments.addAll(ExternalStores.flags(directory, store));
     arguments.addAll(List.of(more));
     JarServer started = start(directory, arguments);
     try {

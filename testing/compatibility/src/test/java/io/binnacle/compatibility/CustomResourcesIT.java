@@ -27,7 +27,7 @@ class CustomResourcesIT {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @Arrangements(usual = "memory")
+  @Arrangements(usual = "memory", external = true)
   void respondsAsKubeApiserverDoes(Arrangement arrangement, ServerPool servers) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(GoProgram.RESPONSES.path().toString());

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 
 /// Tests that run once for each store of the run.
 @ParameterizedClass(name = "{0}")
-@Arrangements(usual = "raft-mapdb")
+@Arrangements(usual = "raft-mapdb", external = true)
 @ExtendWith(ServerPool.Resolver.class)
 @Tag(Tier.FULL)
 @Tag(Suite.CLIENTS)

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 
 /// Tests of kubectl, run once an arrangement of servers. Each test has a namespace of its own.
 @ParameterizedClass(name = "{0}")
-@Arrangements(usual = "raft-mapdb")
+@Arrangements(usual = "raft-mapdb", external = true)
 @ExtendWith(ServerPool.Resolver.class)
 @Tag(Tier.FULL)
 @Tag(Suite.CLIENTS)

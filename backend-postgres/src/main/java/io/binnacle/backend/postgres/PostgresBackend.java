@@ -1,0 +1,128 @@
+package io.binnacle.backend.postgres;
+
+import io.binnacle.spi.Checkable;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Leadership;
+import io.binnacle.spi.storage.Leases;
+import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.Store;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Wires the parts of the store, and runs their background work. Thread-safe.
+final class PostgresBackend implements StorageBackend, Checkable {
+  private static final Logger LOG = LoggerFactory.getLogger(PostgresBackend.class);
+
+  private final PostgresPlugin.Config config;
+  private final ConnectionSource source;
+  private final Optional<String> name;
+  private final boolean hasJoined;
+  private final StoreDirectory directory;
+  private final NewestRevision newest = new NewestRevision();
+  private final RepeatedTasks background = new RepeatedTasks();
+  private final Database database;
+  private final LeaderElection election;
+  private final PostgresStore store;
+  private final PostgresLeases leases;
+  private final PostgresMaintenance maintenance;
+
+  /// @param name the name of this server; empty for the name of its machine
+  /// @param hasJoined whether this server got its keys from another one
+  /// @param directory see [StoreDirectory]
+  /// @param stopServer is told why the store cannot go on
+  PostgresBackend(
+      PostgresPlugin.Config config,
+      Optional<String> name,
+      boolean hasJoined,
+      Path directory,
+      BiConsumer<String, Throwable> stopServer) {
+    this.config = config;
+    this.name = name;
+    this.hasJoined = hasJoined;
+    this.directory = new StoreDirectory(directory);
+    this.source = new ConnectionSource(config);
+    this.database = new Database(source, config.connections(), newest, stopServer);
+    this.election = new LeaderElection(database);
+    this.store = new PostgresStore(database, newest);
+    this.leases = new PostgresLeases(database, newest, election::isLeader);
+    this.maintenance = new PostgresMaintenance(database, this.directory, election::isLeader);
+  }
+
+  @Override
+  public void check() throws SpiException {
+    source.check();
+  }
+
+  @Override
+  public void start() throws SpiException {
+    if (source.isUnverified()) {
+      LOG.atWarn()
+          .log(
+              "the connection to PostgreSQL does not verify the database's certificate; add"
+                  + " sslmode=verify-full to storage.postgres.url");
+    }
+    String storeId = database.open(directory);
+    election.enter(ServerIdentity.load(directory, name));
+    // A server that has joined knows the ID from the other server, and checks it after this call.
+    if (!hasJoined) {
+      directory.recordStore(storeId);
+    }
+    background.repeat("renew the row of this server", LeaderElection.INTERVAL, election::renew);
+    background.repeat("listen for commits", Duration.ofMillis(200), database::listen);
+    background.repeat("expire leases", Duration.ofMillis(250), leases::expire);
+    background.repeat("compact the history", config.compactionInterval(), maintenance::compactOld);
+  }
+
+  @Override
+  public void close() {
+    background.close();
+    election.leave();
+    database.close();
+    store.endWatches();
+  }
+
+  @Override
+  public Store store() {
+    return store;
+  }
+
+  @Override
+  public Leases leases() {
+    return leases;
+  }
+
+  @Override
+  public Maintenance maintenance() {
+    return maintenance;
+  }
+
+  /// The servers have no copies of the data: replication is the database's business.
+  @Override
+  public Optional<Membership> membership() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Leadership> leadership() {
+    return Optional.of(election.leadership());
+  }
+
+  @Override
+  public StorageHealth health() {
+    return election.health();
+  }
+
+  @Override
+  public Set<Capability> capabilities() {
+    return Set.of(Capability.DURABLE, Capability.SNAPSHOTS);
+  }
+}

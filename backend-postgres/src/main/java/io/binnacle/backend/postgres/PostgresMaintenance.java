@@ -1,0 +1,165 @@
+package io.binnacle.backend.postgres;
+
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageException.Code;
+import io.binnacle.spi.storage.StorageStatus;
+import io.binnacle.spi.storage.StoreHash;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+
+/// Compaction, snapshots and status. Thread-safe, but only one thread may call [#compactOld].
+final class PostgresMaintenance implements Maintenance {
+  /// The time for work that reads or writes the whole store.
+  private static final Duration LONG = Duration.ofHours(1);
+
+  private final Database database;
+  private final StoreDirectory directory;
+  private final BooleanSupplier isLeader;
+
+  /// The newest revision at the last call of [#compactOld].
+  private long revisionBefore;
+
+  PostgresMaintenance(Database database, StoreDirectory directory, BooleanSupplier isLeader) {
+    this.database = database;
+    this.directory = directory;
+    this.isLeader = isLeader;
+  }
+
+  /// Leaves the rows for a while: watches of other servers are always a moment behind.
+  @Override
+  public void compact(long revision) throws StorageException {
+    database.write(
+        Deadline.usual(),
+        (transaction, state) -> {
+          state.requireReached(revision);
+          return transaction.execute(
+              "UPDATE binnacle_state SET compacted = greatest(compacted, ?)", revision);
+        });
+  }
+
+  /// On the leader, drops the history that existed at the last call.
+  void compactOld() throws StorageException {
+    long old = revisionBefore;
+    revisionBefore = state().revision();
+    if (old > 0 && isLeader.getAsBoolean()) {
+      compact(old);
+      purge(old);
+    }
+  }
+
+  /// Deletes the rows below a compacted revision. Commits do not wait for the deletion.
+  private void purge(long revision) throws StorageException {
+    database.write(
+        Deadline.usual(),
+        (transaction, _) ->
+            transaction.execute(
+                "UPDATE binnacle_state SET purged = greatest(purged, ?)", revision));
+    database.update(
+        Deadline.after(LONG),
+        (transaction, _) -> new EntriesTable(transaction).deleteHistory(revision));
+  }
+
+  @Override
+  public long compactedRevision() throws StorageException {
+    return state().compacted();
+  }
+
+  private State state() throws StorageException {
+    return database.read(Deadline.usual(), (_, state) -> state);
+  }
+
+  @Override
+  public long snapshot(OutputStream out) throws StorageException {
+    return database.read(
+        Deadline.after(LONG),
+        (transaction, state) -> {
+          Snapshots.write(transaction, state, out);
+          return state.revision();
+        });
+  }
+
+  /// One transaction. If the database already has exactly what it would write, it succeeds without
+  /// a change, so that a command that was interrupted after the commit can be repeated.
+  @Override
+  public void restore(InputStream in, long revisionBump) throws StorageException {
+    // The store is not started, and may never be closed.
+    try (database) {
+      String storeId = database.open(directory);
+      database.write(
+          Deadline.after(LONG),
+          (transaction, state) -> {
+            String servers = "SELECT count(*) FROM binnacle_servers WHERE expires > now()";
+            if (transaction.number(servers) > 0) {
+              throw occupied("that a running server uses");
+            }
+            if (state.revision() == 1 && PostgresLeases.list(transaction).isEmpty()) {
+              Snapshots.restore(transaction, in, revisionBump);
+            } else if (!Snapshots.isRestored(transaction, state, in, revisionBump)) {
+              throw occupied("with other data");
+            }
+            return true;
+          });
+      directory.recordStore(storeId);
+    } catch (StorageException e) {
+      throw e;
+    } catch (SpiException e) {
+      throw new StorageException(Code.NO_LEADER, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static StorageException occupied(String how) {
+    return new StorageException(
+        Code.UNSUPPORTED,
+        "the database contains a store "
+            + how
+            + "; specify an empty database or schema in storage.postgres.url");
+  }
+
+  @Override
+  public StorageStatus status() throws StorageException {
+    return database.read(
+        Deadline.usual(),
+        (transaction, state) ->
+            new StorageStatus(
+                state.revision(),
+                state.compacted(),
+                state.keys(),
+                transaction.number("SELECT pg_total_relation_size('binnacle_entries')"),
+                state.bytes(),
+                state.quota(),
+                database.syncTime(),
+                database.writeTime()));
+  }
+
+  /// Not `VACUUM FULL`, which would free more, but stop all servers meanwhile.
+  @Override
+  public void defragment() throws StorageException {
+    purge(compactedRevision());
+    database.executeAlone(Deadline.after(LONG), "VACUUM binnacle_entries");
+  }
+
+  @Override
+  public StoreHash hash(long revision) throws StorageException {
+    return database.read(
+        Deadline.after(LONG),
+        (transaction, state) -> {
+          EntryDigest digest = new EntryDigest();
+          new EntriesTable(transaction)
+              .visitAll(state.readable(OptionalLong.of(revision)), digest::add);
+          return new StoreHash(revision, state.compacted(), digest.finish());
+        });
+  }
+
+  @Override
+  public void quota(long bytes) throws StorageException {
+    database.write(
+        Deadline.usual(),
+        (transaction, _) -> transaction.execute("UPDATE binnacle_state SET quota = ?", bytes));
+  }
+}

@@ -1,0 +1,75 @@
+package io.binnacle.backend.postgres;
+
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.UUID;
+
+/// The files that a server keeps in `DATA/store`. They also show the server that its data directory
+/// is in use, so that it needs no `--init` or `--join` again.
+record StoreDirectory(Path path) {
+
+  /// Returns the ID of this server, which is created at the first call.
+  String serverId() throws SpiException {
+    Path file = path.resolve("server-id");
+    Optional<String> existing = read(file);
+    if (existing.isPresent()) {
+      return existing.get();
+    }
+    String id = UUID.randomUUID().toString();
+    write(file, id);
+    return id;
+  }
+
+  /// Rejects any store but the recorded one. After a mistake in the URL, the server would otherwise
+  /// serve an empty cluster, and kubelets would stop their pods.
+  void requireStore(String id) throws SpiException {
+    if (read(storeIdFile()).filter(recorded -> !recorded.equals(id)).isPresent()) {
+      throw SpiException.misconfigured(
+          "storage.postgres.url: the database does not contain the store that this server used"
+              + " before; correct the URL, or delete "
+              + storeIdFile()
+              + " to use this database anyway");
+    }
+  }
+
+  void recordStore(String id) throws SpiException {
+    if (read(storeIdFile()).isEmpty()) {
+      write(storeIdFile(), id);
+    }
+  }
+
+  private Path storeIdFile() {
+    return path.resolve("store-id");
+  }
+
+  private static Optional<String> read(Path file) throws SpiException {
+    try {
+      return Files.exists(file)
+          ? Optional.of(Files.readString(file).strip()).filter(text -> !text.isEmpty())
+          : Optional.empty();
+    } catch (IOException e) {
+      throw SpiException.misconfigured(file + ": cannot be read: " + e);
+    }
+  }
+
+  private void write(Path file, String text) throws SpiException {
+    Path temporary = path.resolve(file.getFileName() + ".new");
+    try {
+      Files.createDirectories(path);
+      Files.writeString(
+          temporary,
+          text + "\n",
+          StandardOpenOption.CREATE,
+          StandardOpenOption.TRUNCATE_EXISTING,
+          StandardOpenOption.SYNC);
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw SpiException.misconfigured(file + ": cannot be written: " + e);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.binnacle.backend.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The configuration, without a database.
+class ConfigTest {
+  private static PostgresPlugin.Config config(String url, Optional<Path> passwordFile) {
+    return new PostgresPlugin.Config(url, passwordFile, 8, Duration.ofMinutes(5));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "postgres://binnacle:sesame@db/binnacle",
+        "jdbc:postgresql://binnacle:sesame@db/binnacle",
+        "jdbc:postgresql://db/binnacle&password=sesame",
+        "jdbc:postgresql://db/a/b?password=sesame",
+        "jdbc:postgresql://db/binnacle?password=sesame%"
+      })
+  void anInvalidUrlIsRejectedWithoutItsPassword(String url) {
+    assertThatThrownBy(() -> config(url, Optional.empty()))
+        .hasMessage("url must have the form jdbc:postgresql://HOST/DATABASE?user=NAME");
+  }
+
+  @Test
+  void aMissingPasswordFileIsFoundWithoutConnecting(@TempDir Path folder) {
+    Path file = folder.resolve("missing");
+    ConnectionSource source =
+        new ConnectionSource(config("jdbc:postgresql://db/binnacle", Optional.of(file)));
+    assertThatThrownBy(source::check)
+        .hasMessage("storage.postgres.password-file: cannot read " + file + ": no such file");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          127.0.0.1/b              | false
+          localhost,[::1]/b        | false
+          db/b?sslmode=verify-full | false
+          db/b?ssl=true            | false
+          db/b                     | true
+          db/b?sslmode=require     | true
+          localhost,db/b           | true
+          127.example.com/b        | true
+          """)
+  void remoteDatabasesShouldBeVerified(String address, boolean isUnverified) {
+    PostgresPlugin.Config config = config("jdbc:postgresql://" + address, Optional.empty());
+    assertThat(new ConnectionSource(config).isUnverified()).isEqualTo(isUnverified);
+  }
+}

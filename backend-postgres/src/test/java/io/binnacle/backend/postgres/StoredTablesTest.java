@@ -1,0 +1,44 @@
+package io.binnacle.backend.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Opens samples of the tables and files of earlier releases. The samples never change.
+@Tag(Tier.FULL)
+class StoredTablesTest {
+
+  @Test
+  void format1Opens(@TempDir Path folder) throws Exception {
+    PostgresPlugin.Config config = TestDatabase.newSchema();
+    try (InputStream sample = StoredTablesTest.class.getResourceAsStream("format-1.sql")) {
+      byte[] sql = Objects.requireNonNull(sample).readAllBytes();
+      TestDatabase.execute(config, new String(sql, StandardCharsets.UTF_8));
+    }
+    Path directory = Files.createDirectory(folder.resolve("a"));
+    Files.writeString(directory.resolve("server-id"), "sample-server\n");
+
+    try (Servers servers = new Servers(folder)) {
+      PostgresBackend backend = servers.start(config, "a");
+
+      assertThat(backend.store().list(KeyRange.all(), ListOptions.latest()).entries())
+          .containsExactly(new Entry(Bytes.utf8("/a"), Bytes.utf8("new"), 2, 3, 2, 7));
+      assertThat(backend.leases().timeToLive(7).ttl()).isEqualTo(Duration.ofHours(1));
+      Revisions.watch(backend).awaitAllThrough(Servers.put(backend, "/c", "1"));
+      assertThat(directory.resolve("store-id")).content().isEqualTo("sample-store\n");
+    }
+  }
+}
