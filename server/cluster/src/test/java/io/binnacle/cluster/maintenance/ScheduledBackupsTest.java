@@ -264,9 +264,11 @@ class ScheduledBackupsTest {
     }
   }
 
+  /// The script can use only the shell's builtins, because the default tier has no other programs.
   private BackupHook hook(String script, Duration timeout) throws Exception {
     Path program =
-        Files.writeString(folder.resolve("hook"), "#!/bin/sh\ncd \"${0%/*}\"\n" + script);
+        Files.writeString(
+            folder.resolve("hook"), "#!/bin/sh\nPATH=/nonexistent\ncd \"${0%/*}\"\n" + script);
     assertThat(program.toFile().setExecutable(true)).isTrue();
     return new BackupHook(program, timeout);
   }
@@ -316,15 +318,14 @@ class ScheduledBackupsTest {
   @Test
   void onlyTheEndOfAHooksOutputIsKept() throws Exception {
     BackupHook hook =
-        hook("cat; yes | head -c 1000000; echo last >&2; exit 1", Duration.ofMinutes(1));
+        hook("read -r input; printf %01000000d 0; echo last >&2; exit 1", Duration.ofMinutes(1));
     assertThat(hook.run(folder).orElseThrow().output())
-        .endsWith("last")
-        .hasSizeLessThanOrEqualTo(BackupHook.MAX_OUTPUT_BYTES);
+        .isEqualTo("0".repeat(BackupHook.MAX_OUTPUT_BYTES - "last\n".length()) + "last");
   }
 
   @Test
   void aHookThatHangsIsKilled() throws Exception {
-    BackupHook hook = hook("sleep 600", Duration.ofMillis(300));
+    BackupHook hook = hook("while :; do :; done", Duration.ofMillis(300));
     assertThat(hook.run(folder).orElseThrow().reason()).contains("killed");
     assertThat(new BackupHook(folder.resolve("gone"), INTERVAL).run(folder).orElseThrow().reason())
         .startsWith("could not be started");
