@@ -1,6 +1,7 @@
 package io.binnacle.spi;
 
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -21,6 +22,15 @@ public interface PeerNetwork {
 
   /// The address at which the peers reach this node, `host:port`.
   String advertisedAddress();
+
+  /// Further addresses at which to look for peers, as `host:port`, for when the addresses that the
+  /// extension has stored are outdated. They do not prove who runs there, and may include this
+  /// node's own.
+  ///
+  /// @since 1.3
+  default List<String> peerAddresses() {
+    return List.of();
+  }
 
   /// How this node enters the cluster. Ignored when the extension already has the data of a
   /// cluster: it then continues as the same member.

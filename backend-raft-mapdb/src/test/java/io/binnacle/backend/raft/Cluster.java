@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
 /// Members of one cluster in this process, over TLS on this machine's own address.
@@ -97,6 +98,19 @@ final class Cluster implements AutoCloseable {
             new Entrance.Join(known.membership().orElseThrow().cluster(), members, learner),
             tls));
     return start(name);
+  }
+
+  /// Gives a stopped member other addresses for its next start.
+  ///
+  /// @param reachedAt the port that others are told of
+  /// @param peerPorts further ports at which it looks for the others
+  void move(String name, int port, int reachedAt, int... peerPorts) {
+    List<String> peers = IntStream.of(peerPorts).mapToObj(peer -> "127.0.0.1:" + peer).toList();
+    networks.put(name, new TestNetwork(name, port, reachedAt, new Entrance.Init(), tls, peers));
+  }
+
+  int port(String name) {
+    return Optional.ofNullable(networks.get(name)).orElseThrow().port();
   }
 
   RaftBackend start(String name) throws SpiException {

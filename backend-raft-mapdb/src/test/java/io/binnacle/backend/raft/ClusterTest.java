@@ -373,7 +373,7 @@ class ClusterTest {
     assertThatThrownBy(() -> membership.promote("nobody")).hasMessageContaining("no member nobody");
   }
 
-  private static void put(StorageBackend store, String key, String value) throws StorageException {
+  static void put(StorageBackend store, String key, String value) throws StorageException {
     put(store, key, value, Deadline.after(Duration.ofMinutes(1)));
   }
 
@@ -390,7 +390,7 @@ class ClusterTest {
     assertThat(result).isInstanceOf(CommitResult.Committed.class);
   }
 
-  private static String read(StorageBackend store, String key) throws StorageException {
+  static String read(StorageBackend store, String key) throws StorageException {
     return read(store, key, Deadline.after(Duration.ofMinutes(1)));
   }
 

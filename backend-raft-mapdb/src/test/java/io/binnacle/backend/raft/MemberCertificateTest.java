@@ -3,10 +3,15 @@ package io.binnacle.backend.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.backend.raft.channel.ConnectionType;
-import io.binnacle.backend.raft.channel.PeerIdentityCheck;
+import io.binnacle.backend.raft.channel.Handshake;
+import io.binnacle.backend.raft.channel.LocalProcess;
+import io.binnacle.backend.raft.channel.PeerDirectory;
 import io.binnacle.backend.raft.channel.PeerTraffic;
 import io.binnacle.backend.raft.channel.TlsPeerConnections;
+import io.binnacle.backend.raft.machine.MemberRegistry;
 import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.membership.MemberAddressFile;
+import io.binnacle.backend.raft.peer.membership.MemberLookup;
 import io.binnacle.backend.raft.tls.CertifiedNetwork;
 import io.binnacle.backend.raft.tls.PeerAuthority;
 import io.binnacle.backend.raft.tls.TestNetwork;
@@ -45,6 +50,9 @@ class MemberCertificateTest {
 
   /// A busy machine may take longer for a handshake than members wait.
   private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /// The refusal of a caller whose certificate was accepted: the real member is running.
+  private static final String RUNNING = "is already running";
 
   @TempDir private Path directory = Path.of("unset");
 
@@ -115,20 +123,24 @@ class MemberCertificateTest {
     String answer;
     do {
       answer = tryRefusal(certificate, id);
-    } while (!answer.isEmpty() && !answer.contains("certificate") && System.nanoTime() < deadline);
+    } while (!answer.contains(RUNNING)
+        && !answer.contains("certificate")
+        && System.nanoTime() < deadline);
     return answer;
   }
 
   private String tryRefusal(String certificate, String id) throws Exception {
+    LocalProcess self =
+        new LocalProcess(id(id), network(id).advertisedAddress(), false, () -> Long.MAX_VALUE);
+    Handshake handshake = new Handshake(network(certificate), UUID.fromString(cluster()), self);
+    MemberLookup members =
+        new MemberLookup(() -> MemberRegistry.EMPTY, new MemberAddressFile(directory.resolve("a")));
     try (TlsPeerConnections connections =
         new TlsPeerConnections(
-            network(certificate),
-            UUID.fromString(cluster()),
-            id(id),
-            new PeerIdentityCheck(),
-            member -> Optional.of(network("a").advertisedAddress()),
+            handshake,
+            new PeerDirectory(handshake, members, Map::of),
             new PeerTraffic(),
-            removed -> {})) {
+            _ -> {})) {
       connections
           .call(id("a"), ConnectionType.REQUESTS, PROGRESS, new byte[0])
           .get(60, TimeUnit.SECONDS);
@@ -151,8 +163,8 @@ class MemberCertificateTest {
     awaitWrite("b");
     awaitWrite("c");
 
-    assertThat(refusal("b", "b")).isEmpty();
-    assertThat(refusal("c", "c")).isEmpty();
+    assertThat(refusal("b", "b")).contains(RUNNING);
+    assertThat(refusal("c", "c")).contains(RUNNING);
     assertThat(refusal("b", "c"))
         .endsWith("its certificate belongs to member " + id("b") + ", not " + id("c"));
     assertThat(refusal("c", "b"))
@@ -166,7 +178,7 @@ class MemberCertificateTest {
     awaitWrite("c");
     Cluster.await(() -> names().contains("renamed"));
     assertThat(names()).containsExactlyInAnyOrder("a", "b", "renamed");
-    assertThat(refusal("c", "c")).isEmpty();
+    assertThat(refusal("c", "c")).contains(RUNNING);
     assertThat(refusal("c", "b"))
         .endsWith("its certificate belongs to member " + id("c") + ", not " + id("b"));
   }

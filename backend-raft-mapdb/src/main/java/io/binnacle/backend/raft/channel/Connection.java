@@ -28,7 +28,7 @@ final class Connection {
   private static final int MAX_BODY_BYTES = 32 << 20;
 
   private static final long PING_MILLIS = 500;
-  private static final int READ_TIMEOUT_MILLIS = 2000;
+  static final int READ_TIMEOUT_MILLIS = 2000;
   private static final int BUFFER_BYTES = 64 << 10;
 
   /// The types of frames. They must never change, since members of different versions connect to

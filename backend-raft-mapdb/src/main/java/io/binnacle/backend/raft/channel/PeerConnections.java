@@ -17,6 +17,11 @@ public interface PeerConnections extends AutoCloseable {
     return call(member, type, kind, body);
   }
 
+  /// Returns whether this member has an open connection to a member.
+  default boolean isConnected(String member) {
+    return false;
+  }
+
   @Override
   void close();
 }

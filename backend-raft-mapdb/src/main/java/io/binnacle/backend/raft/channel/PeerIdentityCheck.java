@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// Certificates of earlier releases have no id. During an upgrade, members of both releases connect
 /// to each other, so such a certificate is accepted for a member until one with its id was seen.
-public final class PeerIdentityCheck {
+final class PeerIdentityCheck {
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
 
   /// Returns the error if the certificate is not that of the member.

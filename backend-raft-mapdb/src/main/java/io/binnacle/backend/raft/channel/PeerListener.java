@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -19,7 +19,7 @@ public final class PeerListener implements AutoCloseable {
 
   private final PeerNetwork network;
   private final Handshake handshake;
-  private final ConnectionFilter filter;
+  private final PeerDirectory peers;
   private final CallHandler handler;
   private final PeerTraffic traffic;
   private final Consumer<String> whenDisconnected;
@@ -28,23 +28,19 @@ public final class PeerListener implements AutoCloseable {
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  /// @param self this member's id
-  /// @param identityCheck shared by all connections of this member
   /// @param whenDisconnected called with the id of a member when its connection of type `RAFT` has
   ///   ended
   public PeerListener(
       PeerNetwork network,
-      UUID cluster,
-      String self,
-      PeerIdentityCheck identityCheck,
-      ConnectionFilter filter,
+      Handshake handshake,
+      PeerDirectory peers,
       CallHandler handler,
       PeerTraffic traffic,
       Consumer<String> whenDisconnected)
       throws IOException {
     this.network = network;
-    this.handshake = new Handshake(network, cluster, self, identityCheck);
-    this.filter = filter;
+    this.handshake = handshake;
+    this.peers = peers;
     this.handler = handler;
     this.traffic = traffic;
     this.whenDisconnected = whenDisconnected;
@@ -78,22 +74,9 @@ public final class PeerListener implements AutoCloseable {
 
   private void accept(Socket plainSocket) {
     try {
-      Handshake.OpenSocket socket = handshake.accept(plainSocket, filter);
-      // The last argument of the constructor needs the connection that is being constructed.
-      Connection[] holder = new Connection[1];
-      Connection connection =
-          new Connection(
-              socket.tlsSocket(),
-              socket.plainSocket(),
-              socket.header().from(),
-              handler,
-              traffic,
-              () -> remove(holder[0], socket.header()));
-      holder[0] = connection;
-      connections.add(connection);
-      connection.start("peer-from-" + socket.header().from() + "-" + socket.header().type());
-      if (closed) {
-        connection.close();
+      Optional<Handshake.OpenSocket> socket = handshake.accept(plainSocket, peers);
+      if (socket.isPresent()) {
+        serve(socket.get());
       }
     } catch (IOException e) {
       refusals.log(plainSocket.getRemoteSocketAddress(), String.valueOf(e.getMessage()));
@@ -105,10 +88,31 @@ public final class PeerListener implements AutoCloseable {
     }
   }
 
-  private void remove(Connection connection, ConnectionHeader header) {
+  private void serve(Handshake.OpenSocket socket) throws IOException {
+    String member = socket.peer().member();
+    // The last argument of the constructor needs the connection that is being constructed.
+    Connection[] holder = new Connection[1];
+    Connection connection =
+        new Connection(
+            socket.tlsSocket(),
+            socket.plainSocket(),
+            member,
+            handler,
+            traffic,
+            () -> remove(holder[0], socket.type()));
+    holder[0] = connection;
+    connections.add(connection);
+    peers.track(socket.peer(), connection);
+    connection.start("peer-from-" + member + "-" + socket.type());
+    if (closed) {
+      connection.close();
+    }
+  }
+
+  private void remove(Connection connection, ConnectionType type) {
     connections.remove(connection);
-    if (!closed && header.type() == ConnectionType.RAFT) {
-      whenDisconnected.accept(header.from());
+    if (!closed && type == ConnectionType.RAFT) {
+      whenDisconnected.accept(connection.peer());
     }
   }
 

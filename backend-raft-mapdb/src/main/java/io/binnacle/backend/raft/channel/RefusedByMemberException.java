@@ -5,17 +5,16 @@ import java.net.ConnectException;
 /// Thrown when another member was reached but refuses connections of this member, e.g. because this
 /// member was removed from the cluster.
 public final class RefusedByMemberException extends ConnectException {
-  private static final long serialVersionUID = 1;
+  private static final long serialVersionUID = 2;
 
-  private final boolean isMemberRemoved;
+  private final Refusal.Kind kind;
 
-  RefusedByMemberException(boolean isMemberRemoved, String reason) {
-    super(reason);
-    this.isMemberRemoved = isMemberRemoved;
+  RefusedByMemberException(Refusal refusal) {
+    super(refusal.reason());
+    this.kind = refusal.kind();
   }
 
-  /// Returns whether this member was removed from the cluster.
-  public boolean isMemberRemoved() {
-    return isMemberRemoved;
+  public Refusal refusal() {
+    return new Refusal(kind, String.valueOf(getMessage()));
   }
 }

@@ -1,18 +1,16 @@
 package io.binnacle.backend.raft.channel;
 
-import io.binnacle.spi.PeerNetwork;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,9 +24,9 @@ public final class TlsPeerConnections implements PeerConnections {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Handshake handshake;
-  private final Function<String, Optional<String>> addresses;
+  private final PeerDirectory peers;
   private final PeerTraffic traffic;
-  private final Consumer<String> whenRemoved;
+  private final Consumer<Refusal> whenRejected;
   private final Map<Target, Link> links = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
@@ -37,23 +35,16 @@ public final class TlsPeerConnections implements PeerConnections {
   /// @param member the member's id, or its address if the id is not known
   private record Target(String member, ConnectionType type) {}
 
-  /// @param self this member's id
-  /// @param identityCheck shared by all connections of this member
-  /// @param addresses returns the address of a member as `host:port`, by its id
-  /// @param whenRemoved called with the reason when another member reports that this member was
-  ///   removed
+  /// @param whenRejected called when another member reports that this one must stop
   public TlsPeerConnections(
-      PeerNetwork network,
-      UUID cluster,
-      String self,
-      PeerIdentityCheck identityCheck,
-      Function<String, Optional<String>> addresses,
+      Handshake handshake,
+      PeerDirectory peers,
       PeerTraffic traffic,
-      Consumer<String> whenRemoved) {
-    this.handshake = new Handshake(network, cluster, self, identityCheck);
-    this.addresses = addresses;
+      Consumer<Refusal> whenRejected) {
+    this.handshake = handshake;
+    this.peers = peers;
     this.traffic = traffic;
-    this.whenRemoved = whenRemoved;
+    this.whenRejected = whenRejected;
   }
 
   @Override
@@ -75,6 +66,14 @@ public final class TlsPeerConnections implements PeerConnections {
     return connection == null
         ? CompletableFuture.failedFuture(new ConnectException("no connection to " + member))
         : connection.call(kind, body);
+  }
+
+  @Override
+  public boolean isConnected(String member) {
+    return Stream.of(ConnectionType.values())
+        .map(type -> links.get(new Target(member, type)))
+        .map(link -> link == null ? null : link.current)
+        .anyMatch(connection -> connection != null && connection.isOpen());
   }
 
   /// The connection of one type to one member. It is opened under the lock, when it is needed.
@@ -113,6 +112,9 @@ public final class TlsPeerConnections implements PeerConnections {
           failure = null;
         }
         current = opened;
+        if (closed) {
+          opened.close();
+        }
         return opened;
       } finally {
         openLock.unlock();
@@ -123,8 +125,12 @@ public final class TlsPeerConnections implements PeerConnections {
       if (closed) {
         throw new ConnectException("the store is closed");
       }
+      handshake.self().awaitMove(Duration.ZERO);
+      Optional<String> known = id().isEmpty() ? Optional.of(target.member()) : peers.address(id());
       try {
-        Handshake.OpenSocket socket = handshake.open(address(), id(), target.type());
+        String address = known.orElseThrow(() -> new ConnectException("its address is not known"));
+        Map<String, Long> commitIndexes = peers.commitIndexes();
+        Handshake.OpenSocket socket = handshake.open(address, id(), target.type());
         Connection opened =
             new Connection(
                 socket.tlsSocket(),
@@ -133,16 +139,26 @@ public final class TlsPeerConnections implements PeerConnections {
                 TlsPeerConnections::refuseCall,
                 traffic,
                 () -> {});
-        opened.start("peer-to-" + target.member() + "-" + target.type());
+        try {
+          // A connection to a mere address only carries the request to join.
+          if (!id().isEmpty()) {
+            peers.admitCallee(socket.peer(), address, commitIndexes);
+            peers.track(socket.peer(), opened);
+          }
+          opened.start("peer-to-" + target.member() + "-" + target.type());
+        } catch (IOException e) {
+          opened.close();
+          throw e;
+        }
         return opened;
       } catch (RefusedByMemberException e) {
-        if (e.isMemberRemoved()) {
-          whenRemoved.accept(String.valueOf(e.getMessage()));
+        if (e.refusal().isFinal()) {
+          whenRejected.accept(e.refusal());
         }
-        recordFailure(e);
+        recordFailure(known, e);
         throw e;
       } catch (IOException e) {
-        recordFailure(e);
+        recordFailure(known, e);
         // The connection was never there, so the call certainly did not arrive.
         ConnectException unreached =
             new ConnectException(target.member() + " cannot be reached: " + e.getMessage());
@@ -151,12 +167,13 @@ public final class TlsPeerConnections implements PeerConnections {
       }
     }
 
-    private void recordFailure(IOException e) {
+    private void recordFailure(Optional<String> address, IOException e) {
       failedAt = System.nanoTime();
       String reason = String.valueOf(e.getMessage());
       if (!reason.equals(failure)) {
         LOG.atWarn()
             .addKeyValue("member", target.member())
+            .addKeyValue("address", address.orElse(""))
             .addKeyValue("reason", reason)
             .log("cannot connect to a member");
       }
@@ -166,27 +183,6 @@ public final class TlsPeerConnections implements PeerConnections {
     /// Returns the member's id; empty if only its address is known.
     private String id() {
       return target.member().indexOf(':') < 0 ? target.member() : "";
-    }
-
-    private InetSocketAddress address() throws IOException {
-      String text =
-          id().isEmpty()
-              ? target.member()
-              : addresses
-                  .apply(target.member())
-                  .orElseThrow(() -> new ConnectException("its address is not known"));
-      int colon = text.lastIndexOf(':');
-      if (colon < 0) {
-        throw new ConnectException("\"" + text + "\" is not an address with a port");
-      }
-      String host = text.substring(0, colon);
-      String hostName =
-          host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
-      try {
-        return new InetSocketAddress(hostName, Integer.parseInt(text.substring(colon + 1)));
-      } catch (IllegalArgumentException e) {
-        throw new IOException("\"" + text + "\" is not an address with a port", e);
-      }
     }
   }
 

@@ -1,5 +1,7 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.backend.raft.channel.Refusal;
+import io.binnacle.backend.raft.peer.membership.DuplicateMarker;
 import io.binnacle.backend.raft.peer.membership.RemovedMemberMarker;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,19 +40,46 @@ final class MemberFailure {
     fail(message, new IOException(message));
   }
 
-  /// Fails the member because another member reported that it was removed from the cluster. Marks
-  /// the directory, so that it is not used again.
-  void reportRemoved(String message) {
-    String advice = message + "; to reuse this server, empty the data directory and join again";
-    if (reason.compareAndSet(Optional.empty(), Optional.of(advice))) {
-      try {
-        RemovedMemberMarker.write(directory, message);
-      } catch (IOException e) {
-        LOG.atError()
-            .setCause(e)
-            .log("failed to record in the data directory that this member was removed");
+  /// Fails the member because another member reported that it was removed from the cluster, or that
+  /// it is a duplicate. Marks the directory, so that it is not used again.
+  void reportRejected(Refusal refusal) {
+    String message = describe(refusal);
+    if (reason.compareAndSet(Optional.empty(), Optional.of(message))) {
+      mark(refusal);
+      whenFailed.accept(message, new IOException(message));
+    }
+  }
+
+  /// Does the same for a member that is starting.
+  ///
+  /// @return the exception with which the startup fails
+  IOException rejectStartup(Refusal refusal) {
+    String message = describe(refusal);
+    if (reason.compareAndSet(Optional.empty(), Optional.of(message))) {
+      mark(refusal);
+    }
+    return new IOException(message);
+  }
+
+  private static String describe(Refusal refusal) {
+    return refusal.reason()
+        + "; "
+        + (refusal.kind() == Refusal.Kind.DUPLICATE
+            ? DuplicateMarker.ADVICE
+            : "to reuse this server, empty the data directory and join again");
+  }
+
+  private void mark(Refusal refusal) {
+    try {
+      if (refusal.kind() == Refusal.Kind.DUPLICATE) {
+        DuplicateMarker.write(directory, refusal.reason());
+      } else {
+        RemovedMemberMarker.write(directory, refusal.reason());
       }
-      whenFailed.accept(advice, new IOException(advice));
+    } catch (IOException e) {
+      LOG.atError()
+          .setCause(e)
+          .log("failed to record in the data directory that the cluster rejected this server");
     }
   }
 }

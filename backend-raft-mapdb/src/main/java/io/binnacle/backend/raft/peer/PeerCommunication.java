@@ -1,9 +1,12 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.PeerListener;
+import io.binnacle.backend.raft.channel.Refusal;
 import io.binnacle.backend.raft.peer.membership.MemberStartup;
+import io.binnacle.backend.raft.peer.membership.PeerDiscovery;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -18,21 +21,32 @@ final class PeerCommunication {
   private final ConnectionKeeper connectionKeeper;
   private final LeaderFailureDetector leaderFailures;
   private final MemberStartup startup;
+  private final PeerDiscovery discovery;
+  private final MemberFailure failure;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   PeerCommunication(
       PeerListener listener,
       ConnectionKeeper connectionKeeper,
       LeaderFailureDetector leaderFailures,
-      MemberStartup startup) {
+      MemberStartup startup,
+      PeerDiscovery discovery,
+      MemberFailure failure) {
     this.listener = listener;
     this.connectionKeeper = connectionKeeper;
     this.leaderFailures = leaderFailures;
     this.startup = startup;
+    this.discovery = discovery;
+    this.failure = failure;
   }
 
-  void start() throws IOException {
+  /// @throws IOException also when this member has a new address, and the others reject it
+  void start() throws IOException, InterruptedException {
     listener.start();
+    Optional<Refusal> refusal = discovery.start();
+    if (refusal.isPresent()) {
+      throw failure.rejectStartup(refusal.get());
+    }
     connectionKeeper.start();
   }
 
@@ -76,6 +90,7 @@ final class PeerCommunication {
   void stopTasks() {
     closed.countDown();
     startup.close();
+    discovery.close();
     leaderFailures.close();
     connectionKeeper.close();
   }

@@ -1,8 +1,10 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.backend.raft.channel.Handshake;
+import io.binnacle.backend.raft.channel.LocalProcess;
 import io.binnacle.backend.raft.channel.NoPeerConnections;
 import io.binnacle.backend.raft.channel.PeerConnections;
-import io.binnacle.backend.raft.channel.PeerIdentityCheck;
+import io.binnacle.backend.raft.channel.PeerDirectory;
 import io.binnacle.backend.raft.channel.PeerListener;
 import io.binnacle.backend.raft.channel.TlsPeerConnections;
 import io.binnacle.backend.raft.machine.Operation;
@@ -18,6 +20,7 @@ import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.log.LogSyncLatency;
 import io.binnacle.backend.raft.peer.log.LogSyncReporter;
 import io.binnacle.backend.raft.peer.membership.CatchUpProgress;
+import io.binnacle.backend.raft.peer.membership.DuplicateMarker;
 import io.binnacle.backend.raft.peer.membership.MemberAddressFile;
 import io.binnacle.backend.raft.peer.membership.MemberChange;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
@@ -26,6 +29,7 @@ import io.binnacle.backend.raft.peer.membership.MemberReleases;
 import io.binnacle.backend.raft.peer.membership.MemberStartup;
 import io.binnacle.backend.raft.peer.membership.MembershipClient;
 import io.binnacle.backend.raft.peer.membership.MembershipCoordinator;
+import io.binnacle.backend.raft.peer.membership.PeerDiscovery;
 import io.binnacle.backend.raft.peer.membership.RaftReconfiguration;
 import io.binnacle.backend.raft.peer.membership.RemovalDetector;
 import io.binnacle.backend.raft.peer.membership.RemovedMemberMarker;
@@ -75,7 +79,6 @@ public final class RaftMember {
   private final MemberFailure failure;
   private final RatisStateMachine stateMachine;
   private final MemberLookup members;
-  private final PeerIdentityCheck identityCheck = new PeerIdentityCheck();
   private final RaftStatus status;
   private final LeaderMonitor leaderMonitor;
   private final ReplicationLag lag;
@@ -126,6 +129,7 @@ public final class RaftMember {
       throws IOException, SpiException {
     failure = new MemberFailure(directory, whenFailed);
     RemovedMemberMarker.checkNotRemoved(directory);
+    DuplicateMarker.checkNotDuplicate(directory);
     name = MemberIdentity.name(network);
     identity = MemberIdentity.open(directory, network);
     if (network.isPresent()) {
@@ -136,19 +140,12 @@ public final class RaftMember {
     RatisStateMachine machine = new RatisStateMachine(limits, logDirectory, failure::fail);
     stateMachine = machine;
     members = new MemberLookup(() -> machine.store().registry(), addresses);
+    Optional<PeerChannel> channel =
+        network.isEmpty()
+            ? Optional.empty()
+            : Optional.of(channel(network.get(), addresses, meters));
     PeerConnections connections =
-        network
-            .<PeerConnections>map(
-                peerNetwork ->
-                    new TlsPeerConnections(
-                        peerNetwork,
-                        identity.cluster(),
-                        identity.member(),
-                        identityCheck,
-                        members::address,
-                        meters.traffic(),
-                        failure::reportRemoved))
-            .orElseGet(NoPeerConnections::new);
+        channel.map(PeerChannel::connections).orElseGet(NoPeerConnections::new);
     WaitingFollowers waitingFollowers = new WaitingFollowers();
     LogSyncReporter.install(
         RaftGroupMemberId.valueOf(RaftPeerId.valueOf(identity.member()), identity.groupId()),
@@ -166,7 +163,11 @@ public final class RaftMember {
     RaftServer.Division division = server.getDivision(identity.groupId());
 
     status = new RaftStatus(division);
-    leaderMonitor = new LeaderMonitor(status::leader, status::isOnlyVoter);
+    leaderMonitor =
+        new LeaderMonitor(
+            status::leader,
+            status::isOnlyVoter,
+            () -> channel.map(this::unreachableMembers).orElse(List.of()));
     LeaderCalls leaderCalls = new LeaderCalls(connections, status::leader);
     AppliedIndex applied = new AppliedIndex();
     lag = new ReplicationLag(applied::get, status::commitIndex, System::nanoTime);
@@ -214,10 +215,9 @@ public final class RaftMember {
             corruption,
             releases);
     peers =
-        network.isEmpty()
+        channel.isEmpty()
             ? Optional.empty()
-            : Optional.of(
-                peerCommunication(network.get(), addresses, connections, server, calls, meters));
+            : Optional.of(peerCommunication(channel.get(), addresses, server, calls, meters));
 
     StateMachineListener listener =
         new StateMachineListener(
@@ -256,23 +256,62 @@ public final class RaftMember {
             peers);
   }
 
-  private PeerCommunication peerCommunication(
+  /// The parts that connect this member with the others. Ratis needs them, so they are created
+  /// first.
+  private record PeerChannel(
       PeerNetwork network,
+      LocalProcess self,
+      Handshake handshake,
+      PeerDirectory directory,
+      PeerConnections connections) {}
+
+  private PeerChannel channel(
+      PeerNetwork network, MemberAddressFile addresses, MemberMeters meters) {
+    String address = network.advertisedAddress();
+    LocalProcess self =
+        new LocalProcess(
+            identity.member(),
+            address,
+            addresses.hasMoved(identity.member(), address),
+            () -> status.lastDurableIndex());
+    Handshake handshake = new Handshake(network, identity.cluster(), self);
+    PeerDirectory directory = new PeerDirectory(handshake, members, () -> status.commitIndexes());
+    return new PeerChannel(
+        network,
+        self,
+        handshake,
+        directory,
+        new TlsPeerConnections(handshake, directory, meters.traffic(), failure::reportRejected));
+  }
+
+  private List<String> unreachableMembers(PeerChannel channel) {
+    return status.others().stream()
+        .filter(id -> !channel.connections().isConnected(id))
+        .map(
+            id ->
+                members.name(id)
+                    + " at "
+                    + channel.directory().address(id).orElse("an unknown address"))
+        .sorted()
+        .toList();
+  }
+
+  private PeerCommunication peerCommunication(
+      PeerChannel channel,
       MemberAddressFile addresses,
-      PeerConnections connections,
       RaftServer server,
       PeerCallHandler calls,
       MemberMeters meters)
       throws IOException {
+    PeerNetwork network = channel.network();
+    PeerConnections connections = channel.connections();
     LeaderFailureDetector leaderFailures =
         new LeaderFailureDetector(server, identity.groupId(), status, connections);
     return new PeerCommunication(
         new PeerListener(
             network,
-            identity.cluster(),
-            identity.member(),
-            identityCheck,
-            members,
+            channel.handshake(),
+            channel.directory(),
             calls,
             meters.traffic(),
             leaderFailures::onConnectionEnded),
@@ -287,7 +326,16 @@ public final class RaftMember {
             barrier,
             batcher,
             catchUp,
-            members::registry));
+            members::registry),
+        new PeerDiscovery(
+            channel.self(),
+            network.peerAddresses(),
+            members,
+            channel.directory(),
+            connections,
+            status,
+            failure::reportRejected),
+        failure);
   }
 
   /// Starts the member, and returns when it can serve requests. A member of a cluster that finds no

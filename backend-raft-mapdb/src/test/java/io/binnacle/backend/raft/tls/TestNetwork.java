@@ -16,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.KeyManagerFactory;
@@ -33,7 +34,13 @@ import org.junit.jupiter.api.condition.OS;
 /// A network on this machine, whose members all have the same certificate.
 ///
 /// @param reachedAt the port that others are told of
-public record TestNetwork(String name, int port, int reachedAt, Entrance entrance, SSLContext tls)
+public record TestNetwork(
+    String name,
+    int port,
+    int reachedAt,
+    Entrance entrance,
+    SSLContext tls,
+    List<String> peerAddresses)
     implements PeerNetwork {
   private static final char[] PASSWORD = new char[0];
   private static final Duration LIFE = Duration.ofDays(1);
@@ -43,6 +50,10 @@ public record TestNetwork(String name, int port, int reachedAt, Entrance entranc
 
   public TestNetwork(String name, int port, Entrance entrance, SSLContext tls) {
     this(name, port, port, entrance, tls);
+  }
+
+  public TestNetwork(String name, int port, int reachedAt, Entrance entrance, SSLContext tls) {
+    this(name, port, reachedAt, entrance, tls, List.of());
   }
 
   /// A port that nobody listens on. Linux gives it to no other socket, neither before a member

@@ -76,6 +76,13 @@ public enum Setting {
       "Name of this member; required. Use lowercase letters, digits and dashes."),
   PEER_PORT(
       Topic.CLUSTER, Kind.PORT, "2380", "PORT", "Port for traffic between members. Must not be 0."),
+  PEER_ADDRESSES(
+      Topic.CLUSTER,
+      Kind.LIST,
+      "",
+      "ADDRESSES",
+      "Where to look for the other members after all of them have changed address, as HOST or"
+          + " HOST:PORT. The port defaults to --peer-port. Does not add members."),
   INIT(
       Topic.CLUSTER,
       Prominence.COMMON,

@@ -2,6 +2,7 @@ package io.binnacle.transport.tls;
 
 import io.binnacle.spi.Entrance;
 import java.net.InetSocketAddress;
+import java.util.List;
 
 /// The settings of a node for the network between members.
 ///
@@ -9,17 +10,35 @@ import java.net.InetSocketAddress;
 /// @param listen the address and port to listen on for peers
 /// @param advertisedHost the name or address at which peers reach this node
 /// @param entrance how the node joins or begins the cluster
+/// @param peerAddresses further addresses at which to look for peers, as `host:port`
 public record PeerSettings(
-    String name, InetSocketAddress listen, String advertisedHost, Entrance entrance) {
+    String name,
+    InetSocketAddress listen,
+    String advertisedHost,
+    Entrance entrance,
+    List<String> peerAddresses) {
+
+  public PeerSettings {
+    peerAddresses = List.copyOf(peerAddresses);
+  }
+
+  public PeerSettings(
+      String name, InetSocketAddress listen, String advertisedHost, Entrance entrance) {
+    this(name, listen, advertisedHost, entrance, List.of());
+  }
 
   /// Returns the same settings with another way to join or begin the cluster.
   public PeerSettings withEntrance(Entrance entrance) {
-    return new PeerSettings(name, listen, advertisedHost, entrance);
+    return new PeerSettings(name, listen, advertisedHost, entrance, peerAddresses);
   }
 
   /// Returns the address at which peers reach this node, `host:port`.
   public String advertised() {
-    String host = advertisedHost.indexOf(':') >= 0 ? "[" + advertisedHost + "]" : advertisedHost;
-    return host + ":" + listen.getPort();
+    return address(advertisedHost, listen.getPort());
+  }
+
+  /// Returns `host:port`, with brackets around an IPv6 address.
+  public static String address(String host, int port) {
+    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
   }
 }

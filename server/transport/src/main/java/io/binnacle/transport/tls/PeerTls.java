@@ -158,6 +158,11 @@ public final class PeerTls implements PeerNetwork {
   }
 
   @Override
+  public List<String> peerAddresses() {
+    return settings.peerAddresses();
+  }
+
+  @Override
   public Entrance entrance() {
     return settings.entrance();
   }

@@ -44,6 +44,18 @@ public final class MemberAddressFile {
     return Optional.ofNullable(members.get(member));
   }
 
+  Map<String, RegisteredMember> members() {
+    return members;
+  }
+
+  /// Returns whether the file contains another address for a member.
+  public boolean hasMoved(String member, String address) {
+    return find(member)
+        .map(RegisteredMember::address)
+        .filter(stored -> !stored.isEmpty() && !stored.equals(address))
+        .isPresent();
+  }
+
   /// Returns whether the file contains other members than this one.
   public boolean knowsOthers(String self) {
     return members.keySet().stream().anyMatch(member -> !member.equals(self));

@@ -1,17 +1,20 @@
 package io.binnacle.backend.raft.peer.membership;
 
-import io.binnacle.backend.raft.channel.ConnectionFilter;
+import io.binnacle.backend.raft.channel.KnownMembers;
+import io.binnacle.backend.raft.channel.Refusal;
 import io.binnacle.backend.raft.machine.MemberRegistry;
 import io.binnacle.backend.raft.machine.RegisteredMember;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds members by their ids, in the replicated registry or, before the log is read, in the
 /// address file. Thread-safe.
-public final class MemberLookup implements ConnectionFilter {
+public final class MemberLookup implements KnownMembers {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLookup.class);
 
   private final Supplier<MemberRegistry> registry;
@@ -26,10 +29,15 @@ public final class MemberLookup implements ConnectionFilter {
     return registry.get();
   }
 
-  /// Returns the address of a member as `host:port`; empty if it is unknown or the member does not
-  /// listen.
-  public Optional<String> address(String id) {
-    return find(id).map(RegisteredMember::address).filter(address -> !address.isEmpty());
+  /// The address file takes precedence: after a restart, the registry is that of the last snapshot
+  /// until there is a leader. Members that do not listen are left out.
+  @Override
+  public Map<String, String> addresses() {
+    Map<String, String> addresses = new TreeMap<>();
+    registry().members().forEach((id, member) -> addresses.put(id, member.address()));
+    file.members().forEach((id, member) -> addresses.put(id, member.address()));
+    addresses.values().removeIf(String::isEmpty);
+    return addresses;
   }
 
   /// Returns the configured name of a member, or the id of an unknown member.
@@ -44,10 +52,9 @@ public final class MemberLookup implements ConnectionFilter {
   /// Refuses removed members.
   @Override
   public Optional<Refusal> refusal(String id) {
-    boolean isMemberRemoved = registry().removed().contains(id);
-    return isMemberRemoved
+    return registry().removed().contains(id)
         ? Optional.of(
-            new Refusal(isMemberRemoved, "the member " + id + " was removed from the cluster"))
+            new Refusal(Refusal.Kind.REMOVED, "the member " + id + " was removed from the cluster"))
         : Optional.empty();
   }
 

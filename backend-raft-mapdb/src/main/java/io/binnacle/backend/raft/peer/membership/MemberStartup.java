@@ -149,6 +149,12 @@ public final class MemberStartup {
   private void registerAddress() {
     RegisteredMember self = new RegisteredMember(network.name(), network.advertisedAddress());
     try {
+      // Until then the registry may be outdated, and seem to have an address that it has lost.
+      while (!hasCaughtUp) {
+        if (closed.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
+          return;
+        }
+      }
       while (!self.equals(registry.get().members().get(identity.member()))) {
         try {
           batcher

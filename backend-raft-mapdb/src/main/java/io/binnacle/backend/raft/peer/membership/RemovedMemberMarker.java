@@ -1,8 +1,6 @@
 package io.binnacle.backend.raft.peer.membership;
 
-import io.binnacle.files.DurableFile;
 import java.io.IOException;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -26,28 +24,7 @@ public final class RemovedMemberMarker {
     }
   }
 
-  /// Writes the mark even if the thread is interrupted. It may be that of an election, which Ratis
-  /// interrupts as soon as enough other members have answered.
   public static void write(Path directory, String reason) throws IOException {
-    boolean interrupted = false;
-    try {
-      while (!writeUnlessInterrupted(directory, reason)) {
-        interrupted = true;
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
-  }
-
-  private static boolean writeUnlessInterrupted(Path directory, String reason) throws IOException {
-    try {
-      DurableFile.writePrivate(directory.resolve(FILE), reason + "\n");
-      return true;
-    } catch (ClosedByInterruptException e) {
-      Thread.interrupted();
-      return false;
-    }
+    MarkerFile.write(directory.resolve(FILE), reason);
   }
 }

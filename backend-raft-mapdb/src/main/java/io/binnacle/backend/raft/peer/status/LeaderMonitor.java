@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft.peer.status;
 
 import io.binnacle.spi.storage.StorageException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -23,12 +24,16 @@ public final class LeaderMonitor {
   /// was suspended must first hear from the others.
   private static final int ELECTION_POLLS = 10;
 
+  /// The number of polls between two warnings: a minute.
+  private static final int WARNING_POLLS = 120;
+
   /// A server that has stalled steps down, and then elects itself again.
   private static final String ONLY_VOTER_STALLED =
       "the store is not ready for a moment, because the server is starting, overloaded or was paused";
 
   private final Supplier<Optional<String>> leader;
   private final BooleanSupplier isOnlyVoter;
+  private final Supplier<List<String>> unreachable;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /// The number of polls since a leader was known. Written by one thread.
@@ -36,9 +41,14 @@ public final class LeaderMonitor {
 
   /// @param leader returns the leader's id as far as this member knows it
   /// @param isOnlyVoter whether this member needs no others, and so has no quorum to lose
-  public LeaderMonitor(Supplier<Optional<String>> leader, BooleanSupplier isOnlyVoter) {
+  /// @param unreachable returns the name and address of each member that this one cannot reach
+  public LeaderMonitor(
+      Supplier<Optional<String>> leader,
+      BooleanSupplier isOnlyVoter,
+      Supplier<List<String>> unreachable) {
     this.leader = leader;
     this.isOnlyVoter = isOnlyVoter;
+    this.unreachable = unreachable;
   }
 
   /// A request that needs a leader.
@@ -68,11 +78,14 @@ public final class LeaderMonitor {
   void poll() {
     int polls = leader.get().isPresent() || isOnlyVoter.getAsBoolean() ? 0 : pollsWithoutLeader + 1;
     pollsWithoutLeader = polls;
-    if (polls == ELECTION_POLLS) {
+    if (polls >= ELECTION_POLLS && (polls - ELECTION_POLLS) % WARNING_POLLS == 0) {
+      List<String> members = unreachable.get();
       LOG.atWarn()
+          .addKeyValue("unreachable", members.isEmpty() ? "none" : String.join(", ", members))
           .log(
               "there is no leader: writes and consistent reads fail until a majority of the voters"
-                  + " are running and can reach each other");
+                  + " are running and can reach each other; if members have new addresses, pass"
+                  + " them in --peer-addresses");
     }
   }
 

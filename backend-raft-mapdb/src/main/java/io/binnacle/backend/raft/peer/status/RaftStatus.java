@@ -3,8 +3,11 @@ package io.binnacle.backend.raft.peer.status;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -60,6 +63,22 @@ public final class RaftStatus {
   /// Returns the index of the last entry on this member's own disk.
   public long flushIndex() {
     return division.getRaftLog().getFlushIndex();
+  }
+
+  /// Returns the index of the last entry that this member's log or snapshot has on the disk.
+  public long lastDurableIndex() {
+    return Math.max(flushIndex(), commitIndex());
+  }
+
+  /// Returns the highest commit index of each member that this one has heard of since its start.
+  /// The leader passes them on to the followers.
+  public Map<String, Long> commitIndexes() {
+    return division.getCommitInfos().stream()
+        .collect(
+            Collectors.toMap(
+                info -> info.getServer().getId().toStringUtf8(),
+                CommitInfoProto::getCommitIndex,
+                Math::max));
   }
 
   /// Returns the ids of the voters. While the voters change, these are the new ones.

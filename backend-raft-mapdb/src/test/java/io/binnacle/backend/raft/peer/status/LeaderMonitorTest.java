@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.spi.storage.StorageException;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,8 @@ class LeaderMonitorTest {
   private Optional<String> leader = Optional.empty();
   private int requests;
   private boolean isOnlyVoter;
-  private final LeaderMonitor monitor = new LeaderMonitor(() -> leader, () -> isOnlyVoter);
+  private final LeaderMonitor monitor =
+      new LeaderMonitor(() -> leader, () -> isOnlyVoter, List::of);
 
   private int request() throws StorageException {
     return monitor.run(

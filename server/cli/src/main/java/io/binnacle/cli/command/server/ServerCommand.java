@@ -112,6 +112,7 @@ public final class ServerCommand implements Command {
           Setting.ADVERTISE_ADDRESS,
           "is required with --bind-address " + bind + ", which others cannot connect to");
     }
+    PeerAddresses.of(configuration); // Throws if an address is invalid.
     checkInitAndJoin(configuration);
   }
 
@@ -161,13 +162,14 @@ public final class ServerCommand implements Command {
   /// Returns the settings for the network between members, for a node that begins a cluster. That
   /// is enough for checks. When a server starts, `beginOrJoinCluster` finds out whether it joins a
   /// cluster instead.
-  static PeerSettings peerSettings(Configuration configuration) {
+  static PeerSettings peerSettings(Configuration configuration) throws ConfigurationException {
     String bind = configuration.text(Setting.BIND_ADDRESS);
     return new PeerSettings(
         configuration.text(Setting.NAME),
         new InetSocketAddress(bind, configuration.number(Setting.PEER_PORT)),
         ServerSettings.advertisedAddress(configuration).host(),
-        new Entrance.Init());
+        new Entrance.Init(),
+        PeerAddresses.of(configuration));
   }
 
   /// Returns how this node gets into its cluster: by beginning it or by joining it. At the first

@@ -71,6 +71,12 @@ class ServerCommandTest {
             "10.0.0.1:6443"),
         mistake(
             "--join: cannot be combined with --init", "--init", "--name", "a", "--join", NOWHERE),
+        mistake(
+            "--peer-addresses: \"b:0\" is not HOST or HOST:PORT",
+            "--name",
+            "a",
+            "--peer-addresses",
+            "c,b:0"),
         mistake("--token: requires --join", "--init", "--name", "a", "--token", TOKEN),
         mistake("--ca-hash: requires --join", "--name", "a", "--ca-hash", HASH),
         mistake("--learner: requires --join", "--name", "a", "--learner"),

@@ -1,0 +1,30 @@
+package io.binnacle.cli.command.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PeerAddressesTest {
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.1, 10.0.0.1:2380",
+    "10.0.0.1:7, 10.0.0.1:7",
+    "a.example.com, a.example.com:2380",
+    "a.example.com:65535, a.example.com:65535",
+    "fd00::1, [fd00::1]:2380",
+    "[fd00::1], [fd00::1]:2380",
+    "[fd00::1]:7, [fd00::1]:7"
+  })
+  void thePortIsOptional(String text, String address) {
+    assertThat(PeerAddresses.parse(text, 2380)).contains(address);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", ":7", "a:", "a:0", "a:65536", "a:99999999999", "https://a:7", "a b", "[]:7"})
+  void otherTextsAreNoAddresses(String text) {
+    assertThat(PeerAddresses.parse(text, 2380)).isEmpty();
+  }
+}
