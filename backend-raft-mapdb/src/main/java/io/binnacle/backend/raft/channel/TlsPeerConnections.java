@@ -126,9 +126,8 @@ public final class TlsPeerConnections implements PeerConnections {
         throw new ConnectException("the store is closed");
       }
       handshake.self().awaitMove(Duration.ZERO);
-      Optional<String> known = id().isEmpty() ? Optional.of(target.member()) : peers.address(id());
+      String address = address();
       try {
-        String address = known.orElseThrow(() -> new ConnectException("its address is not known"));
         Map<String, Long> commitIndexes = peers.commitIndexes();
         Handshake.OpenSocket socket = handshake.open(address, id(), target.type());
         Connection opened =
@@ -155,10 +154,10 @@ public final class TlsPeerConnections implements PeerConnections {
         if (e.refusal().isFinal()) {
           whenRejected.accept(e.refusal());
         }
-        recordFailure(known, e);
+        recordFailure(address, e);
         throw e;
       } catch (IOException e) {
-        recordFailure(known, e);
+        recordFailure(address, e);
         // The connection was never there, so the call certainly did not arrive.
         ConnectException unreached =
             new ConnectException(target.member() + " cannot be reached: " + e.getMessage());
@@ -167,13 +166,21 @@ public final class TlsPeerConnections implements PeerConnections {
       }
     }
 
-    private void recordFailure(Optional<String> address, IOException e) {
+    /// An unknown address is not logged as a failure. A joining member learns of the others when it
+    /// receives the log, but of their addresses only when it has applied the log.
+    private String address() throws ConnectException {
+      Optional<String> known = id().isEmpty() ? Optional.of(target.member()) : peers.address(id());
+      return known.orElseThrow(
+          () -> new ConnectException("the address of " + target.member() + " is not known yet"));
+    }
+
+    private void recordFailure(String address, IOException e) {
       failedAt = System.nanoTime();
       String reason = String.valueOf(e.getMessage());
       if (!reason.equals(failure)) {
         LOG.atWarn()
             .addKeyValue("member", target.member())
-            .addKeyValue("address", address.orElse(""))
+            .addKeyValue("address", address)
             .addKeyValue("reason", reason)
             .log("cannot connect to a member");
       }
