@@ -87,7 +87,8 @@ public final class RecoverCommand {
         - Writes that were acknowledged after its last log entry are LOST.
         - Writes in its log that were never acknowledged take effect.
         - The other members cannot reuse their data; they must rejoin the cluster.
-        If a majority of the members can still be started, start them instead.
+        If a majority of the members can still be started, start them instead. If their addresses
+        have changed, start them with --peer-addresses.
 
         Run this on every remaining member. Choose the one with the highest term; if terms are
         equal, the highest index. Stop all other members, then run this on the chosen one:
