@@ -132,13 +132,17 @@ public final class KeyValues {
 
   public PutResponse put(ClientIdentity caller, PutRequest request)
       throws EtcdException, StorageException {
-    return alone(caller, RequestOp.newBuilder().setRequestPut(request)).getResponsePut();
+    PutResponse response =
+        alone(caller, RequestOp.newBuilder().setRequestPut(request)).getResponsePut();
+    return response.toBuilder().setHeader(headers.at(response.getHeader().getRevision())).build();
   }
 
   public DeleteRangeResponse delete(ClientIdentity caller, DeleteRangeRequest request)
       throws EtcdException, StorageException {
-    return alone(caller, RequestOp.newBuilder().setRequestDeleteRange(request))
-        .getResponseDeleteRange();
+    DeleteRangeResponse response =
+        alone(caller, RequestOp.newBuilder().setRequestDeleteRange(request))
+            .getResponseDeleteRange();
+    return response.toBuilder().setHeader(headers.at(response.getHeader().getRevision())).build();
   }
 
   private ResponseOp alone(ClientIdentity caller, RequestOp.Builder operation)

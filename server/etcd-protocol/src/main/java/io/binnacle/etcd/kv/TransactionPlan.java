@@ -133,23 +133,18 @@ final class TransactionPlan {
   }
 
   TxnResponse response(MutationResult applied, ResponseHeaders headers) throws StorageException {
-    return new Replay(applied, headers)
-        .branch(path)
-        .setHeader(headers.at(applied.revision()))
-        .build();
+    return new Replay(applied).branch(path).setHeader(headers.at(applied.revision())).build();
   }
 
   /// Makes the responses, by doing the operations once more on the keys as they were before the
   /// commit.
   private static final class Replay {
     private final MutationResult applied;
-    private final ResponseHeaders headers;
     private final List<Put> puts = new ArrayList<>();
     private final List<KeyRange> deleted = new ArrayList<>();
 
-    Replay(MutationResult applied, ResponseHeaders headers) {
+    Replay(MutationResult applied) {
       this.applied = applied;
-      this.headers = headers;
     }
 
     TxnResponse.Builder branch(Branch branch) throws StorageException {
@@ -172,8 +167,10 @@ final class TransactionPlan {
       return !puts.isEmpty() || !deleted.isEmpty();
     }
 
+    /// As in etcd, the header of an operation has only the revision.
     private ResponseHeader header() {
-      return headers.at(hasChanged() ? applied.revision() : applied.revisionBefore());
+      long revision = hasChanged() ? applied.revision() : applied.revisionBefore();
+      return ResponseHeader.newBuilder().setRevision(revision).build();
     }
 
     private RangeResponse.Builder read(Read read) throws StorageException {
