@@ -4,10 +4,12 @@ page reference/command-line
 sample 'binnacle is ready at https://127.0.0.1:6443 (kubeconfig: binnacle-data/admin.kubeconfig)'
 page guides/etcd-api
 run 'export ETCDCTL_ENDPOINTS'
-run 'etcdctl put'
+run 'etcdctl put greeting'
 printed 'hello'
 printed '/registry/namespaces/default'
 run '/v1/kv/greeting'
+printed "$(echo -n hello | base64)"
+run 'Z3JlZXRpbmc='
 printed "$(echo -n hello | base64)"
 run 'certs etcd-client'
 prints 'hello' env ETCDCTL_CERT=certs/coredns.crt ETCDCTL_KEY=certs/coredns.key etcdctl get greeting
@@ -35,6 +37,14 @@ run 'export snapshot.db --data-dir'
 run 'export snapshot.db --backup'
 run 'etcdutl snapshot restore'
 test -s etcd-data/member/snap/db
+stop
+
+page guides/etcd-api
+unset "${!ETCDCTL_@}"
+run 'dev --etcd-insecure-port'
+run 'etcdctl put plain'
+printed "$(echo -n hello | base64)"
+refuses 'permission denied' etcdctl get /registry/ --prefix
 stop
 
 page guides/etcd-api

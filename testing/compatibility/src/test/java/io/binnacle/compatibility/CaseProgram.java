@@ -23,6 +23,10 @@ public final class CaseProgram {
   public static final CaseProgram PYTHON =
       new CaseProgram("python", "python", List.of("python3"), CaseProgram::python);
 
+  /// etcd3gw, with Patroni in the same virtual environment.
+  static final CaseProgram ETCD_PYTHON =
+      new CaseProgram("etcd-python", "etcd-python", List.of("python3"), CaseProgram::python);
+
   /// `@kubernetes/client-node`.
   public static final CaseProgram JAVASCRIPT = javaScript("v2");
 

@@ -4,6 +4,7 @@ import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageBackend;
+import java.net.URI;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +16,13 @@ import javax.net.ssl.SSLContext;
 /// A running endpoint that serves the store to etcd's clients. The server starts it when the store
 /// has started, and closes it before the store. Thread-safe.
 public interface EtcdEndpoint extends AutoCloseable {
-  /// Returns the ports on which it listens by the names of their protocols, etcd's first.
+  /// Returns the TLS ports on which it listens by the names of their protocols, etcd's first.
   Map<String, Integer> ports();
+
+  /// Returns the URL for clients without TLS, if that is enabled.
+  default Optional<URI> insecureUrl() {
+    return Optional.empty();
+  }
 
   /// Returns how many bytes the keys and values of its clients take in the store.
   long bytesInUse();

@@ -103,6 +103,7 @@ public final class EtcdEndpointLifecycle implements AutoCloseable {
     EtcdEndpoint running = endpoint;
     if (running != null) {
       running.ports().forEach((name, port) -> addresses.put(name, ServerNames.url(host, port)));
+      running.insecureUrl().ifPresent(url -> addresses.put("insecure etcd", url));
     }
     return addresses;
   }

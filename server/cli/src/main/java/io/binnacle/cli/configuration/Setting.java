@@ -676,6 +676,13 @@ public enum Setting {
       "127.0.0.1",
       "ADDRESS",
       "Address to listen on for etcd and Consul clients."),
+  ETCD_INSECURE_PORT(
+      Topic.ETCD,
+      Kind.PORT,
+      "",
+      "PORT",
+      "For development: also serve the etcd API on this port of 127.0.0.1, without TLS and without"
+          + " access to Kubernetes objects; 0 picks a free port. Disabled by default."),
   ETCD_QUOTA(
       Topic.ETCD,
       Kind.BYTES,

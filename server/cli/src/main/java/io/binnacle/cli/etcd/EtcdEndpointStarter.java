@@ -6,6 +6,7 @@ import io.binnacle.etcd.server.EtcdServer;
 import io.binnacle.server.options.EtcdEndpoint;
 import io.binnacle.spi.SpiException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,12 +16,14 @@ import java.util.Optional;
 /// so none of gRPC.
 ///
 /// @param port the port for etcd's clients; 0 for a free one
+/// @param insecurePort the loopback port for etcd's clients without TLS; empty for none
 /// @param consulPort the port for Consul's clients; empty for none
 /// @param quotaBytes the limit for the keys and values of the clients; 0 for none
 /// @param progressInterval how often an idle watch can be told the revision
 public record EtcdEndpointStarter(
     String bindAddress,
     int port,
+    Optional<Integer> insecurePort,
     Optional<Integer> consulPort,
     long quotaBytes,
     Duration progressInterval)
@@ -30,6 +33,7 @@ public record EtcdEndpointStarter(
     EtcdOptions options =
         new EtcdOptions(
             new InetSocketAddress(bindAddress, port),
+            insecurePort,
             consulPort.map(number -> new InetSocketAddress(bindAddress, number)),
             dependencies.advertisedHost(),
             dependencies.nodeName(),
@@ -51,6 +55,11 @@ public record EtcdEndpointStarter(
       ports.put("etcd", server.address().getPort());
       server.consulAddress().ifPresent(address -> ports.put("consul", address.getPort()));
       return ports;
+    }
+
+    @Override
+    public Optional<URI> insecureUrl() {
+      return server.insecureUrl();
     }
 
     @Override

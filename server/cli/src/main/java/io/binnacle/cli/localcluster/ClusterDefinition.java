@@ -43,7 +43,8 @@ record ClusterDefinition(
     long restoredRevision) {
   private static final long FORMAT = 1;
   private static final List<Setting> PORTS =
-      List.of(Setting.SECURE_PORT, Setting.ETCD_PORT, Setting.CONSUL_PORT);
+      List.of(
+          Setting.SECURE_PORT, Setting.ETCD_PORT, Setting.ETCD_INSECURE_PORT, Setting.CONSUL_PORT);
 
   ClusterDefinition {
     settings = Map.copyOf(settings);

@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,7 @@ import java.util.Set;
 /// Reads from the configuration the options of the etcd endpoint and of store-only nodes.
 public final class EtcdSettings {
   private static final int STORE_ONLY_PORT = 2379;
+  private static final String LOOPBACK = "127.0.0.1";
 
   /// The part of the data that fits the heap which etcd's clients get beside the API.
   private static final double SHARE_BESIDE_API = 0.25;
@@ -29,6 +31,7 @@ public final class EtcdSettings {
   private static final Set<Setting> OF_ENDPOINT =
       EnumSet.of(
           Setting.ETCD_BIND_ADDRESS,
+          Setting.ETCD_INSECURE_PORT,
           Setting.ETCD_QUOTA,
           Setting.ETCD_PROGRESS_INTERVAL,
           Setting.CONSUL_PORT);
@@ -93,21 +96,25 @@ public final class EtcdSettings {
             new EtcdEndpointStarter(
                 bindAddress,
                 port(configuration),
-                consulPort(configuration),
+                optionalPort(configuration, Setting.ETCD_INSECURE_PORT),
+                optionalPort(configuration, Setting.CONSUL_PORT),
                 quota,
                 configuration.duration(Setting.ETCD_PROGRESS_INTERVAL))));
   }
 
   private static int port(Configuration configuration) {
-    return configuration.isSet(Setting.ETCD_PORT)
-        ? configuration.number(Setting.ETCD_PORT)
-        : STORE_ONLY_PORT;
+    return optionalPort(configuration, Setting.ETCD_PORT).orElse(STORE_ONLY_PORT);
   }
 
-  private static Optional<Integer> consulPort(Configuration configuration) {
-    return configuration.isSet(Setting.CONSUL_PORT)
-        ? Optional.of(configuration.number(Setting.CONSUL_PORT))
-        : Optional.empty();
+  private static Optional<Integer> optionalPort(Configuration configuration, Setting port) {
+    return configuration.isSet(port) ? Optional.of(configuration.number(port)) : Optional.empty();
+  }
+
+  /// Returns the address on which one of the endpoint's ports listens.
+  private static String host(Configuration configuration, Setting port) {
+    return port == Setting.ETCD_INSECURE_PORT
+        ? LOOPBACK
+        : configuration.text(Setting.ETCD_BIND_ADDRESS);
   }
 
   /// Returns the quota of the endpoint's clients in bytes; 0 for none.
@@ -138,6 +145,11 @@ public final class EtcdSettings {
           configuration,
           Set.of(Setting.STORAGE_QUOTA),
           "cannot be used with --store-only: --etcd-quota limits the store");
+      refuse(
+          configuration,
+          Set.of(Setting.ETCD_INSECURE_PORT),
+          "cannot be used with --store-only, where a kube-apiserver's objects would be open to every"
+              + " local user; use --etcd-port instead of --store-only");
       Set<Setting> ofApi = EnumSet.allOf(Setting.class);
       ofApi.removeAll(OF_ENDPOINT);
       ofApi.removeAll(OF_STORE_ONLY);
@@ -182,7 +194,9 @@ public final class EtcdSettings {
     Map<Setting, Integer> ports = new EnumMap<>(Setting.class);
     if (isOn(configuration)) {
       ports.put(Setting.ETCD_PORT, port(configuration));
-      consulPort(configuration).ifPresent(port -> ports.put(Setting.CONSUL_PORT, port));
+      for (Setting setting : List.of(Setting.ETCD_INSECURE_PORT, Setting.CONSUL_PORT)) {
+        optionalPort(configuration, setting).ifPresent(port -> ports.put(setting, port));
+      }
     }
     ports.values().removeIf(port -> port == 0);
     return ports;
@@ -191,8 +205,8 @@ public final class EtcdSettings {
   /// Checks that the endpoint could listen. It does so only after the store has started, and a node
   /// that fails then is a member already, whose vote the others miss.
   public static void requireFreePorts(Configuration configuration) throws StartException {
-    String host = configuration.text(Setting.ETCD_BIND_ADDRESS);
     for (Map.Entry<Setting, Integer> port : fixedPorts(configuration).entrySet()) {
+      String host = host(configuration, port.getKey());
       try (ServerSocket socket = new ServerSocket()) {
         socket.bind(new InetSocketAddress(host, port.getValue()));
       } catch (IOException e) {

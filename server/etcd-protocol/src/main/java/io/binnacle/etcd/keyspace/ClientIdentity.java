@@ -16,6 +16,10 @@ public record ClientIdentity(
   /// The server itself, for work that checks no permissions.
   public static final ClientIdentity SERVER = new ClientIdentity("", ObjectAccess.NONE, "", 0);
 
+  /// A client of the insecure port. It never sees objects, and needs a token once authentication is
+  /// enabled.
+  public static final ClientIdentity ANONYMOUS = new ClientIdentity("", ObjectAccess.NONE, "", 0);
+
   /// Returns the client of a connection, whose certificate TLS has verified.
   public static ClientIdentity of(SSLSession session) throws SSLPeerUnverifiedException {
     if (!(session.getPeerPrincipal() instanceof X500Principal principal)) {

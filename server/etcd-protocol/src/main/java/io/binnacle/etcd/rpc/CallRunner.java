@@ -14,6 +14,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.protobuf.lite.ProtoLiteUtils;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -36,6 +37,10 @@ final class CallRunner {
   private static final Metadata.Key<String> TOKEN = header("token");
   private static final Metadata.Key<String> AUTHORIZATION = header("authorization");
   private static final Metadata.Key<String> REQUIRE_LEADER = header("hasleader");
+
+  /// The metadata that calls read, which the gateway must pass on.
+  static final List<String> METADATA_NAMES =
+      List.of(TOKEN.name(), AUTHORIZATION.name(), REQUIRE_LEADER.name());
 
   /// The memory that the requests of running calls may take, and what a call counts besides.
   private static final long MAX_BYTES_IN_FLIGHT = 128 << 20;

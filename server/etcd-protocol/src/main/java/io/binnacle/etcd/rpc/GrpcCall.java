@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
@@ -47,6 +48,11 @@ public final class GrpcCall<Q> {
 
   public ClientIdentity caller() {
     return caller;
+  }
+
+  /// Whether the call came through the TLS port.
+  public boolean usesTls() {
+    return call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null;
   }
 
   /// Whether the client wants the call to fail while the cluster has no leader.

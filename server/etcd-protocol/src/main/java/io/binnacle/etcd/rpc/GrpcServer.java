@@ -1,13 +1,12 @@
 package io.binnacle.etcd.rpc;
 
-import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.message.EtcdError;
+import io.binnacle.etcd.rpc.gateway.Gateway;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.storage.Deadline;
-import io.grpc.Attributes;
-import io.grpc.Grpc;
 import io.grpc.Server;
-import io.grpc.ServerTransportFilter;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -19,22 +18,19 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 
-/// Serves gRPC over TLS to clients with a certificate. Thread-safe.
+/// Serves etcd's services as gRPC and as JSON, on one or more ports. Thread-safe.
 public final class GrpcServer implements AutoCloseable {
-  /// As etcd: the largest request, and half a megabyte for what comes with it.
-  private static final int MAX_MESSAGE_BYTES = 2 << 20;
-
   /// As etcd: clients may ping this often.
   private static final Duration MIN_PING_INTERVAL = Duration.ofSeconds(5);
 
@@ -45,57 +41,68 @@ public final class GrpcServer implements AutoCloseable {
   private static final Duration LEADER_CHECK_INTERVAL = Duration.ofMillis(250);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
-  private final Server server;
+  private final List<Server> servers = new CopyOnWriteArrayList<>();
   private final EventLoopGroup eventLoops;
   private final CallRunner calls;
+  private final List<ServerServiceDefinition> services;
+  private final Gateway gateway;
   private final BooleanSupplier hasLeader;
 
-  private GrpcServer(
-      Server server, EventLoopGroup eventLoops, CallRunner calls, BooleanSupplier hasLeader) {
-    this.server = server;
-    this.eventLoops = eventLoops;
-    this.calls = calls;
-    this.hasLeader = hasLeader;
-  }
-
-  /// @throws IOException if it cannot listen at the address
-  public static GrpcServer start(
-      InetSocketAddress address,
-      SSLContext tls,
+  /// Creates a server that does not listen yet, but must be closed.
+  ///
+  /// @param probes by path
+  public GrpcServer(
       List<Service> services,
+      Map<String, Gateway.Probe> probes,
       BooleanSupplier hasLeader,
-      Meters meters)
-      throws IOException {
+      Meters meters) {
     GrpcLogging.redirect();
-    CallRunner calls = new CallRunner(hasLeader, meters);
+    this.hasLeader = hasLeader;
+    this.calls = new CallRunner(hasLeader, meters);
+    this.services = services.stream().map(calls::define).toList();
+    this.gateway = new Gateway(this.services, probes, CallRunner.METADATA_NAMES);
     // These threads only decrypt and decode; the other processors run the calls and the store.
     int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    EventLoopGroup eventLoops =
+    this.eventLoops =
         new MultiThreadIoEventLoopGroup(
             threads,
             new DefaultThreadFactory("etcd-io", /* daemon= */ true),
             NioIoHandler.newFactory());
-    NettyServerBuilder builder =
-        NettyServerBuilder.forAddress(address)
+  }
+
+  /// Listens for TLS clients that have a certificate, and returns the bound address.
+  public InetSocketAddress listen(InetSocketAddress address, SSLContext tls) throws IOException {
+    return listen(address, new ConnectionNegotiator(Optional.of(withAlpn(tls)), gateway));
+  }
+
+  /// Listens on loopback for anonymous clients without TLS, and returns the bound address.
+  public InetSocketAddress listenInsecurely(int port) throws IOException {
+    return listen(insecureAddress(port), new ConnectionNegotiator(Optional.empty(), gateway));
+  }
+
+  public static InetSocketAddress insecureAddress(int port) {
+    return new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
+  }
+
+  private InetSocketAddress listen(InetSocketAddress address, ConnectionNegotiator negotiator)
+      throws IOException {
+    Server server =
+        NettyServerBuilder.forAddress(address, InternalNettyServerCredentials.create(negotiator))
             .channelType(NioServerSocketChannel.class)
             .bossEventLoopGroup(eventLoops)
             .workerEventLoopGroup(eventLoops)
-            .sslContext(http2(tls))
             .directExecutor()
-            .addTransportFilter(new CallerFilter())
-            .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+            .maxInboundMessageSize(Gateway.MAX_MESSAGE_BYTES)
             .permitKeepAliveTime(MIN_PING_INTERVAL.toSeconds(), TimeUnit.SECONDS)
-            .permitKeepAliveWithoutCalls(true);
-    services.forEach(service -> builder.addService(calls.define(service)));
-    try {
-      return new GrpcServer(builder.build().start(), eventLoops, calls, hasLeader);
-    } catch (IOException e) {
-      stop(eventLoops);
-      throw e;
-    }
+            .permitKeepAliveWithoutCalls(true)
+            .addServices(services)
+            .build()
+            .start();
+    servers.add(server);
+    return (InetSocketAddress) server.getListenSockets().getFirst();
   }
 
-  private static JdkSslContext http2(SSLContext tls) {
+  private static JdkSslContext withAlpn(SSLContext tls) {
     return new JdkSslContext(
         tls,
         /* isClient= */ false,
@@ -105,14 +112,11 @@ public final class GrpcServer implements AutoCloseable {
             ApplicationProtocolConfig.Protocol.ALPN,
             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
             ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-            "h2"),
+            "h2",
+            "http/1.1"),
         ClientAuth.REQUIRE,
         new String[] {"TLSv1.3", "TLSv1.2"},
         /* startTls= */ false);
-  }
-
-  public InetSocketAddress address() {
-    return (InetSocketAddress) server.getListenSockets().getFirst();
   }
 
   /// Until interrupted, ends the streams of clients that would rather go to another member than
@@ -132,33 +136,22 @@ public final class GrpcServer implements AutoCloseable {
   /// Ends all streams, and gives other calls a moment to finish.
   @Override
   public void close() {
-    server.shutdown();
+    servers.forEach(Server::shutdown);
+    gateway.shutdown();
     calls.endStreams(EtcdError.STOPPED.status());
+    Deadline deadline = Deadline.after(STOP_TIMEOUT);
     try {
-      server.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      for (Server server : servers) {
+        server.awaitTermination(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+      }
+      gateway.awaitIdle(deadline.remaining());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    server.shutdownNow();
-    stop(eventLoops);
-  }
-
-  private static void stop(EventLoopGroup eventLoops) {
+    servers.forEach(Server::shutdownNow);
+    // This also closes the HTTP/1 connections, which gRPC does not track.
     eventLoops
         .shutdownGracefully(0, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(STOP_TIMEOUT.toMillis());
-  }
-
-  /// Reads the client's certificate once for each connection.
-  private static final class CallerFilter extends ServerTransportFilter {
-    @Override
-    public Attributes transportReady(Attributes connection) {
-      SSLSession session = Objects.requireNonNull(connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-      try {
-        return connection.toBuilder().set(CallRunner.CALLER, ClientIdentity.of(session)).build();
-      } catch (SSLPeerUnverifiedException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
   }
 }

@@ -12,7 +12,8 @@ import javax.net.ssl.SSLContext;
 
 /// The options of an [EtcdServer].
 ///
-/// @param address where gRPC is served; port 0 for a free one
+/// @param address where gRPC and JSON are served over TLS; port 0 for a free one
+/// @param insecurePort the loopback port for clients without TLS; empty for none
 /// @param consulAddress where Consul's blocking queries are served; empty for nowhere
 /// @param advertisedHost the name or address at which clients reach this node
 /// @param nodeName the name of this node, for a store without members
@@ -26,6 +27,7 @@ import javax.net.ssl.SSLContext;
 /// @param random for lease ids, salts and the key of tokens: must be a secure one
 public record EtcdOptions(
     InetSocketAddress address,
+    Optional<Integer> insecurePort,
     Optional<InetSocketAddress> consulAddress,
     String advertisedHost,
     String nodeName,
@@ -36,4 +38,12 @@ public record EtcdOptions(
     BooleanSupplier memoryIsShort,
     Meters meters,
     Clock clock,
-    RandomGenerator random) {}
+    RandomGenerator random) {
+
+  public EtcdOptions {
+    // Without objects of its own, the store may hold those of a kube-apiserver as client keys.
+    if (insecurePort.isPresent() && objects.isEmpty()) {
+      throw new IllegalArgumentException("the insecure port cannot protect a store-only server");
+    }
+  }
+}

@@ -18,6 +18,7 @@ import io.binnacle.etcd.service.KvService;
 import io.binnacle.etcd.service.LeaseService;
 import io.binnacle.etcd.service.LockService;
 import io.binnacle.etcd.service.MaintenanceService;
+import io.binnacle.etcd.service.Probes;
 import io.binnacle.etcd.service.WatchService;
 import io.binnacle.etcd.watch.ChangeDispatcher;
 import io.binnacle.spi.ErrorKind;
@@ -25,17 +26,23 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Serves etcd's gRPC API, and Consul's blocking queries, on a store. Thread-safe.
+/// Serves etcd's gRPC API and JSON gateway, and Consul's blocking queries, on a store. Thread-safe.
 public final class EtcdServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdServer.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   private final GrpcServer grpc;
+  private final InetSocketAddress address;
+  private final Optional<URI> insecureUrl;
   private final Optional<ConsulServer> consul;
   private final KeySpaceUsage usage;
   private final List<Thread> tasks;
@@ -45,9 +52,21 @@ public final class EtcdServer implements AutoCloseable {
     void run() throws InterruptedException;
   }
 
+  @FunctionalInterface
+  private interface Listening<T> {
+    T start() throws IOException;
+  }
+
   private EtcdServer(
-      GrpcServer grpc, Optional<ConsulServer> consul, KeySpaceUsage usage, List<Thread> tasks) {
+      GrpcServer grpc,
+      InetSocketAddress address,
+      Optional<URI> insecureUrl,
+      Optional<ConsulServer> consul,
+      KeySpaceUsage usage,
+      List<Thread> tasks) {
     this.grpc = grpc;
+    this.address = address;
+    this.insecureUrl = insecureUrl;
     this.consul = consul;
     this.usage = usage;
     this.tasks = tasks;
@@ -65,34 +84,43 @@ public final class EtcdServer implements AutoCloseable {
     options.meters().gauge("bytes_in_use", changes.usage()::bytes);
     options.meters().gauge("quota_bytes", options::quotaBytes);
 
-    GrpcServer grpc;
-    try {
-      List<Service> services = services(storage, keySpace, changes, members, options);
-      grpc =
-          GrpcServer.start(options.address(), options.tls(), services, hasLeader, options.meters());
-    } catch (IOException e) {
-      throw cannotListen("--etcd-port", options.address(), e);
-    }
-    members.setClientUrl(
-        "https://" + HostAndPort.fromParts(options.advertisedHost(), grpc.address().getPort()));
-
+    GrpcServer grpc =
+        new GrpcServer(
+            services(storage, keySpace, changes, members, options),
+            new Probes(keySpace, hasLeader).byPath(),
+            hasLeader,
+            options.meters());
+    InetSocketAddress address;
+    Optional<URI> insecureUrl = Optional.empty();
     Optional<ConsulServer> consul = Optional.empty();
-    if (options.consulAddress().isPresent()) {
-      InetSocketAddress address = options.consulAddress().get();
-      try {
-        consul =
-            Optional.of(ConsulServer.start(address, options.tls(), keySpace, changes, hasLeader));
-      } catch (IOException e) {
-        grpc.close();
-        throw cannotListen("--consul-port", address, e);
+    try {
+      address =
+          listen(
+              "--etcd-port",
+              options.address(),
+              () -> grpc.listen(options.address(), options.tls()));
+      members.setClientUrl(
+          "https://" + HostAndPort.fromParts(options.advertisedHost(), address.getPort()));
+      if (options.insecurePort().isPresent()) {
+        insecureUrl = Optional.of(listenInsecurely(grpc, options.insecurePort().get()));
+        members.setInsecureUrl(insecureUrl.get().toString());
       }
+      if (options.consulAddress().isPresent()) {
+        InetSocketAddress at = options.consulAddress().get();
+        Listening<ConsulServer> server =
+            () -> ConsulServer.start(at, options.tls(), keySpace, changes, hasLeader);
+        consul = Optional.of(listen("--consul-port", at, server));
+      }
+    } catch (SpiException e) {
+      grpc.close();
+      throw e;
     }
     List<Thread> tasks =
         List.of(
             startTask("etcd-changes", changes::run),
             startTask("etcd-leader-monitor", grpc::monitorLeader),
             startTask("etcd-client-url", members::publishClientUrl));
-    return new EtcdServer(grpc, consul, changes.usage(), tasks);
+    return new EtcdServer(grpc, address, insecureUrl, consul, changes.usage(), tasks);
   }
 
   private static List<Service> services(
@@ -123,18 +151,36 @@ public final class EtcdServer implements AutoCloseable {
         new ElectionService(keys, leases, changes).service());
   }
 
-  private static SpiException cannotListen(
-      String flag, InetSocketAddress address, IOException failure) {
-    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-    return new SpiException(
-        ErrorKind.UNAVAILABLE,
-        "CANNOT_LISTEN",
-        flag
-            + ": cannot listen on "
-            + HostAndPort.fromParts(address.getHostString(), address.getPort())
-            + ": "
-            + cause.getMessage(),
-        failure);
+  private static URI listenInsecurely(GrpcServer grpc, int port) throws SpiException {
+    InetSocketAddress bound =
+        listen(
+            "--etcd-insecure-port",
+            GrpcServer.insecureAddress(port),
+            () -> grpc.listenInsecurely(port));
+    URI url = URI.create("http://" + bound.getAddress().getHostAddress() + ":" + bound.getPort());
+    LOG.atWarn()
+        .addKeyValue("url", url)
+        .log(
+            "every local user can use the etcd API without a certificate; use --etcd-insecure-port"
+                + " only for development");
+    return url;
+  }
+
+  private static <T> T listen(String flag, InetSocketAddress address, Listening<T> listening)
+      throws SpiException {
+    try {
+      return listening.start();
+    } catch (IOException e) {
+      throw new SpiException(
+          ErrorKind.UNAVAILABLE,
+          "CANNOT_LISTEN",
+          flag
+              + ": cannot listen on "
+              + HostAndPort.fromParts(address.getHostString(), address.getPort())
+              + ": "
+              + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+          e);
+    }
   }
 
   private static Thread startTask(String name, Task task) {
@@ -151,7 +197,11 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   public InetSocketAddress address() {
-    return grpc.address();
+    return address;
+  }
+
+  public Optional<URI> insecureUrl() {
+    return insecureUrl;
   }
 
   public Optional<InetSocketAddress> consulAddress() {

@@ -34,6 +34,8 @@ public final class ClusterMembers {
   /// Known once the server listens.
   private volatile String clientUrl = "";
 
+  private volatile String insecureUrl = "";
+
   /// @param nodeName the name of this node, if the store has no name for it
   public ClusterMembers(StorageBackend storage, String nodeName) {
     this.storage = storage;
@@ -48,6 +50,10 @@ public final class ClusterMembers {
 
   public void setClientUrl(String url) {
     clientUrl = url;
+  }
+
+  public void setInsecureUrl(String url) {
+    insecureUrl = url;
   }
 
   /// Tells the other members this one's URL as soon as there are any. A member that is alone writes
@@ -101,6 +107,20 @@ public final class ClusterMembers {
       messages.add(message.build());
     }
     messages.sort(Comparator.comparingLong(io.etcd.jetcd.api.Member::getID));
+    return messages;
+  }
+
+  /// Returns the members with the only client URL that works without a certificate, because clients
+  /// such as Patroni switch to the URLs in this list.
+  List<io.etcd.jetcd.api.Member> listForInsecurePort() throws StorageException {
+    List<io.etcd.jetcd.api.Member> messages = new ArrayList<>();
+    for (var member : list()) {
+      var message = member.toBuilder().clearClientURLs();
+      if (member.getName().equals(self)) {
+        message.addClientURLs(insecureUrl);
+      }
+      messages.add(message.build());
+    }
     return messages;
   }
 

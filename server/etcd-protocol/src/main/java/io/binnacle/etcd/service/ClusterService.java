@@ -72,7 +72,7 @@ public record ClusterService(KeySpace keySpace, ClusterMembers members, Response
     long revision = keySpace.read(call.caller(), consistency, View::forUser).revision();
     return MemberListResponse.newBuilder()
         .setHeader(headers.at(revision))
-        .addAllMembers(members.list())
+        .addAllMembers(call.usesTls() ? members.list() : members.listForInsecurePort())
         .build();
   }
 

@@ -36,7 +36,7 @@ public record MaintenanceService(
     ResponseHeaders headers) {
 
   /// The release of etcd whose API this is. Clients decide by it what they may ask.
-  private static final String VERSION = "3.7.0";
+  static final String VERSION = "3.7.0";
 
   public Service service() {
     SnapshotCall snapshots = new SnapshotCall(keySpace, storage, headers);
@@ -116,12 +116,14 @@ public record MaintenanceService(
       response.addErrors(EtcdError.NO_LEADER.text());
     }
     for (AlarmMember alarm : view.state().alarms()) {
-      String type =
-          alarm.getAlarmValue() == NewerFields.ALARM_CORRUPT ? "CORRUPT" : alarm.getAlarm().name();
       response.addErrors(
-          "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + type);
+          "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + typeName(alarm));
     }
     return NewerFields.withStorage(response, VERSION, alarms.quotaBytes()).build();
+  }
+
+  static String typeName(AlarmMember alarm) {
+    return alarm.getAlarmValue() == NewerFields.ALARM_CORRUPT ? "CORRUPT" : alarm.getAlarm().name();
   }
 
   /// Hashes the clients' keys at a revision, so that members can be compared.

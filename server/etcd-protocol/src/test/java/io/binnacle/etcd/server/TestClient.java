@@ -32,6 +32,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
 import io.grpc.protobuf.lite.ProtoLiteUtils;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,14 @@ final class TestClient implements AutoCloseable {
                     ClientAuth.NONE,
                     /* protocols= */ null,
                     /* startTls= */ false))
+            .build(),
+        Map.of());
+  }
+
+  static TestClient insecure(URI url) {
+    return new TestClient(
+        NettyChannelBuilder.forAddress(new InetSocketAddress(url.getHost(), url.getPort()))
+            .usePlaintext()
             .build(),
         Map.of());
   }

@@ -57,6 +57,7 @@ final class TestCluster implements AutoCloseable {
             backend,
             new EtcdOptions(
                 anyPort,
+                objects.map(_ -> 0),
                 Optional.of(anyPort),
                 "127.0.0.1",
                 "node",

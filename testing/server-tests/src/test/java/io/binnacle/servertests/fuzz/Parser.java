@@ -54,7 +54,8 @@ record Parser(
               TextParsers.all(),
               FileParsers.all(),
               EncryptionParsers.all(),
-              StoreParsers.all())
+              StoreParsers.all(),
+              GatewayParsers.all())
           .forEach(ALL::addAll);
     }
     return List.copyOf(ALL);

@@ -150,6 +150,10 @@ query: ["a=b%20c+d&a=%c3%a9&e&=f;g", /a%2fb/c]
 accept: ['application/json;as=Table;g="meta.k8s.io";v=v1;q=0.9, */*;q=.1,text/*']
 content-type: ['application/json; charset="utf\"-8"; a*0=b;c*=utf-8''''d']
 trace-parent: [00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01]
+etcd-json:
+- '{"compare":[{"key":"YQ==","target":"LEASE","result":2,"lease":"1e2"}],"success":[{"requestPut":{"key":"-_8","prev_kv":true}},{"request_txn":{"failure":[{"request_range":{"key":"YQ","limit":2.0}}]}}]}'
+etcd-json-stream:
+- '{"create_request":{"key":"YQ==","filters":["NOPUT",1],"other":"}\"\\"}} {"cancel_request":{"watch_id":"5"}}{"progress_request":{}}'
 consul-query: ["a/b%20+?keys&separator=%2f&index=5&wait=1m2.5s&stale"]
 http-response: ["HTTP/1.1 200 OK\r\nA: b\r\nC:\r\n\r\n3;a=b\r\nabc\r\n01\r\nd\r\n0\r\nT: u\r\n\r\n"]
 

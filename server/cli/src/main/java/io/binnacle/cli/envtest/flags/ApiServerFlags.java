@@ -39,6 +39,7 @@ public final class ApiServerFlags {
           Setting.SECURE_PORT,
           Setting.ETCD_PORT,
           Setting.ETCD_BIND_ADDRESS,
+          Setting.ETCD_INSECURE_PORT,
           Setting.ETCD_QUOTA,
           Setting.ETCD_PROGRESS_INTERVAL,
           Setting.CONSUL_PORT,

@@ -144,6 +144,11 @@ class ConfigCommandsTest {
             "--bind-address",
             "192.0.2.1"),
         new RefusedStart("--consul-port: requires --etcd-port", "--consul-port", "0"),
+        new RefusedStart("--etcd-insecure-port: requires --etcd-port", "--etcd-insecure-port", "0"),
+        new RefusedStart(
+            "--etcd-insecure-port: cannot be used with --store-only",
+            "--store-only",
+            "--etcd-insecure-port=0"),
         new RefusedStart("--etcd-quota: requires --etcd-port", "--etcd-quota", "1Gi"),
         new RefusedStart("--etcd-port: \"high\" is not a port", "--etcd-port", "high"),
         new RefusedStart(

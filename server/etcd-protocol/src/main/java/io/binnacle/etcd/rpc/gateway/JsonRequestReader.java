@@ -1,0 +1,223 @@
+package io.binnacle.etcd.rpc.gateway;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.etcd.json.GatewaySchema;
+import io.binnacle.etcd.json.JsonFrames;
+import io.binnacle.etcd.json.JsonRequests;
+import io.binnacle.etcd.message.EtcdError;
+import io.binnacle.etcd.message.EtcdException;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the JSON requests of a call from an HTTP body, and passes them to a gRPC handler when the
+/// handler is ready for them. Confined to the connection's event loop.
+///
+/// @param <Q> the type of the requests
+/// @param <R> the type of the responses
+final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
+  /// Leaves room for a message of the largest size in base64.
+  static final int MAX_JSON_BYTES = 2 * Gateway.MAX_MESSAGE_BYTES;
+
+  /// How long a client can take to send a request, or one message of a stream.
+  static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
+
+  private final Exchange exchange;
+  private final GatewaySchema.Route route;
+  private final ServerMethodDefinition<Q, R> method;
+  private final Semaphore bufferedBytes;
+  private final JsonFrames frames = new JsonFrames();
+  private final JsonServerCall<Q, R> call;
+  private ServerCall.Listener<Q> listener = new ServerCall.Listener<>() {};
+  private @Nullable Future<?> readTimeout;
+  private int reservedBytes;
+
+  /// How many more messages the handler has requested.
+  private int demand;
+
+  private boolean hasDelivered;
+  private boolean bodyEnded;
+  private boolean inputClosed;
+
+  private JsonRequestReader(
+      Exchange exchange,
+      GatewaySchema.Route route,
+      ServerMethodDefinition<Q, R> method,
+      Semaphore bufferedBytes) {
+    this.exchange = exchange;
+    this.route = route;
+    this.method = method;
+    this.bufferedBytes = bufferedBytes;
+    this.call =
+        new JsonServerCall<>(
+            exchange,
+            method.getMethodDescriptor(),
+            route.response(),
+            this::onDemand,
+            () -> listener.onReady());
+  }
+
+  /// @param bufferedBytes has a permit for each byte that the call can buffer
+  static <Q, R> void startCall(
+      Exchange exchange,
+      GatewaySchema.Route route,
+      ServerMethodDefinition<Q, R> method,
+      Metadata metadata,
+      Semaphore bufferedBytes) {
+    JsonRequestReader<Q, R> json = new JsonRequestReader<>(exchange, route, method, bufferedBytes);
+    exchange.readBody(json);
+    exchange.onClose(json::cancel);
+    json.listener = method.getServerCallHandler().startCall(json.call, metadata);
+    json.advance();
+  }
+
+  @Override
+  public void onData(ByteBuffer data) {
+    if (inputClosed) {
+      return;
+    }
+    if (data.remaining() > MAX_JSON_BYTES - frames.size()) {
+      fail(
+          Status.RESOURCE_EXHAUSTED.withDescription(
+              "the JSON request is larger than " + MAX_JSON_BYTES + " bytes"));
+      return;
+    }
+    frames.append(data);
+    advance();
+  }
+
+  @Override
+  public void onEnd() {
+    bodyEnded = true;
+    advance();
+  }
+
+  private void onDemand(int count) {
+    demand += count;
+    advance();
+  }
+
+  private boolean takesOneRequest() {
+    return method.getMethodDescriptor().getType().clientSendsOneMessage();
+  }
+
+  private void advance() {
+    if (inputClosed) {
+      return;
+    }
+    try {
+      if (takesOneRequest()) {
+        deliverOnlyRequest();
+      } else {
+        deliverStream();
+      }
+    } catch (EtcdException e) {
+      if (hasDelivered) {
+        // As in etcd, a stream outlives a malformed message and only stops reading.
+        halfClose();
+      } else {
+        fail(e.status());
+      }
+    }
+    if (inputClosed) {
+      return;
+    }
+    if (!reserve(frames.capacity())) {
+      fail(EtcdError.TOO_MANY_REQUESTS.status());
+    } else if (readTimeout == null && (!hasDelivered || frames.size() > 0)) {
+      Status timedOut = Status.DEADLINE_EXCEEDED.withDescription("timed out reading the request");
+      readTimeout = exchange.schedule(READ_TIMEOUT, () -> fail(timedOut));
+    }
+  }
+
+  /// As in etcd, an empty body is an empty message, and what follows the first object is ignored.
+  private void deliverOnlyRequest() throws EtcdException {
+    if (bodyEnded && demand > 0) {
+      deliver(frames.next(bodyEnded).orElseGet(() -> new byte[] {'{', '}'}));
+      halfClose();
+    }
+  }
+
+  private void deliverStream() throws EtcdException {
+    while (demand > 0) {
+      Optional<byte[]> frame = frames.next(bodyEnded);
+      if (frame.isEmpty()) {
+        break;
+      }
+      deliver(frame.get());
+    }
+    if (bodyEnded && frames.size() == 0) {
+      halfClose();
+    }
+  }
+
+  private void deliver(byte[] json) throws EtcdException {
+    ByteString protobuf = JsonRequests.toProtobuf(json, route.request());
+    if (protobuf.size() > Gateway.MAX_MESSAGE_BYTES) {
+      throw new EtcdException(
+          Status.RESOURCE_EXHAUSTED.withDescription(
+              "grpc: received message larger than max (%d vs. %d)"
+                  .formatted(protobuf.size(), Gateway.MAX_MESSAGE_BYTES)));
+    }
+    Q request;
+    try {
+      request = method.getMethodDescriptor().parseRequest(protobuf.newInput());
+    } catch (StatusRuntimeException e) {
+      throw new EtcdException(e.getStatus());
+    }
+    stopReadTimeout();
+    demand--;
+    hasDelivered = true;
+    listener.onMessage(request);
+  }
+
+  private void halfClose() {
+    closeInput();
+    listener.onHalfClose();
+  }
+
+  private void fail(Status status) {
+    cancel();
+    exchange.respond(
+        takesOneRequest() ? GatewayResponse.error(status) : GatewayResponse.streamError(status));
+  }
+
+  private void cancel() {
+    closeInput();
+    call.markCancelled();
+    listener.onCancel();
+  }
+
+  private void closeInput() {
+    inputClosed = true;
+    stopReadTimeout();
+    frames.clear();
+    var _ = reserve(0);
+  }
+
+  private void stopReadTimeout() {
+    if (readTimeout != null) {
+      readTimeout.cancel(false);
+      readTimeout = null;
+    }
+  }
+
+  /// Sets this call's share of the gateway's buffer memory, if that much is free.
+  private boolean reserve(int bytes) {
+    if (bytes < reservedBytes) {
+      bufferedBytes.release(reservedBytes - bytes);
+    } else if (!bufferedBytes.tryAcquire(bytes - reservedBytes)) {
+      return false;
+    }
+    reservedBytes = bytes;
+    return true;
+  }
+}
