@@ -101,8 +101,71 @@ groups:
           summary: "{{ $labels.file }} has changed and cannot be loaded"
           action: "Fix the error that the server's log reports. The server still uses the file's previous content."
       - alert: BackupOld
-        expr: time() - binnacle_backup_newest_timestamp_seconds > 2 * 86400
+        # Only the leader knows the newest backup.
+        expr: time() - max by (job) (binnacle_backup_newest_timestamp_seconds) > 2 * 86400
         labels: {severity: warning}
         annotations:
           summary: "The newest backup is {{ $value | humanizeDuration }} old"
           action: "Check the server's log for backup failures. See docs/operations/backup-and-restore.md."
+      - alert: BackupFails
+        expr: binnacle_doctor_findings{check="backup"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Scheduled backups on {{ $labels.instance }} fail or are overdue"
+          action: "Run binnacle doctor to see the cause."
+      - alert: BackupHookFails
+        expr: binnacle_backup_hook_failed == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The backup hook on {{ $labels.instance }} fails"
+          action: "Read the hook's output in the server's log. Off-site copies may be missing."
+      - alert: ClockSkew
+        expr: max by (job) (binnacle_doctor_clock_skew_seconds) > 2
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clocks of the servers differ by {{ $value | humanizeDuration }}"
+          action: "Run binnacle doctor to see which clock is wrong, and synchronize it with NTP."
+      - alert: ServersDiffer
+        expr: max by (job, check) (binnacle_doctor_findings{check=~"settings|plugins|encryption-keys|versions"}) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The servers differ or have a problem in their {{ $labels.check }}"
+          action: "Run binnacle doctor to see the differences, and configure all servers alike."
+      - alert: MemberUnhealthy
+        expr: max by (job, check) (binnacle_doctor_findings{check=~"member|lag"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A member is unreachable or lags behind ({{ $labels.check }})"
+          action: "Run binnacle doctor to see which member. Fix it before another one fails."
+      - alert: DiskOrHeapLow
+        expr: binnacle_doctor_findings{check=~"disk|heap", severity="warning"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is low on {{ $labels.check }} space"
+          action: "Run binnacle doctor to see how much space to add."
+      - alert: DiskOrHeapFull
+        expr: binnacle_doctor_findings{check=~"disk|heap", severity="critical"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The {{ $labels.check }} of {{ $labels.instance }} is nearly full"
+          action: "Run binnacle doctor to see how much space to add."
+      - alert: WebhookFails
+        expr: binnacle_doctor_findings{check="webhook"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Calls from {{ $labels.instance }} to an admission webhook fail"
+          action: "Run binnacle doctor to see which webhook. Fix its backend, or delete its configuration."
+      - alert: InsecureSetting
+        expr: binnacle_doctor_findings{check="insecure-setting"} > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} runs with an insecure setting"
+          action: "Run binnacle doctor to see which setting. See docs/security/hardening.md."

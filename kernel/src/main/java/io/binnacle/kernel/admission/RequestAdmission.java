@@ -201,6 +201,7 @@ final class RequestAdmission {
             case ALLOWED, FAILED_OPEN -> false;
             case DENIED, FAILED_CLOSED, SERVER_ERROR -> true;
           };
+      metrics.failingWebhooks().record(call, validating);
       metrics.observeWebhook(
           call.webhook(), type, operation, call.code(), rejected, call.duration());
       if (call.result() == WebhookCall.Result.FAILED_OPEN) {

@@ -29,6 +29,7 @@ public final class AdmissionMetrics {
   private final Counter conditionErrors;
   private final Counter conditionExclusions;
   private final MetricRegistry registry;
+  private final FailingWebhooks failingWebhooks = new FailingWebhooks(System::nanoTime);
 
   AdmissionMetrics(MetricRegistry registry) {
     stepDuration =
@@ -135,6 +136,10 @@ public final class AdmissionMetrics {
   /// Returns the registry, for admission plugins that have their own metrics.
   public MetricRegistry registry() {
     return registry;
+  }
+
+  public FailingWebhooks failingWebhooks() {
+    return failingWebhooks;
   }
 
   /// Records a run through all plugins.

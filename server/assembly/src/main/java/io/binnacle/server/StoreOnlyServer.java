@@ -4,6 +4,7 @@ import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.join.JoinHandler;
 import io.binnacle.cluster.join.StoredJoinTokens;
 import io.binnacle.cluster.maintenance.MembershipHandler;
+import io.binnacle.cluster.maintenance.ServerIdentity;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.encryption.Encryption;
@@ -21,6 +22,8 @@ import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.server.context.FeatureMetrics;
 import io.binnacle.server.context.MemoryShortage;
 import io.binnacle.server.context.MetricHelp;
+import io.binnacle.server.doctor.ClusterDefaults;
+import io.binnacle.server.doctor.ServerDoctor;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.health.HealthAndMetricsRoutes;
 import io.binnacle.server.health.ServerHealthChecks;
@@ -205,15 +208,25 @@ final class StoreOnlyServer implements NodeServer {
       }
       etcd.start(backend, Optional.empty(), memoryShortage, metrics, random);
       endpointAddresses = etcd.addresses();
+      Encryption none = Encryption.none(new StorageResources(Map.of()));
+      ServerIdentity identity = ServerStorage.identity(backend, options);
       StoreMaintenance maintenance =
           new StoreMaintenance(
               backend,
               options,
               /* etcd= */ Optional.empty(),
-              () -> Encryption.none(new StorageResources(Map.of())),
-              ServerStorage.identity(backend, options),
+              () -> none,
+              identity,
               clock,
               random,
+              metrics);
+      ServerDoctor doctor =
+          new ServerDoctor(
+              identity.node(),
+              maintenance.resourceChecks(options, memoryShortage),
+              objects,
+              plugins,
+              () -> none,
               metrics);
       StoredJoinTokens tokens = new StoredJoinTokens(backend.store(), clock);
       requests.open(
@@ -226,6 +239,7 @@ final class StoreOnlyServer implements NodeServer {
                   clock),
               tokens.routes(),
               maintenance.requestHandler(),
+              doctor.requestHandler(),
               rotation.requestHandler(random),
               new MembershipHandler(backend).routes()));
       // Before the quorum, so that the command `status` can tell what the node waits for.
@@ -234,6 +248,7 @@ final class StoreOnlyServer implements NodeServer {
       var _ =
           StoreRetries.whileUnavailable(() -> backend.store().revision(Consistency.LINEARIZABLE));
       runningParts.add(StoreRetries.whileUnavailable(maintenance::start));
+      doctor.start(ClusterDefaults.NONE, background);
       // Without the API there is no ConfigMap in which to publish authorities.
       rotation.start(background, fileWatcher, _ -> {});
     }

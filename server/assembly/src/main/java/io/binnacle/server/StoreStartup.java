@@ -84,6 +84,7 @@ final class StoreStartup {
     }
     startControllers(bootstrap);
     parts.add(storage.startMaintenance());
+    storage.startDoctor(components.nodeAuthorization().isEnabled());
     if (server.environment().listensAtStart()) {
       components.keys().writeAdminKubeconfig(server.options(), parts.listener().address());
     }

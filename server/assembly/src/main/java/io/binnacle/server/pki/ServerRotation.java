@@ -1,5 +1,6 @@
 package io.binnacle.server.pki;
 
+import io.binnacle.cluster.doctor.Survey;
 import io.binnacle.cluster.rotation.OldAuthorityClients;
 import io.binnacle.cluster.rotation.RotationHandler;
 import io.binnacle.cluster.rotation.RotationParticipant;
@@ -18,6 +19,7 @@ import java.util.random.RandomGenerator;
 
 /// The parts by which a server takes part in the rotation of the authorities. Thread-safe.
 public final class ServerRotation {
+  private final StorageBackend storage;
   private final RotationStore store;
   private final PkiRotation pki;
   private final OldAuthorityClients oldClients;
@@ -25,6 +27,7 @@ public final class ServerRotation {
 
   /// @param storage need not be started yet
   public ServerRotation(StorageBackend storage, Path data, Clock clock) {
+    this.storage = storage;
     this.store = new RotationStore(storage, ServerNames::hostName);
     this.pki = new PkiRotation(data, clock);
     this.oldClients = new OldAuthorityClients(clock);
@@ -38,7 +41,9 @@ public final class ServerRotation {
 
   /// Returns the handler of the paths for operators, which needs the started store.
   public PathHandler requestHandler(RandomGenerator random) {
-    return new RotationHandler(store, pki, oldClients, clock, random).routes();
+    RotationHandler.ServerClocks clocks =
+        () -> new Survey(storage, store.self(), clock, Survey.TIMEOUT).run();
+    return new RotationHandler(store, pki, oldClients, clocks, clock, random).routes();
   }
 
   /// Starts to follow the store. The server must have written the admin's kubeconfig by now, since

@@ -37,6 +37,8 @@ import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.doctor.ClusterDefaults;
+import io.binnacle.server.doctor.ServerDoctor;
 import io.binnacle.server.health.StorageHealthChecks;
 import io.binnacle.server.lifecycle.StoreRetries;
 import io.binnacle.server.options.ServerNames;
@@ -82,6 +84,7 @@ public final class ServerStorage implements AutoCloseable {
   private volatile @Nullable ObjectStore objectStore;
   private volatile @Nullable ServedDefinitions servedDefinitions;
   private volatile @Nullable StoreMaintenance maintenance;
+  private volatile Optional<ServerDoctor> doctor = Optional.empty();
   private volatile List<PathHandler> operatorHandlers = List.of();
   private volatile @Nullable JoinHandler joinHandler;
 
@@ -125,10 +128,20 @@ public final class ServerStorage implements AutoCloseable {
             server.random(),
             server.metrics());
     maintenance = current;
+    ServerDoctor checks =
+        new ServerDoctor(
+            identity().node(),
+            current.resourceChecks(server.options(), server.memoryShortage()),
+            server.objects(),
+            server.plugins(),
+            encryption,
+            server.metrics());
+    doctor = Optional.of(checks);
     operatorHandlers =
         List.of(
             current.requestHandler(),
             current.reencryptionHandler(),
+            checks.requestHandler(),
             new MembershipHandler(storage).routes());
     // From here on a quorum is needed. Operators and metrics can tell by now that there is none.
     if (hadStore) {
@@ -378,6 +391,17 @@ public final class ServerStorage implements AutoCloseable {
       throw new IllegalStateException("the store is not open");
     }
     return StoreRetries.whileUnavailable(() -> current.start());
+  }
+
+  /// Starts the periodic checks of the open store and of this server.
+  ///
+  /// @param authorizesNodes whether the cluster's default has enabled the Node authorizer
+  public void startDoctor(boolean authorizesNodes) {
+    doctor
+        .orElseThrow()
+        .start(
+            new ClusterDefaults(runsDefaultControllers, simulatesByDefault, authorizesNodes),
+            server.background());
   }
 
   /// The size of keys and values in bytes; 0 while it is unknown.

@@ -22,6 +22,7 @@ import io.binnacle.encryption.Reencryption;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.server.doctor.ResourceChecks;
 import io.binnacle.server.lifecycle.BackgroundTasks;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.storage.Leadership;
@@ -30,6 +31,7 @@ import io.binnacle.spi.storage.StorageException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -50,6 +52,7 @@ public final class StoreMaintenance {
   private final BackupIdentity backupIdentity;
   private final ServerIdentity identity;
   private final Optional<LeaderChangeCounter> leaderChanges;
+  private volatile Optional<ScheduledBackups> scheduledBackups = Optional.empty();
 
   /// @param encryption returns the current encryption
   public StoreMaintenance(
@@ -110,6 +113,11 @@ public final class StoreMaintenance {
         .routes();
   }
 
+  /// Returns the checks of the quota, the backups and the other resources of the server.
+  public ResourceChecks resourceChecks(ServerOptions server, BooleanSupplier memoryShortage) {
+    return new ResourceChecks(storage, server, quota, () -> scheduledBackups, memoryShortage);
+  }
+
   /// Starts the background tasks; closing the result ends them.
   ///
   /// @throws StorageException when the store does not support quotas
@@ -122,9 +130,8 @@ public final class StoreMaintenance {
       tasks.start("write-keys", writeKeys::run);
     }
     leaderChanges.ifPresent(changes -> tasks.start("leader-changes", changes::run));
-    options
-        .backups()
-        .ifPresent(schedule -> tasks.start("scheduled-backups", backups(schedule)::run));
+    scheduledBackups = options.backups().map(this::backups);
+    scheduledBackups.ifPresent(backups -> tasks.start("scheduled-backups", backups::run));
     return tasks;
   }
 

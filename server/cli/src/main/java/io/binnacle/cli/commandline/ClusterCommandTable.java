@@ -3,6 +3,7 @@ package io.binnacle.cli.commandline;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 import static io.binnacle.cli.commandline.CommandDefinition.group;
 
+import io.binnacle.cli.command.cluster.DoctorCommand;
 import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.cli.command.cluster.JoinTokenCommand;
 import io.binnacle.cli.command.cluster.LogLevelCommands;
@@ -30,6 +31,18 @@ final class ClusterCommandTable {
             .withExample(
                 "Get the status of a remote server as JSON",
                 "binnacle status --kubeconfig admin.kubeconfig -o json"),
+        command(
+                "doctor",
+                "Check a cluster or a stopped data directory for problems. Prints how to fix each"
+                    + " one. The exit code is 3 for warnings and 4 for critical problems.",
+                CommandSettings.DOCTOR,
+                (configuration, arguments, environment) ->
+                    DoctorCommand.run(configuration, arguments, environment, Clock.systemUTC()),
+                FormatFlag.PARAMETER)
+            .withExample("Check the local server and its cluster", "binnacle doctor")
+            .withExample(
+                "Get the findings of a remote cluster as JSON",
+                "binnacle doctor --kubeconfig admin.kubeconfig -o json"),
         command(
                 "defragment",
                 "Release unused disk space in a running server's store.",

@@ -34,6 +34,12 @@ record CommandSettings(Set<Setting> listed) {
   static final CommandSettings CLIENT =
       new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.KUBECONFIG));
 
+  /// For the command that checks a running server or a stopped one's files.
+  static final CommandSettings DOCTOR =
+      new CommandSettings(
+          EnumSet.of(
+              Setting.DATA_DIR, Setting.KUBECONFIG, Setting.PLUGINS_DIR, Setting.BACKUP_DIR));
+
   /// For the command that creates tokens.
   static final CommandSettings TOKENS =
       new CommandSettings(

@@ -18,6 +18,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
@@ -98,6 +99,19 @@ public final class DataDirectory implements AutoCloseable {
       throw closeAndReturn(channel, unusable(source, path, e));
     } catch (StartException e) {
       throw closeAndReturn(channel, e);
+    }
+  }
+
+  /// Whether a process uses the directory. Changes nothing in it.
+  public static boolean isLocked(Path path) throws StartException {
+    try (FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.READ)) {
+      return channel.tryLock(LOCKED_BYTE, 1, /* shared= */ true) == null;
+    } catch (NoSuchFileException e) {
+      return false;
+    } catch (OverlappingFileLockException e) {
+      return true;
+    } catch (IOException e) {
+      throw unreadable(path, e);
     }
   }
 

@@ -61,7 +61,7 @@ public final class StorageQuota {
   }
 
   /// Returns the size of the data that counts for the quota.
-  long usedBytes(StorageStatus status) {
+  public long usedBytes(StorageStatus status) {
     return Math.max(
         0, status.bytesInUse() - etcd.map(share -> share.bytesInUse().getAsLong()).orElse(0L));
   }

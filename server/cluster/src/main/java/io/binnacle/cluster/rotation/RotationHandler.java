@@ -3,6 +3,8 @@ package io.binnacle.cluster.rotation;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.cluster.doctor.ClockOffsets;
+import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.ConfigDuration;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /// Handles `/binnacle/rotation`, which tells how far a rotation is, and the paths below it, which
 /// order its phases. A phase that comes too early is refused with 409; one that was ordered already
@@ -41,19 +44,28 @@ public final class RotationHandler {
   private final RotationStore store;
   private final PkiRotation pki;
   private final OldAuthorityClients oldClients;
+  private final ServerClocks serverClocks;
   private final Clock clock;
   private final RandomGenerator random;
+
+  /// Measures the clocks of the servers.
+  @FunctionalInterface
+  public interface ServerClocks {
+    ClockOffsets measure() throws StorageException;
+  }
 
   /// @param random a cryptographically strong source
   public RotationHandler(
       RotationStore store,
       PkiRotation pki,
       OldAuthorityClients oldClients,
+      ServerClocks serverClocks,
       Clock clock,
       RandomGenerator random) {
     this.store = store;
     this.pki = pki;
     this.oldClients = oldClients;
+    this.serverClocks = serverClocks;
     this.clock = clock;
     this.random = random;
   }
@@ -139,9 +151,24 @@ public final class RotationHandler {
                     "no rotation is in progress: start one with \"binnacle certs rotate start\""));
   }
 
-  private RotationRecord switchOver(RotationProgress started) {
+  private RotationRecord switchOver(RotationProgress started) throws StorageException {
     requireAllNodes(started, "these servers do not trust the new CAs yet");
+    requireCloseClocks();
     return started.record().next(RotationPhase.SWITCHED, clock.instant(), started.derivedKeys());
+  }
+
+  /// A server whose clock is behind would reject the new certificates as not yet valid.
+  private void requireCloseClocks() throws StorageException {
+    ClockOffsets clocks = serverClocks.measure();
+    if (clocks.isCritical()) {
+      throw refusal(
+          "the clocks of the servers differ by more than %d s, so new certificates could be rejected: %s; synchronize the clocks, then run the command again"
+              .formatted(
+                  ClockOffsets.CRITICAL_SKEW.toSeconds(),
+                  clocks.findings().stream()
+                      .map(Finding::message)
+                      .collect(Collectors.joining(", "))));
+    }
   }
 
   private RotationRecord finish(RotationProgress progress, RawRequest request) {

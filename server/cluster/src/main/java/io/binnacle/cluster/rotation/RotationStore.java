@@ -39,7 +39,7 @@ public final class RotationStore {
   /// A node that must take part in a rotation: every member, learners too.
   record Node(String name, boolean reachable) {}
 
-  String self() {
+  public String self() {
     return storage.membership().map(Membership::self).orElseGet(nameWithoutMembers);
   }
 

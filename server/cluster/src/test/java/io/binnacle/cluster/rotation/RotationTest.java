@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.cluster.doctor.ClockOffsets;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.storage.Consistency;
@@ -115,6 +116,20 @@ class RotationTest {
     assertThat(one.connectsTo(other)).isTrue();
     assertThat(one.accepts(other.certificates("admin"))).isTrue();
     assertThat(other.accepts(one.certificates("admin"))).isTrue();
+  }
+
+  @Test
+  void theSwitchWaitsUntilTheClocksAreClose() throws Exception {
+    allEnter("start");
+    ClockOffsets.Bounds exact = new ClockOffsets.Bounds(0, 0);
+    a.clocks =
+        new ClockOffsets(Map.of("a", exact, "b", new ClockOffsets.Bounds(-600_100, -599_900)));
+    assertRefused(() -> a.order("switch"), "the clock of server b is 600 s behind");
+    assertThat(a.status().text("phase")).contains("started");
+
+    a.clocks = new ClockOffsets(Map.of("a", exact, "b", new ClockOffsets.Bounds(-30_100, -29_900)));
+    allEnter("switch");
+    assertThat(a.status().text("phase")).contains("switched");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.binnacle.cluster.rotation;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.cluster.doctor.ClockOffsets;
 import io.binnacle.files.FileWatcher;
 import io.binnacle.files.PemFile;
 import io.binnacle.kernel.access.CertificateVerifier;
@@ -43,6 +44,9 @@ final class TestNode {
   /// The authorities that it has asked to remove from the ConfigMap.
   final List<String> dropped = new ArrayList<>();
 
+  /// What it measures as the clocks of the servers.
+  ClockOffsets clocks = ClockOffsets.NONE;
+
   private final FileWatcher watcher;
   private final PeerTls peers;
   private final ClientCertificates clients;
@@ -78,7 +82,9 @@ final class TestNode {
             oldClients::note);
     RotationStore store = new RotationStore(storage, storage::self);
     PkiRotation files = new PkiRotation(data, clock);
-    handler = new RotationHandler(store, files, oldClients, clock, new SecureRandom()).routes();
+    handler =
+        new RotationHandler(store, files, oldClients, () -> clocks, clock, new SecureRandom())
+            .routes();
     participant =
         new RotationParticipant(
             store,

@@ -44,7 +44,7 @@ public final class CertificateFiles {
   /// Returns the files of all certificates that a server may have.
   ///
   /// @param directory `DATA/pki`
-  static List<Path> paths(Path directory) {
+  public static List<Path> paths(Path directory) {
     return names().stream().map(name -> KeyPairFiles.of(directory, name).certificate()).toList();
   }
 

@@ -158,7 +158,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /// What a node is told that is to join by another one.
-  private static String[] joining(Node by) throws Exception {
+  static String[] joining(Node by) throws Exception {
     String[] words = by.run("member", "token", "--data-dir", by.data().toString()).split(" ", -1);
     return new String[] {
       "--join", by.client().address(), "--token", words[0], "--ca-hash", words[1]

@@ -109,7 +109,7 @@ final class Node implements AutoCloseable {
     return Files.readString(printed).strip();
   }
 
-  private List<String> command(List<String> options) {
+  static List<String> command(List<String> options) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JarServer.jvmOptions());

@@ -1,11 +1,16 @@
 package io.binnacle.cli.command.cluster;
 
 import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cluster.doctor.Diagnosis;
+import io.binnacle.cluster.doctor.Doctor;
+import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.BoolValue;
@@ -14,14 +19,16 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Prints the status of a server, and defragments its store.
 public final class StatusCommand {
   private StatusCommand() {}
 
-  /// Prints the node, its store and the members.
+  /// Prints the node, its store, the problems of the cluster and the members.
   ///
   /// @return the exit status: a failure when the store cannot be read
   public static int status(
@@ -30,20 +37,31 @@ public final class StatusCommand {
     boolean isJson = FormatFlag.isJson(arguments);
     try (ApiClient client = TargetServer.client(configuration, environment)) {
       ObjectValue status = MemberCommands.withOwnVersion(client.get("/binnacle/status").object());
+      Optional<List<Finding>> problems = problems(client);
       if (isJson) {
-        FormatFlag.printJson(status, environment.out());
+        FormatFlag.printJson(
+            problems.map(found -> status.with("problems", Finding.toJson(found))).orElse(status),
+            environment.out());
       } else {
-        print(status, environment.out());
+        print(status, problems.orElse(List.of()), environment.out());
       }
       return isReadable(status) ? ExitStatus.CLEAN : ExitStatus.FAILURE;
     }
+  }
+
+  /// Returns empty if the user may not read the findings, or the server's release has none.
+  private static Optional<List<Finding>> problems(ApiClient client) throws ClientException {
+    ApiResponse response = client.get(Doctor.PATH);
+    return response.succeeded()
+        ? Optional.of(Diagnosis.of(response.object()).problems())
+        : Optional.empty();
   }
 
   private static boolean isReadable(ObjectValue status) {
     return text(status, "health", "readable").equals("true");
   }
 
-  private static void print(ObjectValue status, PrintStream out) {
+  private static void print(ObjectValue status, List<Finding> problems, PrintStream out) {
     out.printf(
         "node:     %s (version %s)%n",
         status.text("node").orElse(""), status.text("version").orElse(""));
@@ -80,6 +98,7 @@ public final class StatusCommand {
         Encryption.describe(status.object("encryptionKeys").orElse(ObjectValue.empty()))) {
       out.printf("encrypts: %s%n", key);
     }
+    DiagnosisText.printProblems(problems, out);
     printServers(status, out);
     MemberCommands.print(status, out);
   }

@@ -1,0 +1,52 @@
+package io.binnacle.server.doctor;
+
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.server.authorization.AuthorizationConfiguration;
+import io.binnacle.server.options.ObjectFile;
+import io.binnacle.server.options.ServerOptions;
+import io.binnacle.spi.SpiException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The extensions that a server runs, whether a flag, a file or a default selects them.
+record EffectiveExtensions(ServerOptions options, ClusterDefaults defaults) {
+  /// Returns the names in their order; empty while the file that has them is invalid.
+  Optional<List<String>> authorizers() {
+    if (options.authorizationFile().isEmpty()) {
+      Stream<ExtensionChoice> node =
+          options.nodeAuthorization().authorizer().filter(_ -> defaults.authorizesNodes()).stream();
+      return Optional.of(names(Stream.concat(node, options.authorizers().stream()).toList()));
+    }
+    try {
+      return Optional.of(
+          AuthorizationConfiguration.of(ObjectFile.read(options.authorizationFile().get()))
+              .authorizers()
+              .stream()
+              .map(AuthorizationConfiguration.Entry::plugin)
+              .toList());
+    } catch (SpiException reportedWhenReloaded) {
+      return Optional.empty();
+    }
+  }
+
+  List<ExtensionChoice> admission() {
+    List<ExtensionChoice> all = new ArrayList<>(options.admission());
+    if (defaults.runsControllers()) {
+      all.addAll(options.controllers().admissionByDefault());
+    }
+    if (defaults.authorizesNodes()) {
+      all.addAll(options.nodeAuthorization().admission());
+    }
+    return all;
+  }
+
+  List<ExtensionChoice> controllers() {
+    return options.controllers().inCluster(defaults.runsControllers(), defaults.simulates());
+  }
+
+  static List<String> names(List<ExtensionChoice> choices) {
+    return choices.stream().map(ExtensionChoice::name).toList();
+  }
+}

@@ -1,0 +1,140 @@
+package io.binnacle.cli.command.cluster;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.datadirectory.StagedRestore;
+import io.binnacle.cli.datadirectory.StoppedStore;
+import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.cluster.doctor.Check;
+import io.binnacle.cluster.doctor.FileChecks;
+import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.cluster.doctor.Severity;
+import io.binnacle.files.DurableDirectory;
+import io.binnacle.files.FileErrors;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.storage.OfflineStore;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageException;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Checks a data directory without the help of its server.
+
+final class DirectoryChecks {
+  private final Configuration configuration;
+  private final CommandEnvironment environment;
+  private final Instant now;
+  private final Path data;
+
+  DirectoryChecks(Configuration configuration, CommandEnvironment environment, Instant now) {
+    this.configuration = configuration;
+    this.environment = environment;
+    this.now = now;
+    this.data = Path.of(configuration.text(Setting.DATA_DIR));
+  }
+
+  static boolean hasData(Path data) throws StartException {
+    return DataDirectory.hasStore(data) || new StagedRestore(data).isInterrupted();
+  }
+
+  /// Runs all checks. The directory is locked while its store is verified.
+  List<Finding> ofStoppedServer() throws SpiException {
+    // Before the store is opened, which may fail for a reason that these show.
+    List<Finding> findings = new ArrayList<>(ofFiles());
+    if (new StagedRestore(data).isInterrupted()) {
+      findings.add(
+          Check.STORE.critical(
+              "a restore or import has not finished, so there is no usable store",
+              "run that command again"));
+    } else {
+      findings.addAll(ofStore());
+    }
+    if (!Files.exists(data.resolve("pki/ca.crt"))) {
+      findings.add(
+          Check.CERTIFICATE.warning(
+              "the directory has a store but no CA, so a server would create new keys and reject"
+                  + " all existing credentials",
+              "copy the cluster's pki directory into " + data + " before you start the server"));
+    }
+    return findings;
+  }
+
+  /// Runs the checks that need no lock.
+  List<Finding> ofFiles() {
+    List<Path> certificates =
+        Stream.of(
+                Setting.TLS_CERT_FILE,
+                Setting.CLIENT_CA_FILE,
+                Setting.KUBELET_CERTIFICATE_AUTHORITY,
+                Setting.KUBELET_CLIENT_CERTIFICATE)
+            .flatMap(setting -> configuration.path(setting).stream())
+            .toList();
+    List<Finding> findings = new ArrayList<>(FileChecks.of(data, storeBytes(), certificates, now));
+    configuration.path(Setting.BACKUP_DIR).flatMap(this::backups).ifPresent(findings::add);
+    return findings;
+  }
+
+  private List<Finding> ofStore() throws SpiException {
+    try (PluginRegistry plugins = PluginFolder.load(configuration, environment);
+        StoppedStore stopped = StoppedStore.open(configuration, plugins);
+        OfflineStore store = OfflineStore.of(data, stopped.store(), plugins)) {
+      return store.verify().stream().map(DirectoryChecks::damage).toList();
+    } catch (StorageException e) {
+      if (e.kind() == ErrorKind.CORRUPT) {
+        return List.of(damage(String.valueOf(e.getMessage())));
+      }
+      return List.of(
+          Check.STORE.finding(
+              e.reason() == StorageException.Code.UNSUPPORTED ? Severity.INFO : Severity.WARNING,
+              "the store was not verified: " + e.getMessage(),
+              "start the server, and run the command again"));
+    }
+  }
+
+  private static Finding damage(String what) {
+    return Check.STORE.critical(
+        "the store is damaged: " + what,
+        "if other members are healthy, remove this one and join it again with an empty data"
+            + " directory; otherwise restore a backup");
+  }
+
+  private long storeBytes() {
+    try (Stream<Path> files = Files.walk(OfflineStore.directory(data).toRealPath())) {
+      return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
+    } catch (IOException | UncheckedIOException reportedByTheOtherChecks) {
+      return 0;
+    }
+  }
+
+  private Optional<Finding> backups(Path directory) {
+    String remedy = "check --backup-dir; in a cluster, only the leader writes backups";
+    try {
+      List<Instant> times = new ArrayList<>();
+      for (Path file : DurableDirectory.list(directory)) {
+        if (file.toString().endsWith(".backup")) {
+          times.add(Files.getLastModifiedTime(file).toInstant());
+        }
+      }
+      return times.isEmpty()
+          ? Optional.of(Check.BACKUP.warning("there is no backup in " + directory, remedy))
+          : FileChecks.backupAge(
+              Collections.max(times), configuration.duration(Setting.BACKUP_INTERVAL), now);
+    } catch (IOException e) {
+      return Optional.of(
+          Check.BACKUP.warning("cannot read " + directory + ": " + FileErrors.reason(e), remedy));
+    }
+  }
+}

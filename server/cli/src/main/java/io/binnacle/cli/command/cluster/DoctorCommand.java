@@ -1,0 +1,113 @@
+package io.binnacle.cli.command.cluster;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cluster.doctor.Check;
+import io.binnacle.cluster.doctor.Diagnosis;
+import io.binnacle.cluster.doctor.Doctor;
+import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.cluster.doctor.Severity;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks a running cluster or a stopped data directory, and prints what to do.
+public final class DoctorCommand {
+  /// The exit status if the worst finding is a warning.
+  static final int WARNINGS = 3;
+
+  /// The exit status if a finding is critical.
+  static final int CRITICAL = 4;
+
+  private static final int FORBIDDEN = 403;
+  private static final int NOT_FOUND = 404;
+  private static final int UNAVAILABLE = 503;
+
+  private DoctorCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment, Clock clock)
+      throws SpiException {
+    boolean isJson = FormatFlag.isJson(arguments);
+    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    boolean isLocal = !configuration.isSet(Setting.KUBECONFIG) && DirectoryChecks.hasData(data);
+    boolean isStopped = isLocal && !DataDirectory.isLocked(data);
+    DirectoryChecks directory = new DirectoryChecks(configuration, environment, clock.instant());
+    Diagnosis diagnosis;
+    if (isStopped) {
+      diagnosis = new Diagnosis(List.of(), directory.ofStoppedServer());
+    } else {
+      try {
+        diagnosis = request(configuration, environment);
+      } catch (SpiException e) {
+        if (!isLocal) {
+          throw e;
+        }
+        diagnosis = withoutResponse(e, directory);
+      }
+    }
+    if (isJson) {
+      FormatFlag.printJson(
+          diagnosis.toJson().with("running", Value.of(!isStopped)), environment.out());
+    } else {
+      DiagnosisText.print(diagnosis, isStopped, data, environment.out());
+    }
+    return diagnosis
+        .worst()
+        .map(worst -> worst == Severity.CRITICAL ? CRITICAL : WARNINGS)
+        .orElse(ExitStatus.CLEAN);
+  }
+
+  private static Diagnosis request(Configuration configuration, CommandEnvironment environment)
+      throws SpiException {
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      ApiResponse response = client.post(Doctor.PATH, ObjectValue.empty());
+      if (response.status() == FORBIDDEN) {
+        response = client.get(Doctor.PATH);
+        if (response.succeeded()) {
+          environment.warn(
+              "you may not post to " + Doctor.PATH + ", so clocks were not measured again");
+        }
+      }
+      return switch (response.status()) {
+        case NOT_FOUND ->
+            new Diagnosis(
+                List.of(),
+                List.of(
+                    Check.UNKNOWN_SERVER.warning(
+                        "the server runs release 0.2.0 or earlier, which has no checks",
+                        "upgrade it, or run the command against an upgraded server")));
+        case UNAVAILABLE ->
+            new Diagnosis(
+                List.of(),
+                List.of(
+                    Check.SERVER.critical(
+                        response.message(),
+                        "wait for it to start; if it waits for a leader, start the other members")));
+        default -> Diagnosis.of(response.object());
+      };
+    }
+  }
+
+  /// The files may show why, as with an expired certificate or a full disk.
+  private static Diagnosis withoutResponse(SpiException failure, DirectoryChecks directory) {
+    List<Finding> findings = new ArrayList<>(directory.ofFiles());
+    findings.add(
+        Check.SERVER.critical(
+            "a process uses the data directory, but the request to it failed: "
+                + failure.getMessage(),
+            "read the server's log; it may still be starting"));
+    return new Diagnosis(List.of(), findings);
+  }
+}

@@ -1,0 +1,47 @@
+package io.binnacle.cluster.doctor;
+
+import io.binnacle.apimachinery.value.TextLists;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// The result of all checks, with the most urgent findings first.
+///
+/// @param servers the servers that the findings cover; none for a stopped data directory
+
+public record Diagnosis(List<String> servers, List<Finding> findings) {
+  public Diagnosis {
+    servers = servers.stream().sorted().toList();
+    findings =
+        findings.stream()
+            .sorted(
+                Comparator.comparing(Finding::severity, Comparator.reverseOrder())
+                    .thenComparing(Finding::check)
+                    .thenComparing(finding -> finding.subject().orElse(""))
+                    .thenComparing(finding -> finding.server().orElse("")))
+            .toList();
+  }
+
+  /// Returns the findings on which an administrator should act.
+  public List<Finding> problems() {
+    return findings.stream().filter(Finding::isProblem).toList();
+  }
+
+  /// Returns the severity of the most urgent problem; empty if there is none.
+  public Optional<Severity> worst() {
+    return problems().stream().map(Finding::severity).findFirst();
+  }
+
+  public ObjectValue toJson() {
+    return ObjectValue.builder()
+        .put("result", worst().map(Severity::id).orElse("ok"))
+        .put("servers", TextLists.of(servers))
+        .put("findings", Finding.toJson(findings))
+        .build();
+  }
+
+  public static Diagnosis of(ObjectValue json) {
+    return new Diagnosis(json.texts("servers"), Finding.listOf(json));
+  }
+}

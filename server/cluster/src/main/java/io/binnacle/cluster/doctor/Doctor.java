@@ -1,0 +1,123 @@
+package io.binnacle.cluster.doctor;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.transport.http.Route;
+import io.binnacle.transport.http.Router;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Handles `/binnacle/doctor`. `GET` returns the findings from the servers' last reports and writes
+/// nothing, so that a dashboard can poll it. `POST` runs a [Survey] first. Thread-safe.
+public final class Doctor {
+  public static final String PATH = "/binnacle/doctor";
+
+  private final StorageBackend storage;
+  private final String self;
+  private final LocalServer local;
+  private final Survey survey;
+
+  /// @param self the name of this server
+  public Doctor(StorageBackend storage, String self, LocalServer local, Survey survey) {
+    this.storage = storage;
+    this.self = self;
+    this.local = local;
+    this.survey = survey;
+  }
+
+  /// A diagnosis with what the monitor needs besides.
+  ///
+  /// @param isComplete false if problems may be missing because the store has failed
+  record Examination(Roster roster, Diagnosis diagnosis, ClockOffsets clocks, boolean isComplete) {}
+
+  public PathHandler routes() {
+    return new Router(
+        Route.get(PATH, _ -> respond(examine().diagnosis())),
+        Route.post(PATH, _ -> respond(surveyAndDiagnose())));
+  }
+
+  private static Response respond(Diagnosis diagnosis) {
+    return new Response.Content(200, "application/json", JsonWriter.write(diagnosis.toJson()));
+  }
+
+  Diagnosis surveyAndDiagnose() {
+    List<Finding> findings = new ArrayList<>();
+    if (storage.health().writable()) {
+      try {
+        var _ = survey.run();
+      } catch (StorageException e) {
+        findings.add(storeFailure("cannot request new reports from the other servers", e));
+      }
+    }
+    Diagnosis diagnosis = examine().diagnosis();
+    findings.addAll(diagnosis.findings());
+    return new Diagnosis(diagnosis.servers(), findings);
+  }
+
+  Examination examine() {
+    List<Finding> findings = new ArrayList<>(local.objectFindings());
+    local.findings().forEach(finding -> findings.add(finding.onServer(self)));
+    StorageHealth health = storage.health();
+    Roster roster = Roster.alone(self);
+    ClockOffsets clocks = ClockOffsets.NONE;
+    boolean isComplete = health.readable();
+    try {
+      roster = Roster.of(storage, self);
+      if (roster.hasOthers()) {
+        ReportStore store = new ReportStore(storage.store());
+        SurveyResult last = store.result();
+        clocks = last.clocks().only(roster.all());
+        findings.addAll(clocks.findings());
+        findings.addAll(findingsOfReports(roster, store.reports(), last));
+      }
+    } catch (StorageException e) {
+      isComplete = false;
+      findings.add(storeFailure("cannot read the reports of the other servers", e));
+    }
+    findings.addAll(StoreChecks.of(health, roster));
+    return new Examination(
+        roster, new Diagnosis(List.copyOf(roster.all()), findings), clocks, isComplete);
+  }
+
+  private List<Finding> findingsOfReports(
+      Roster roster, Map<String, ServerReport> reports, SurveyResult last) {
+    List<Finding> findings = new ArrayList<>();
+    Map<String, SharedSettings> settings = new TreeMap<>();
+    for (String server : roster.all()) {
+      ServerReport report = reports.get(server);
+      if (server.equals(self)) {
+        settings.put(self, local.settings());
+      } else if (report != null && report.request() >= last.request()) {
+        settings.put(server, report.settings());
+        report.findings().forEach(finding -> findings.add(finding.onServer(server)));
+      } else if (last.silent().contains(server) && roster.running().contains(server)) {
+        findings.add(unknown(server));
+      }
+    }
+    findings.addAll(SettingDifferences.of(settings));
+    return findings;
+  }
+
+  private static Finding unknown(String server) {
+    return Check.UNKNOWN_SERVER
+        .warning(
+            "server "
+                + server
+                + " does not report, so its clock, settings and resources are unknown: it runs"
+                + " release 0.2.0 or earlier, is starting, or is overloaded",
+            "upgrade that server, or read its log")
+        .onServer(server);
+  }
+
+  private static Finding storeFailure(String what, StorageException cause) {
+    return Check.UNKNOWN_SERVER.warning(
+        what + ": " + cause.getMessage(),
+        "check again when the store is available, or run \"binnacle doctor\" on each server");
+  }
+}

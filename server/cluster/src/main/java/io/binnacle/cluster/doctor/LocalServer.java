@@ -1,0 +1,15 @@
+package io.binnacle.cluster.doctor;
+
+import java.util.List;
+
+/// What a server knows about itself. Thread-safe; no method needs a quorum.
+
+public interface LocalServer {
+  SharedSettings settings();
+
+  /// Returns the problems of this server alone, without its name.
+  List<Finding> findings();
+
+  /// Returns the problems of API objects, which all servers see alike.
+  List<Finding> objectFindings();
+}

@@ -1,0 +1,40 @@
+package io.binnacle.cluster.doctor;
+
+import io.binnacle.spi.storage.Member;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// The servers of a store, as one of them knows them at one moment.
+///
+/// @param members those of a replicated store; none for other stores
+/// @param all the names of the members, or of the running servers of a shared store, and `self`
+record Roster(String self, List<Member> members, Set<String> all) {
+  static Roster of(StorageBackend storage, String self) throws StorageException {
+    Set<String> all = new TreeSet<>(Set.of(self));
+    List<Member> members = List.of();
+    if (storage.membership().isPresent()) {
+      members = storage.membership().get().members();
+      members.forEach(member -> all.add(member.id()));
+    } else {
+      storage.leadership().ifPresent(leadership -> all.addAll(leadership.servers()));
+    }
+    return new Roster(self, members, all);
+  }
+
+  static Roster alone(String self) {
+    return new Roster(self, List.of(), Set.of(self));
+  }
+
+  boolean hasOthers() {
+    return all.size() > 1;
+  }
+
+  Set<String> running() {
+    Set<String> running = new TreeSet<>(all);
+    members.stream().filter(member -> !member.reachable()).map(Member::id).forEach(running::remove);
+    return running;
+  }
+}

@@ -1,0 +1,72 @@
+package io.binnacle.cluster.doctor;
+
+import io.binnacle.spi.storage.Member;
+import io.binnacle.spi.storage.StorageHealth;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks the health of the store and of its members.
+final class StoreChecks {
+  /// A healthy member under load is behind by the entries of a few batches.
+  private static final long MAX_LAG_ENTRIES = 5_000;
+
+  private static final String LAG_REMEDY =
+      "check that server's disk latency, CPU and network; a new member catches up by itself";
+
+  private StoreChecks() {}
+
+  static List<Finding> of(StorageHealth health, Roster roster) {
+    List<Finding> findings = new ArrayList<>();
+    List<Member> voters =
+        roster.members().stream().filter(member -> member.role() != Member.Role.LEARNER).toList();
+    if (!health.leader() && voters.size() > 1) {
+      findings.add(noQuorum(health, voters));
+    } else if (!health.readable() || !health.writable() || !health.message().isEmpty()) {
+      findings.add(
+          Check.STORE
+              .critical(
+                  health.message().isEmpty()
+                      ? "the store rejects requests"
+                      : "the store reports: " + health.message(),
+                  "read this server's log; if the store is a database, check that it is reachable")
+              .onServer(roster.self()));
+    }
+    for (Member member : roster.members()) {
+      if (!member.reachable()) {
+        findings.add(unreachable(member));
+      } else if (member.lag() > MAX_LAG_ENTRIES) {
+        String message =
+            "member %s is %d log entries behind the leader".formatted(member.id(), member.lag());
+        findings.add(Check.LAG.warning(message, LAG_REMEDY).onServer(member.id()));
+      }
+    }
+    if (voters.size() == 2) {
+      findings.add(
+          Check.QUORUM.info(
+              "the cluster has two voters, so it stops if either fails", "add a third server"));
+    }
+    return findings;
+  }
+
+  private static Finding noQuorum(StorageHealth health, List<Member> voters) {
+    long reachable = voters.stream().filter(Member::reachable).count();
+    int needed = voters.size() / 2 + 1;
+    return Check.QUORUM.critical(
+        "%s: %d of %d voters are reachable, and %d are needed"
+            .formatted(health.message(), reachable, voters.size(), needed),
+        reachable >= needed
+            ? "wait for the election; if it does not end, read the logs of the members"
+            : "start the members that are down, or fix the network between them; use \"binnacle"
+                + " recover\" only if a majority is lost permanently");
+  }
+
+  private static Finding unreachable(Member member) {
+    return Check.MEMBER
+        .warning(
+            "member %s is unreachable at %s".formatted(member.id(), member.address()),
+            "start it, or fix the network; if it is lost permanently, run \"binnacle member remove "
+                + member.id()
+                + "\"")
+        .onServer(member.id());
+  }
+}

@@ -1,0 +1,160 @@
+package io.binnacle.cluster.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.tck.storage.ReferenceStore;
+import io.binnacle.testing.Polling;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Three servers of a shared store exchange their reports.
+@Timeout(120)
+class DoctorTest {
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  private final ReferenceStore store = new ReferenceStore(System::nanoTime, Duration.ZERO);
+  private final List<String> servers = new CopyOnWriteArrayList<>(List.of("a", "b", "c"));
+  private final TestServer a = new TestServer("a", store, servers, LONG, true);
+  private final TestServer b = new TestServer("b", store, servers, LONG, true);
+  private final TestServer c = new TestServer("c", store, servers, LONG, true);
+
+  @BeforeEach
+  void start() {
+    store.start();
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private <T> T whileAllRespond(Callable<T> action) throws Exception {
+    FutureTask<T> task = new FutureTask<>(action);
+    Thread.startVirtualThread(task);
+    Polling.eventually(
+        () -> {
+          for (TestServer server : List.of(a, b, c)) {
+            server.reporter.respondIfRequested();
+          }
+          return task.isDone();
+        });
+    return task.get();
+  }
+
+  /// Returns whether the step wrote to the store.
+  private boolean step(TestServer server) throws Exception {
+    long before = revision();
+    return whileAllRespond(
+        () -> {
+          server.monitor.step();
+          return revision() > before;
+        });
+  }
+
+  private long revision() throws StorageException {
+    return store.revision(Consistency.LINEARIZABLE);
+  }
+
+  private static List<String> messages(TestServer server) {
+    return server.doctor.examine().diagnosis().findings().stream().map(Finding::message).toList();
+  }
+
+  @Test
+  void everyServerLearnsOfTheProblemsOfTheOthers() throws Exception {
+    a.settings = new SharedSettings(Map.of("authorizers", Set.of("rbac")), "key", Map.of());
+    c.settings = new SharedSettings(Map.of("authorizers", Set.of("always-allow")), "key", Map.of());
+    c.findings = List.of(Check.DISK.warning("low disk", "add space"));
+    c.moveClock(Duration.ofMinutes(-10));
+
+    Diagnosis found = whileAllRespond(a.doctor::surveyAndDiagnose);
+
+    assertThat(found.findings())
+        .extracting(
+            finding ->
+                finding.severity().id()
+                    + " "
+                    + finding.check()
+                    + " "
+                    + finding.server().orElse("-"))
+        .containsExactly("critical clock-skew c", "warning disk c", "warning settings -");
+    assertThat(b.doctor.examine().diagnosis()).isEqualTo(found);
+    assertThat(Diagnosis.of(found.toJson())).isEqualTo(found);
+  }
+
+  @Test
+  void aServerThatDoesNotReportIsUnknownAndItsOldReportIsIgnored() throws Exception {
+    c.findings = List.of(Check.DISK.warning("low disk", "add space"));
+    c.reporter.reportChanges();
+    assertThat(messages(a)).containsExactly("low disk");
+
+    new TestServer("a", store, servers, Duration.ZERO, true).doctor.surveyAndDiagnose();
+    b.reporter.respondIfRequested();
+
+    assertThat(messages(a)).singleElement().asString().startsWith("server c does not report");
+    c.reporter.respondIfRequested();
+    assertThat(messages(a)).containsExactly("low disk");
+  }
+
+  @Test
+  void aClusterAtRestWritesOnlyForChangesAndOnceAnHour() throws Exception {
+    b.findings = List.of(Check.DISK.warning("900 MiB free", "add space"));
+    assertThat(step(a)).as("at startup").isTrue();
+    assertThat(step(b)).as("at startup").isTrue();
+
+    b.findings = List.of(Check.DISK.warning("899 MiB free", "add space"));
+    assertThat(step(a)).isFalse();
+    assertThat(step(b)).isFalse();
+
+    b.findings = List.of(Check.DISK.critical("9 MiB free", "add space"));
+    assertThat(step(b)).isTrue();
+    assertThat(messages(a)).containsExactly("9 MiB free");
+
+    for (TestServer server : List.of(a, b, c)) {
+      server.moveClock(Duration.ofHours(1));
+      server.nanos.addAndGet(Duration.ofHours(1).toNanos());
+    }
+    assertThat(step(b)).as("a follower").isFalse();
+    assertThat(step(a)).as("the leader").isTrue();
+  }
+
+  @Test
+  void aServerWhoseClockIsSetMeasuresAgain() throws Exception {
+    assertThat(step(c)).isTrue();
+    c.moveClock(Duration.ofHours(2));
+    assertThat(step(c)).isTrue();
+    assertThat(messages(a)).singleElement().asString().contains("of server c", "ahead of");
+
+    c.moveClock(Duration.ofHours(-2));
+    assertThat(step(c)).isTrue();
+    assertThat(messages(a)).isEmpty();
+  }
+
+  @Test
+  void aSingleServerAndAStoreOnlyClusterWriteNothingUnasked() throws Exception {
+    assertThat(step(new TestServer("a", store, servers, LONG, false))).isFalse();
+
+    servers.retainAll(List.of("a"));
+    long before = revision();
+    assertThat(step(a)).isFalse();
+    assertThat(a.doctor.surveyAndDiagnose().findings()).isEmpty();
+    assertThat(revision()).isEqualTo(before);
+  }
+
+  @Test
+  void aSurveyDeletesTheReportsOfFormerServers() throws Exception {
+    new TestServer("gone", store, servers, LONG, true).reporter.reportChanges();
+    var _ = whileAllRespond(a.doctor::surveyAndDiagnose);
+    assertThat(new ReportStore(store).reports()).containsOnlyKeys("a", "b", "c");
+  }
+}
