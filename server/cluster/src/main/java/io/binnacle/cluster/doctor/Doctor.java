@@ -80,7 +80,7 @@ public final class Doctor {
       isComplete = false;
       findings.add(storeFailure("cannot read the reports of the other servers", e));
     }
-    findings.addAll(StoreChecks.of(health, roster));
+    findings.addAll(StoreChecks.of(health, roster, storage.membership().isPresent()));
     return new Examination(
         roster, new Diagnosis(List.copyOf(roster.all()), findings), clocks, isComplete);
   }

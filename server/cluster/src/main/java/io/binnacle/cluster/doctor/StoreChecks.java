@@ -13,14 +13,24 @@ final class StoreChecks {
   private static final String LAG_REMEDY =
       "check that server's disk latency, CPU and network; a new member catches up by itself";
 
+  private static final String QUORUM_REMEDY =
+      "start the members that are down, or fix the network between them; use \"binnacle recover\""
+          + " only if a majority is lost permanently";
+
   private StoreChecks() {}
 
-  static List<Finding> of(StorageHealth health, Roster roster) {
+  static List<Finding> of(StorageHealth health, Roster roster, boolean isReplicated) {
     List<Finding> findings = new ArrayList<>();
     List<Member> voters =
         roster.members().stream().filter(member -> member.role() != Member.Role.LEARNER).toList();
     if (!health.leader() && voters.size() > 1) {
       findings.add(noQuorum(health, voters));
+    } else if (!health.leader() && isReplicated && voters.isEmpty()) {
+      // A restarted member learns the members from its log, which it applies only under a leader.
+      findings.add(
+          Check.QUORUM.critical(
+              health.message() + "; this member has not caught up since it started",
+              QUORUM_REMEDY));
     } else if (!health.readable() || !health.writable() || !health.message().isEmpty()) {
       findings.add(
           Check.STORE
@@ -56,8 +66,7 @@ final class StoreChecks {
             .formatted(health.message(), reachable, voters.size(), needed),
         reachable >= needed
             ? "wait for the election; if it does not end, read the logs of the members"
-            : "start the members that are down, or fix the network between them; use \"binnacle"
-                + " recover\" only if a majority is lost permanently");
+            : QUORUM_REMEDY);
   }
 
   private static Finding unreachable(Member member) {

@@ -91,7 +91,7 @@ class DoctorIT {
     assertThat(doctor(a, 4)).contains("differ in controllers");
     a.kill();
     a.launch();
-    eventually(WITHIN, () -> run(a, "doctor").out().contains("1 of 3 voters are reachable"));
+    eventually(WITHIN, () -> run(a, "doctor").out().contains("quorum: there is no leader"));
 
     damageLog(b);
     assertThat(doctor(b, 4)).contains("the store is damaged");
