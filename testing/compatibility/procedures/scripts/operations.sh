@@ -23,13 +23,17 @@ eventually prints 'Terminating' kubectl get servicecidr more -o 'jsonpath={.stat
 
 page operations/backup-and-restore
 quietly kubectl create secret generic kept --from-literal=word=before
-run 'binnacle.jar backup FILE --data-dir DATA' FILE=plain
-test "$(stat --format=%a plain)" = 600
 run '> backup.key'
+run 'binnacle.jar backup FILE --data-dir DATA --key-file'
+sample 'store raft-mapdb, encrypted, includes the PKI'
+run 'binnacle.jar backup plain.backup'
+test "$(stat --format=%a plain.backup)" = 600
+run 'DATA/pki'
+test "$(grep --count pki "$OUTPUT")" = 0
 quietly kubectl create secret generic lost
 run 'binnacle.jar verify'
 sample 'FILE: good: revision'
-head --bytes=2000 plain > ./cut
+head --bytes=2000 plain.backup > ./cut
 refuses 'binnacle: cut: ' binnacle verify cut
 two_backups() { [[ $(compgen -G 'backups/binnacle-*Z.backup' | wc --lines) == 2 ]]; }
 eventually two_backups
@@ -44,10 +48,9 @@ printed 'defragmented'
 
 stop
 quietly binnacle verify DATA
-page operations/backup-and-restore
+page operations/disaster-recovery
 run 'binnacle.jar restore'
 sample 'NEW: restored revision'
-cp -a DATA/pki NEW/pki
 quietly binnacle dev --data-dir NEW
 # By the kubeconfig of the lost server.
 prints "$(echo -n before | base64)" kubectl get secret kept -o yaml

@@ -143,7 +143,7 @@ class OperationsIT {
       eventually(() -> writer.written.size() > 20);
       before = new LinkedHashMap<>(writer.written);
       succeeds(
-          "b: revision \\d+, store " + store + ", encrypted",
+          "b: revision \\d+, store " + store + ", encrypted, includes the PKI",
           "backup",
           "b",
           "--data-dir",
@@ -163,7 +163,7 @@ class OperationsIT {
         "plain: good: revision \\d+, \\d+ keys, store " + store + ", made .*", "verify", "plain");
 
     succeeds(
-        "restored: restored revision \\d+ as 1000\\d{6}, store " + store,
+        "restored: restored revision \\d+ as 1000\\d{6}, store " + store + "\\R.*",
         "restore",
         "b",
         "--data-dir",

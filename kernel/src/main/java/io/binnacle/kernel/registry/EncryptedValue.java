@@ -42,19 +42,24 @@ public final class EncryptedValue {
 
   /// Adds the key to the reason why a value cannot be decrypted, if the value names one.
   public static String withKeyName(String reason, byte[] stored) {
+    return reason
+        + describeKey(stored).map(key -> "; the object is encrypted with " + key).orElse("");
+  }
+
+  /// Describes the key that a value names.
+  public static Optional<String> describeKey(byte[] stored) {
     int length = Math.min(stored.length, MAX_PREFIX_BYTES);
     Matcher prefix = PREFIX.matcher(new String(stored, 0, length, StandardCharsets.ISO_8859_1));
     if (!prefix.lookingAt()) {
-      return reason;
+      return Optional.empty();
     }
     String kind = prefix.group(1);
     String name =
         new String(stored, prefix.start(2), prefix.group(2).length(), StandardCharsets.UTF_8);
-    String key =
+    return Optional.of(
         kind.equals("kms")
             ? describeKmsKey(name, kmsKeyId(stored, prefix.end()))
-            : "the " + kind + " key " + FieldError.quote(name);
-    return reason + "; the object is encrypted with " + key;
+            : "the " + kind + " key " + FieldError.quote(name));
   }
 
   private static Optional<String> kmsKeyId(byte[] stored, int start) {

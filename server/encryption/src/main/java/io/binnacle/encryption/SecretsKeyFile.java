@@ -53,8 +53,8 @@ public final class SecretsKeyFile {
     LOG.atInfo()
         .addKeyValue("file", file)
         .log(
-            "encrypting Secrets with a new key; store a copy of the file separately from the"
-                + " backups, which cannot be read without it");
+            "encrypting Secrets with a new key; use encrypted backups, which include it, or store"
+                + " a copy of the file separately from the backups");
   }
 
   /// The name tells keys of different clusters apart.

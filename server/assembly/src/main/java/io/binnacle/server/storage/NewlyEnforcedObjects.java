@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /// Logs the webhook configurations, policy bindings, flow control objects, APIServices and Pod
 /// Security labels that come into force with an upgrade: earlier releases stored them and did not
 /// act on them. This happens once, at the first start with an old data directory or a restored
-/// backup: a file in the directory records it.
+/// backup of release 0.1.0: a file in the directory records it.
 public final class NewlyEnforcedObjects {
   private static final Logger LOG = LoggerFactory.getLogger(NewlyEnforcedObjects.class);
   private static final String FILE = "admission-in-force";
@@ -72,7 +72,7 @@ public final class NewlyEnforcedObjects {
   /// Has the next start in a data directory log nothing: its objects were in force before.
   ///
   /// @throws SpiException when the file cannot be written
-  static void skip(Path dataDirectory) throws SpiException {
+  public static void skip(Path dataDirectory) throws SpiException {
     Path file = dataDirectory.resolve(FILE);
     try {
       DurableFile.write(file, ReadAccess.EVERYBODY, POD_SECURITY);

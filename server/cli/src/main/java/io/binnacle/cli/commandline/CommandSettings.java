@@ -47,7 +47,12 @@ record CommandSettings(Set<Setting> listed) {
 
   /// For commands that read or write a store while no server uses it.
   static final CommandSettings OFFLINE_STORE =
-      new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.STORE, Setting.PLUGINS_DIR));
+      new CommandSettings(
+          EnumSet.of(
+              Setting.DATA_DIR,
+              Setting.STORE,
+              Setting.PLUGINS_DIR,
+              Setting.ENCRYPTION_PROVIDER_CONFIG));
 
   /// For commands that replace the store which they find in the data directory.
   static final CommandSettings STOPPED_STORE =

@@ -7,6 +7,7 @@ import io.binnacle.cli.command.data.BackupCommand;
 import io.binnacle.cli.command.data.BackupKeyFlag;
 import io.binnacle.cli.command.data.ExportCommand;
 import io.binnacle.cli.command.data.ImportCommand;
+import io.binnacle.cli.command.data.IncludeKeysFlag;
 import io.binnacle.cli.command.data.MigrateCommand;
 import io.binnacle.cli.command.data.RecoverCommand;
 import io.binnacle.cli.command.data.RestoreCommand;
@@ -28,10 +29,11 @@ final class DataCommandTable {
                 BackupCommand::run,
                 Parameter.positional(
                     BackupCommand.FILE, "Backup file to write; \"-\" means standard output."),
-                BackupKeyFlag.PARAMETER)
+                BackupKeyFlag.PARAMETER,
+                IncludeKeysFlag.OF_BACKUP)
             .withExample("Write a backup", "binnacle backup cluster.backup")
             .withExample(
-                "Write an encrypted backup",
+                "Write an encrypted backup that includes the PKI",
                 "binnacle backup cluster.backup --key-file backup.key"),
         command(
                 "restore",
@@ -40,7 +42,8 @@ final class DataCommandTable {
                 RestoreCommand::run,
                 Parameter.positional(BackupCommand.FILE, "Backup file to restore."),
                 RestoreCommand.BUMP_PARAMETER,
-                BackupKeyFlag.PARAMETER)
+                BackupKeyFlag.PARAMETER,
+                IncludeKeysFlag.OF_RESTORE)
             .withExample("Restore a backup", "binnacle restore cluster.backup --data-dir restored")
             .withExample(
                 "Restore an encrypted backup",
@@ -52,7 +55,8 @@ final class DataCommandTable {
                 VerifyCommand::run,
                 Parameter.positional(
                     VerifyCommand.SUBJECT, "Backup file or data directory to verify."),
-                BackupKeyFlag.PARAMETER)
+                BackupKeyFlag.PARAMETER,
+                VerifyCommand.PKI)
             .withExample("Verify a backup", "binnacle verify cluster.backup")
             .withExample("Verify a data directory", "binnacle verify binnacle-data"));
   }

@@ -746,6 +746,13 @@ public enum Setting {
       "",
       "FILE",
       "Key for encrypting scheduled backups: 32 bytes, raw, base64 or hexadecimal."),
+  BACKUP_INCLUDE_KEYS(
+      Topic.BACKUPS,
+      Kind.BOOLEAN,
+      "",
+      "",
+      "Include the PKI, encryption keys and settings in scheduled backups. Requires"
+          + " --backup-key-file, and defaults to true with it."),
   BACKUP_HOOK(
       Topic.BACKUPS,
       Kind.PATH,

@@ -7,7 +7,7 @@ package io.binnacle.cli.configuration;
 public record SettingValue(String text, String origin) {
   static final String DEFAULT = "default";
 
-  boolean isDefault() {
+  public boolean isDefault() {
     return origin.equals(DEFAULT);
   }
 }

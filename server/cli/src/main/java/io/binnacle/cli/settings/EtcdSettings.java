@@ -66,6 +66,7 @@ public final class EtcdSettings {
           Setting.BACKUP_INTERVAL,
           Setting.BACKUP_KEEP,
           Setting.BACKUP_KEY_FILE,
+          Setting.BACKUP_INCLUDE_KEYS,
           Setting.BACKUP_HOOK,
           Setting.BACKUP_HOOK_TIMEOUT,
           Setting.LOG_LEVEL,

@@ -20,7 +20,7 @@ final class MaintenanceSettings {
   private MaintenanceSettings() {}
 
   /// @throws SpiException naming the setting with an invalid key file or hook
-  static MaintenanceOptions of(Configuration configuration) throws SpiException {
+  static MaintenanceOptions of(Configuration configuration, Path data) throws SpiException {
     Optional<BackupHook> hook = hook(configuration);
     Optional<Path> directory = configuration.path(Setting.BACKUP_DIR);
     if (directory.isEmpty()) {
@@ -34,8 +34,19 @@ final class MaintenanceSettings {
                 configuration.duration(Setting.BACKUP_INTERVAL),
                 configuration.number(Setting.BACKUP_KEEP),
                 key(configuration),
+                includesKeys(configuration) ? Optional.of(data) : Optional.empty(),
                 hook,
                 Backup::readEntries)));
+  }
+
+  private static boolean includesKeys(Configuration configuration) throws ConfigurationException {
+    boolean isEncrypted = configuration.isSet(Setting.BACKUP_KEY_FILE);
+    if (configuration.isTrue(Setting.BACKUP_INCLUDE_KEYS) && !isEncrypted) {
+      throw new ConfigurationException(
+          configuration.sourceOf(Setting.BACKUP_INCLUDE_KEYS),
+          "must be set with --backup-key-file, because unencrypted backups never contain keys");
+    }
+    return isEncrypted && !configuration.text(Setting.BACKUP_INCLUDE_KEYS).equals("false");
   }
 
   private static Optional<BackupHook> hook(Configuration configuration)

@@ -61,7 +61,7 @@ public final class ServerSettings {
         extensions.admission(),
         ControllerSettings.of(configuration, plugins),
         FlowControlSettings.of(configuration),
-        MaintenanceSettings.of(configuration),
+        MaintenanceSettings.of(configuration, data),
         EncryptionSettings.of(configuration),
         AuditSettings.of(configuration),
         configuration.path(Setting.TRACING_CONFIG_FILE),

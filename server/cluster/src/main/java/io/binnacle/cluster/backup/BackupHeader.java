@@ -25,8 +25,11 @@ import java.util.zip.CRC32C;
 ///   and for one of release 0.2.0 or earlier
 public record BackupHeader(
     Instant created, long revision, String store, String version, Optional<String> cluster) {
-  /// The format version that this program writes, and the only one that it reads.
-  public static final int FORMAT_VERSION = 1;
+  /// The format version of a backup that has only a snapshot. Every release reads it.
+  private static final int SNAPSHOT_ONLY = 1;
+
+  /// The format version of a backup that also has [RecoveryFiles].
+  private static final int WITH_FILES = 2;
 
   private static final byte[] MAGIC = "BNCLBKUP".getBytes(StandardCharsets.US_ASCII);
   private static final int FIXED_BYTES = 12;
@@ -47,10 +50,12 @@ public record BackupHeader(
   /// A header that was read, with the data for checking the frames after it.
   ///
   /// @param encryption checks the key; empty for a backup that is not encrypted
+  /// @param hasFiles whether [RecoveryFiles] precede the snapshot
   /// @param digest the SHA-256 of the header's bytes
-  record ParsedHeader(BackupHeader header, Optional<KeyCheck> encryption, Bytes digest) {}
+  record ParsedHeader(
+      BackupHeader header, Optional<KeyCheck> encryption, boolean hasFiles, Bytes digest) {}
 
-  byte[] encode(Optional<KeyCheck> encryption) throws IOException {
+  byte[] encode(Optional<KeyCheck> encryption, boolean hasFiles) throws IOException {
     ByteArrayOutputStream rest = new ByteArrayOutputStream();
     DataOutputStream data = new DataOutputStream(rest);
     data.writeLong(created.toEpochMilli());
@@ -69,7 +74,7 @@ public record BackupHeader(
     ByteBuffer encoded = ByteBuffer.allocate(FIXED_BYTES + rest.size() + Integer.BYTES);
     encoded
         .put(MAGIC)
-        .putShort((short) FORMAT_VERSION)
+        .putShort((short) (hasFiles ? WITH_FILES : SNAPSHOT_ONLY))
         .putShort((short) (rest.size() + Integer.BYTES));
     encoded.put(rest.toByteArray());
     encoded.putInt(crc(encoded.array(), encoded.position()));
@@ -84,12 +89,12 @@ public record BackupHeader(
     }
     ByteBuffer numbers = ByteBuffer.wrap(fixed, MAGIC.length, 4);
     int formatVersion = Short.toUnsignedInt(numbers.getShort());
-    if (formatVersion != FORMAT_VERSION) {
+    if (formatVersion != SNAPSHOT_ONLY && formatVersion != WITH_FILES) {
       throw BackupException.damaged(
           "its format version is "
               + formatVersion
-              + "; this version of Binnacle reads "
-              + FORMAT_VERSION);
+              + "; this version of Binnacle reads up to "
+              + WITH_FILES);
     }
     int length = Short.toUnsignedInt(numbers.getShort());
     if (length < Integer.BYTES || length > MAX_REST_BYTES) {
@@ -106,10 +111,12 @@ public record BackupHeader(
     checksum.add(whole, 0, whole.length);
     return parse(
         new DataInputStream(new ByteArrayInputStream(whole, FIXED_BYTES, length - Integer.BYTES)),
-        whole);
+        whole,
+        formatVersion == WITH_FILES);
   }
 
-  private static ParsedHeader parse(DataInputStream data, byte[] whole) throws IOException {
+  private static ParsedHeader parse(DataInputStream data, byte[] whole, boolean hasFiles)
+      throws IOException {
     Instant created = Instant.ofEpochMilli(data.readLong());
     long revision = data.readLong();
     int encryptionKind = data.readUnsignedByte();
@@ -119,6 +126,9 @@ public record BackupHeader(
       throw BackupException.damaged(
           "this version of Binnacle does not support its encryption type");
     }
+    if (hasFiles && encryptionKind == PLAIN) {
+      throw BackupException.damaged("it contains keys, but is not encrypted");
+    }
     Optional<KeyCheck> keyCheck =
         encryptionKind == PLAIN ? Optional.empty() : Optional.of(KeyCheck.read(data));
     Optional<String> cluster =
@@ -126,6 +136,7 @@ public record BackupHeader(
     return new ParsedHeader(
         new BackupHeader(created, revision, store, version, cluster),
         keyCheck,
+        hasFiles,
         Sha256Checksum.sha256(whole));
   }
 

@@ -15,6 +15,7 @@ public final class BackupInput extends InputStream {
   private final InputStream in;
   private final BackupHeader header;
   private final FrameSeal seal;
+  private final Optional<RecoveryFiles> recoveryFiles;
   private final Sha256Checksum checksum = new Sha256Checksum();
   private byte[] chunk = new byte[0];
   private int position;
@@ -43,6 +44,16 @@ public final class BackupInput extends InputStream {
     BackupHeader.ParsedHeader parsed = BackupHeader.read(in, checksum);
     this.header = parsed.header();
     this.seal = seal(parsed, key.choose(parsed.encryption().isPresent()));
+    this.recoveryFiles = parsed.hasFiles() ? Optional.of(readFiles()) : Optional.empty();
+  }
+
+  private RecoveryFiles readFiles() throws IOException {
+    byte[] prefix = readNBytes(Integer.BYTES);
+    int size = prefix.length < Integer.BYTES ? -1 : ByteBuffer.wrap(prefix).getInt();
+    if (size < 0 || size > RecoveryFiles.MAX_ENCODED_BYTES) {
+      throw BackupException.damaged("the length of its keys and settings is invalid");
+    }
+    return RecoveryFiles.decode(readNBytes(size));
   }
 
   private static FrameSeal seal(BackupHeader.ParsedHeader parsed, Optional<BackupKey> key)
@@ -71,6 +82,11 @@ public final class BackupInput extends InputStream {
     return header;
   }
 
+  /// Returns the keys and settings; empty if the backup has only a snapshot.
+  public Optional<RecoveryFiles> recoveryFiles() {
+    return recoveryFiles;
+  }
+
   /// Returns the revision of the snapshot, which is known at the end of the stream.
   public long revision() {
     if (revision < 0) {
@@ -79,7 +95,7 @@ public final class BackupInput extends InputStream {
     return revision;
   }
 
-  /// Returns the number of bytes read from the snapshot.
+  /// Returns the number of bytes read from the data frames.
   public long length() {
     return length;
   }

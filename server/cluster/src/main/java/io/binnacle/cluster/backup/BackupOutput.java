@@ -20,7 +20,7 @@ public final class BackupOutput extends OutputStream {
   private final byte[] chunk = new byte[CHUNK_BYTES];
   private int chunkLength;
   private long index;
-  private long snapshotLength;
+  private long dataLength;
 
   /// Begins a backup with its header.
   ///
@@ -29,15 +29,42 @@ public final class BackupOutput extends OutputStream {
   public BackupOutput(
       OutputStream out, BackupHeader header, Optional<BackupKey> key, RandomGenerator random)
       throws IOException {
+    this(out, header, key, Optional.empty(), random);
+  }
+
+  /// Begins a backup with its header and, if there are any, its recovery files.
+  ///
+  /// @throws IllegalArgumentException if there are files but no key
+  public BackupOutput(
+      OutputStream out,
+      BackupHeader header,
+      Optional<BackupKey> key,
+      Optional<RecoveryFiles> files,
+      RandomGenerator random)
+      throws IOException {
+    if (files.isPresent() && key.isEmpty()) {
+      throw new IllegalArgumentException("private keys are never written without encryption");
+    }
     this.out = out;
     Optional<KeyCheck> keyCheck = key.map(known -> known.newKeyCheck(random));
-    byte[] encoded = header.encode(keyCheck);
+    byte[] encoded = header.encode(keyCheck, files.isPresent());
     var digest = Sha256Checksum.sha256(encoded);
     this.seal =
         key.isPresent() && keyCheck.isPresent()
             ? new FrameSeal.Encrypted(digest, key.get().contentKey(keyCheck.get().salt()))
             : new FrameSeal.Plain(digest);
     send(encoded);
+    if (files.isPresent()) {
+      writeFiles(files.get().encode());
+    }
+  }
+
+  private void writeFiles(byte[] encoded) throws IOException {
+    if (encoded.length > RecoveryFiles.MAX_ENCODED_BYTES) {
+      throw new IOException("the keys and settings are too large for a backup");
+    }
+    write(ByteBuffer.allocate(Integer.BYTES).putInt(encoded.length).array());
+    write(encoded);
   }
 
   @Override
@@ -56,7 +83,7 @@ public final class BackupOutput extends OutputStream {
         writeFrame();
       }
     }
-    snapshotLength += count;
+    dataLength += count;
   }
 
   /// Completes the backup.
@@ -68,7 +95,7 @@ public final class BackupOutput extends OutputStream {
     }
     writeFrame(
         END_FRAME,
-        ByteBuffer.allocate(END_BYTES).putLong(revision).putLong(snapshotLength).array(),
+        ByteBuffer.allocate(END_BYTES).putLong(revision).putLong(dataLength).array(),
         END_BYTES);
     out.write(checksum.sum());
     out.flush();

@@ -11,8 +11,12 @@
 ///
 /// A frame: its kind (u8: 0 data, 1 end), the length of what follows (u32), and the sealed content.
 /// If not encrypted, a CRC-32C follows the content. The end frame contains the snapshot's revision
-/// (i64) and length (i64). Seals cover, besides the content, the SHA-256 of the header, the frame's
-/// number from 0 (i64) and its kind.
+/// (i64) and the length of the data (i64). Seals cover, besides the content, the SHA-256 of the
+/// header, the frame's number from 0 (i64) and its kind.
+///
+/// In format 1, the data is the snapshot. Format 2 is always encrypted, and its data begins with a
+/// length (u32) and the JSON of [io.binnacle.cluster.backup.RecoveryFiles]: `files` has the
+/// contents in base64 by name, and `server` the recorded settings.
 @NullMarked
 package io.binnacle.cluster.backup;
 

@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 /// @param interval the time between two backups
 /// @param keep how many backups to keep
 /// @param key the encryption key; empty for unencrypted backups
+/// @param keysFrom the data directory whose keys and settings the backups include, which requires
+///   `key`; empty to back up only the store
 /// @param hook the program to run after each backup; empty for none
 /// @param snapshots reads the snapshots in backups that do not name their cluster
 public record BackupSchedule(
@@ -22,6 +24,7 @@ public record BackupSchedule(
     Duration interval,
     int keep,
     Optional<BackupKey> key,
+    Optional<Path> keysFrom,
     Optional<BackupHook> hook,
     SnapshotFormat snapshots) {
   /// Reads the entries of a snapshot, whose format the kernel does not know.

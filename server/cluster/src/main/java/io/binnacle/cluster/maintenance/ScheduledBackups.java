@@ -1,6 +1,8 @@
 package io.binnacle.cluster.maintenance;
 
 import io.binnacle.cluster.backup.BackupFile;
+import io.binnacle.cluster.backup.RecoveryFileCollector;
+import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.cluster.maintenance.BackupDirectory.OwnBackup;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
@@ -139,13 +141,14 @@ public final class ScheduledBackups {
   private void makeBackup(Instant now) throws IOException, StorageException {
     Path file = directory.newFile(now);
     Optional<String> cluster = Optional.of(directory.cluster());
+    Optional<RecoveryFiles> files = recoveryFiles();
     long[] revision = new long[1];
     try {
       BackupFile.write(
           file,
           out -> {
             try {
-              revision[0] = backup.write(out, schedule.key(), cluster);
+              revision[0] = backup.write(out, schedule.key(), files, cluster);
             } catch (StorageException e) {
               throw new IOException(e.getMessage(), e);
             }
@@ -162,8 +165,20 @@ public final class ScheduledBackups {
         .addKeyValue("file", file)
         .addKeyValue("revision", revision[0])
         .addKeyValue("bytes", Files.size(file))
+        .addKeyValue("includesKeys", files.isPresent())
         .log("created a backup");
     hook.request(file);
+  }
+
+  private Optional<RecoveryFiles> recoveryFiles() throws IOException {
+    if (schedule.keysFrom().isEmpty()) {
+      return Optional.empty();
+    }
+    RecoveryFileCollector.Result result = RecoveryFileCollector.collect(schedule.keysFrom().get());
+    for (String file : result.skipped()) {
+      LOG.atWarn().addKeyValue("file", file).log("cannot include a file in the backup");
+    }
+    return Optional.of(result.files());
   }
 
   /// Returns the time of the newest backup. Ignores times in the future, which come from a clock

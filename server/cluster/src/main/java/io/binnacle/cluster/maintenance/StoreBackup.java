@@ -3,6 +3,7 @@ package io.binnacle.cluster.maintenance;
 import io.binnacle.cluster.backup.BackupHeader;
 import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.BackupOutput;
+import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
@@ -27,11 +28,20 @@ public final class StoreBackup {
     this.random = random;
   }
 
+  /// Writes an unencrypted backup for a client, which never gets keys.
+  void write(OutputStream out) throws StorageException, IOException {
+    var _ = write(out, Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
   /// Writes a whole backup.
   ///
   /// @param cluster see [BackupHeader#cluster]
   /// @return the revision of the backup
-  long write(OutputStream out, Optional<BackupKey> key, Optional<String> cluster)
+  long write(
+      OutputStream out,
+      Optional<BackupKey> key,
+      Optional<RecoveryFiles> files,
+      Optional<String> cluster)
       throws StorageException, IOException {
     BackupHeader header =
         new BackupHeader(
@@ -40,7 +50,7 @@ public final class StoreBackup {
             identity.store(),
             identity.version(),
             cluster);
-    BackupOutput backup = new BackupOutput(out, header, key, random);
+    BackupOutput backup = new BackupOutput(out, header, key, files, random);
     long revision = storage.maintenance().snapshot(backup);
     backup.finish(revision);
     return revision;

@@ -142,7 +142,7 @@ public final class StoreMaintenanceHandler {
         List.of(),
         out -> {
           try {
-            backup.write(out, /* key= */ Optional.empty(), /* cluster= */ Optional.empty());
+            backup.write(out);
           } catch (StorageException e) {
             LOG.atWarn().addKeyValue("cause", e.getMessage()).log("backup interrupted");
             throw new IOException("backup interrupted", e);

@@ -207,9 +207,9 @@ class BackupFormTest {
   @Test
   void aLaterFormIsNamed() throws IOException {
     byte[] later = backup(content(1), Optional.empty());
-    later[9] = 2;
+    later[9] = 3;
     assertThat(refused(later, Optional.empty()))
-        .hasMessage("b: its format version is 2; this version of Binnacle reads 1");
+        .hasMessage("b: its format version is 3; this version of Binnacle reads up to 2");
   }
 
   @Test

@@ -63,7 +63,9 @@ class ScheduledBackupsTest {
 
   private ScheduledBackups backups(Path directory, int keep, Optional<BackupKey> key) {
     return backups(
-        folder, new BackupSchedule(directory, INTERVAL, keep, key, Optional.empty(), (_, _) -> {}));
+        folder,
+        new BackupSchedule(
+            directory, INTERVAL, keep, key, Optional.empty(), Optional.empty(), (_, _) -> {}));
   }
 
   private ScheduledBackups backups(Path data, BackupSchedule schedule) {
@@ -181,6 +183,7 @@ class ScheduledBackupsTest {
                 1,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 (_, _) -> {}));
 
     for (int i = 0; i < 3; i++) {
@@ -204,6 +207,7 @@ class ScheduledBackupsTest {
                 folder.resolve("b"),
                 INTERVAL,
                 1,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 (_, _) -> {}));
@@ -276,7 +280,9 @@ class ScheduledBackupsTest {
   private ScheduledBackups withHook(Path directory, String script) throws Exception {
     Optional<BackupHook> hook = Optional.of(hook(script, Duration.ofMinutes(1)));
     return backups(
-        folder, new BackupSchedule(directory, INTERVAL, 7, Optional.empty(), hook, (_, _) -> {}));
+        folder,
+        new BackupSchedule(
+            directory, INTERVAL, 7, Optional.empty(), Optional.empty(), hook, (_, _) -> {}));
   }
 
   @Test

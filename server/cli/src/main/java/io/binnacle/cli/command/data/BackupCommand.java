@@ -6,12 +6,15 @@ import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.BackupOutput;
+import io.binnacle.cluster.backup.RecoveryFileCollector;
+import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.files.FileErrors;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
@@ -19,14 +22,19 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 
 /// Downloads a backup from a server. The backup is verified during the download and, with a key,
-/// encrypted before it is written to disk.
+/// encrypted before it is written to disk. The server never sends its keys: an encrypted backup
+/// gets them from the data directory, so only users who can read them anyway can back them up.
 public final class BackupCommand {
   public static final String FILE = "FILE";
 
   private static final String STANDARD_OUTPUT = "-";
+  private static final String NOT_LOCAL =
+      "cannot include the PKI and settings, because servers never send them; run the command on a"
+          + " server with --data-dir, or set --include-keys=false";
   private static final int BUFFER_BYTES = 64 << 10;
 
   private BackupCommand() {}
@@ -43,13 +51,15 @@ public final class BackupCommand {
     }
     Optional<OutputFile> file =
         name.equals(STANDARD_OUTPUT) ? Optional.empty() : Optional.of(outputFile(arguments));
+    Optional<RecoveryFiles> files =
+        recoveryFiles(configuration, arguments, environment, key.isPresent());
     try (ApiClient client = TargetServer.client(configuration, environment);
         BackupInput input = openBackup(client)) {
       if (file.isEmpty()) {
-        copy(client.server(), input, environment.out(), key);
+        copy(client.server(), input, environment.out(), key, files);
         return environment.out().checkError() ? ExitStatus.FAILURE : ExitStatus.CLEAN;
       }
-      file.get().write(out -> copy(client.server(), input, out, key), environment);
+      file.get().write(out -> copy(client.server(), input, out, key, files), environment);
       file.get()
           .messages(environment)
           .println(
@@ -58,17 +68,63 @@ public final class BackupCommand {
                   + input.revision()
                   + ", store "
                   + input.header().store()
-                  + (key.isPresent() ? ", encrypted" : ""));
+                  + VerifiedBackup.describeContent(key, files));
       return ExitStatus.CLEAN;
     } catch (IOException e) {
       throw BackupException.of(name, e);
     }
   }
 
+  private static Optional<RecoveryFiles> recoveryFiles(
+      Configuration configuration,
+      Arguments arguments,
+      CommandEnvironment environment,
+      boolean isEncrypted)
+      throws SpiException {
+    boolean isRequired = arguments.explicitFlags().contains(IncludeKeysFlag.FLAG);
+    if (!arguments.isTrue(IncludeKeysFlag.FLAG) || (!isEncrypted && !isRequired)) {
+      return Optional.empty();
+    }
+    if (!isEncrypted) {
+      throw SpiException.misconfigured(
+          IncludeKeysFlag.FLAG
+              + ": must be set with --key-file, because unencrypted backups never contain keys");
+    }
+    Optional<RecoveryFileCollector.Result> local = collectLocalFiles(configuration);
+    List<String> problems =
+        local
+            .map(found -> found.skipped().stream().map(file -> "cannot include " + file).toList())
+            .orElse(List.of(NOT_LOCAL));
+    if (isRequired && !problems.isEmpty()) {
+      throw SpiException.misconfigured(IncludeKeysFlag.FLAG + ": " + problems.getFirst());
+    }
+    problems.forEach(environment::warn);
+    return local
+        .map(RecoveryFileCollector.Result::files)
+        .filter(files -> files.files().containsKey(RestoredFiles.CA));
+  }
+
+  /// Returns nothing unless the data directory selects the server: any other may belong to another
+  /// cluster.
+  private static Optional<RecoveryFileCollector.Result> collectLocalFiles(
+      Configuration configuration) throws BackupException {
+    Path own = TargetServer.adminKubeconfig(configuration);
+    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    try {
+      Path used = configuration.path(Setting.KUBECONFIG).orElse(own);
+      return Files.exists(own) && Files.exists(used) && Files.isSameFile(own, used)
+          ? Optional.of(RecoveryFileCollector.collect(data))
+          : Optional.empty();
+    } catch (IOException e) {
+      throw BackupException.of(data.toString(), e);
+    }
+  }
+
   /// Writes an unencrypted backup to a regular file, which appears only when it is complete.
   public static void download(ApiClient client, Path file) throws SpiException {
     try (BackupInput input = openBackup(client)) {
-      BackupFile.write(file, out -> copy(client.server(), input, out, Optional.empty()));
+      BackupFile.write(
+          file, out -> copy(client.server(), input, out, Optional.empty(), Optional.empty()));
     } catch (IOException e) {
       throw BackupException.of(file.toString(), e);
     }
@@ -101,9 +157,13 @@ public final class BackupCommand {
   }
 
   private static void copy(
-      String server, BackupInput input, OutputStream to, Optional<BackupKey> key)
+      String server,
+      BackupInput input,
+      OutputStream to,
+      Optional<BackupKey> key,
+      Optional<RecoveryFiles> files)
       throws IOException {
-    BackupOutput backup = new BackupOutput(to, input.header(), key, new SecureRandom());
+    BackupOutput backup = new BackupOutput(to, input.header(), key, files, new SecureRandom());
     byte[] buffer = new byte[BUFFER_BYTES];
     for (int read = read(server, input, buffer); read >= 0; read = read(server, input, buffer)) {
       backup.write(buffer, 0, read);

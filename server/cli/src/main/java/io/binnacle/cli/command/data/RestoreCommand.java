@@ -10,15 +10,23 @@ import io.binnacle.cli.datadirectory.StagedRestore;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cli.settings.EnabledExtensions;
 import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.cli.settings.SettingsRecorder;
+import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.storage.NewlyEnforcedObjects;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// Restores a backup into an empty data directory.
 public final class RestoreCommand {
@@ -41,10 +49,13 @@ public final class RestoreCommand {
       Configuration configuration, Arguments arguments, CommandEnvironment environment)
       throws SpiException {
     long bump = bump(arguments.get(BUMP));
-    VerifiedBackup backup =
+    boolean includesKeys = arguments.isTrue(IncludeKeysFlag.FLAG);
+    VerifiedBackup whole =
         VerifiedBackup.read(arguments.path(BackupCommand.FILE), BackupKeyFlag.readKey(arguments));
+    VerifiedBackup backup = includesKeys ? whole : whole.withoutRecoveryFiles();
     ExtensionChoice store = store(configuration, backup);
     Path path = Path.of(configuration.text(Setting.DATA_DIR));
+    List<String> warnings = new ArrayList<>();
     try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
       // Checked before anything is written, and again once the directory is locked.
       requireNoStore(configuration, path);
@@ -52,23 +63,75 @@ public final class RestoreCommand {
           DataDirectory.open(path, configuration.sourceOf(Setting.DATA_DIR))) {
         requireNoStore(configuration, path);
         new StagedRestore(directory.path())
-            .run(store.name(), staging -> backup.restore(staging, store, plugins, bump));
+            .run(
+                store.name(),
+                staging -> {
+                  warnings.addAll(stageFiles(backup, staging, configuration, store));
+                  backup.restore(staging, store, plugins, bump);
+                });
       } catch (IOException e) {
         throw new StartException(
             ErrorKind.UNAVAILABLE, path + ": cannot be written: " + FileErrors.reason(e, path), e);
       }
+      environment
+          .out()
+          .println(
+              path
+                  + ": restored revision "
+                  + backup.revision()
+                  + " as "
+                  + (backup.revision() + bump)
+                  + ", store "
+                  + store.name());
+      backup.recoveryFiles().ifPresent(files -> printFiles(files, path, environment));
+      warnings.forEach(environment::warn);
+      RestoreCheck.report(
+          backup,
+          Optional.of(path.resolve(RecoveryFiles.PKI)),
+          configuration,
+          plugins,
+          environment);
     }
-    environment
-        .out()
-        .println(
-            path
-                + ": restored revision "
-                + backup.revision()
-                + " as "
-                + (backup.revision() + bump)
-                + ", store "
-                + store.name());
     return ExitStatus.CLEAN;
+  }
+
+  /// Writes everything but the store, and returns warnings.
+  private static List<String> stageFiles(
+      VerifiedBackup backup, Path staging, Configuration configuration, ExtensionChoice store)
+      throws IOException, SpiException {
+    // Later releases enforced the webhooks and policies that they stored.
+    if (!backup.header().version().startsWith("0.1.")) {
+      NewlyEnforcedObjects.skip(staging);
+    }
+    if (backup.recoveryFiles().isEmpty()) {
+      return List.of();
+    }
+    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    Map<String, String> overrides = new HashMap<>(SettingsRecorder.settings(configuration));
+    overrides.put(Setting.STORE.key(), store.name());
+    overrides.put(Setting.DATA_DIR.key(), data.toAbsolutePath().toString());
+    List<String> kept =
+        new RestoredFiles(backup.recoveryFiles().get(), data).stage(staging, overrides);
+    return kept.isEmpty()
+        ? List.of()
+        : List.of(
+            data + ": kept existing files that differ from the backup: " + String.join(", ", kept));
+  }
+
+  private static void printFiles(RecoveryFiles files, Path data, CommandEnvironment environment) {
+    environment.out().println(data + ": restored the PKI");
+    if (files.settings().isPresent()) {
+      boolean isMember =
+          !files.settings().get().settings().getOrDefault(Setting.NAME.key(), "").isEmpty();
+      environment
+          .out()
+          .println(
+              data
+                  + ": restored the settings; review them, then run: binnacle "
+                  + (isMember ? "server" : "dev")
+                  + " --config "
+                  + data.resolve(RestoredFiles.CONFIGURATION_FILE));
+    }
   }
 
   static long bump(String text) throws StartException {

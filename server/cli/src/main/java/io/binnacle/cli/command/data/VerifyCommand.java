@@ -2,6 +2,7 @@ package io.binnacle.cli.command.data;
 
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.datadirectory.DataDirectory;
@@ -21,10 +22,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// Verifies a backup, or the store of a data directory that no server uses.
 public final class VerifyCommand {
   public static final String SUBJECT = "FILE|DIR";
+
+  public static final Parameter PKI =
+      Parameter.flag(
+          "--pki", "DIR", "Saved pki directory to check against the backup.", Parameter.NO_DEFAULT);
 
   private VerifyCommand() {}
 
@@ -32,17 +38,33 @@ public final class VerifyCommand {
       Configuration configuration, Arguments arguments, CommandEnvironment environment)
       throws SpiException {
     Path subject = arguments.path(SUBJECT);
+    Optional<Path> pki = pki(arguments);
     try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
-      String summary =
-          Files.isDirectory(subject)
-              ? verifyDirectory(subject, configuration, plugins)
-              : verifyBackup(
-                  VerifiedBackup.read(subject, BackupKeyFlag.readKey(arguments)),
-                  configuration,
-                  plugins);
+      if (Files.isDirectory(subject)) {
+        if (pki.isPresent()) {
+          throw SpiException.misconfigured(PKI.name() + ": applies only to a backup file");
+        }
+        String summary = verifyDirectory(subject, configuration, plugins);
+        environment.out().println(subject + ": good: " + summary);
+        return ExitStatus.CLEAN;
+      }
+      VerifiedBackup backup = VerifiedBackup.read(subject, BackupKeyFlag.readKey(arguments));
+      String summary = verifyBackup(backup, configuration, plugins);
       environment.out().println(subject + ": good: " + summary);
+      RestoreCheck.report(backup, pki, configuration, plugins, environment);
       return ExitStatus.CLEAN;
     }
+  }
+
+  private static Optional<Path> pki(Arguments arguments) throws SpiException {
+    if (arguments.get(PKI.name()).isEmpty()) {
+      return Optional.empty();
+    }
+    Path directory = arguments.path(PKI.name());
+    if (!Files.isDirectory(directory)) {
+      throw SpiException.misconfigured(PKI.name() + " " + directory + ": is not a directory");
+    }
+    return Optional.of(directory);
   }
 
   private static String verifyDirectory(
@@ -106,6 +128,6 @@ public final class VerifyCommand {
         + choice.name()
         + ", made "
         + backup.header().created()
-        + (backup.key().isPresent() ? ", encrypted" : "");
+        + VerifiedBackup.describeContent(backup.key(), backup.recoveryFiles());
   }
 }

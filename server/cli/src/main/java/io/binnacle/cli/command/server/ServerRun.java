@@ -16,6 +16,7 @@ import io.binnacle.cli.settings.FreePortCheck;
 import io.binnacle.cli.settings.PluginFolder;
 import io.binnacle.cli.settings.RealNodeSettings;
 import io.binnacle.cli.settings.ServerSettings;
+import io.binnacle.cli.settings.SettingsRecorder;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginProblem;
@@ -128,6 +129,7 @@ final class ServerRun {
               extensions,
               plugins,
               manifests);
+      SettingsRecorder.record(configuration, plugins, directory.path());
       RunningServer server = starter.start(options, plugins);
       shutdown.setStopAction(server::stop);
       if (!server.awaitReady()) {

@@ -111,6 +111,9 @@ class InterruptedCommandsTest {
     DurableDirectory.make(folder.resolve("empty"), ReadAccess.OWNER);
     try (ServerHere _ = startServer(folder.resolve("h2"))) {
       ServerHere.run("backup", path("backup"), "--data-dir=" + path("h2"));
+      Files.write(folder.resolve("key"), new byte[32]);
+      ServerHere.run(
+          "backup", path("with-keys"), "--data-dir=" + path("h2"), "--key-file=" + path("key"));
     }
     ServerHere.run("restore", path("backup"), "--store=raft-mapdb", "--data-dir=" + path("raft"));
     DurableDirectory.make(folder.resolve("remains/store"), ReadAccess.OWNER);
@@ -146,6 +149,13 @@ class InterruptedCommandsTest {
                 "restore",
                 path("backup"),
                 "--store=raft-mapdb"),
+            new Scenario(
+                "restore with keys",
+                "empty",
+                store,
+                "restore",
+                path("with-keys"),
+                "--key-file=" + path("key")),
             new Scenario("restore over remains", "remains", store, "restore", path("backup")),
             new Scenario("import", "empty", store, "import", snapshot, keys, encryption),
             new Scenario(

@@ -1,0 +1,104 @@
+package io.binnacle.cluster.backup;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.value.TextLists;
+import io.binnacle.files.DurableFile;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// How a server was started. The server writes this to its data directory, where both scheduled
+/// backups and the `backup` command find it.
+///
+/// @param settings the values that are not defaults, by configuration key; paths are absolute
+/// @param files the absolute paths of the files to back up, by their names in [RecoveryFiles]
+/// @param sections the names of the extensions' sections in the configuration file, such as
+///   `storage.postgres`. Their contents are left out, since they have credentials of other systems
+/// @param plugins the versions of the plugins that are not built in, by name
+public record RecordedSettings(
+    Map<String, String> settings,
+    Map<String, String> files,
+    List<String> sections,
+    Map<String, String> plugins) {
+  static final String FILE = "settings.json";
+
+  public RecordedSettings {
+    settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+    files = Collections.unmodifiableMap(new TreeMap<>(files));
+    sections = List.copyOf(sections);
+    plugins = Collections.unmodifiableMap(new TreeMap<>(plugins));
+  }
+
+  /// Writes the record, unless the data directory has the same one.
+  public void writeTo(Path data) throws IOException {
+    Path file = data.resolve(FILE);
+    byte[] json = JsonWriter.write(toJson());
+    if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), json)) {
+      // If the disk is full, no record is better than an outdated one.
+      Files.deleteIfExists(file);
+      DurableFile.writePrivate(file, out -> out.write(json));
+    }
+  }
+
+  /// Returns the record in a data directory; empty if there is none.
+  static Optional<RecordedSettings> read(Path data) throws IOException {
+    Path file = data.resolve(FILE);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    try {
+      if (JsonReader.read(Files.readAllBytes(file)) instanceof ObjectValue json) {
+        return Optional.of(of(json));
+      }
+      throw new IOException("it is not a JSON object");
+    } catch (MalformedException | IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /// @throws IllegalArgumentException if a value is not a string
+  static RecordedSettings of(ObjectValue json) {
+    return new RecordedSettings(
+        texts(json, "settings"),
+        texts(json, "files"),
+        json.texts("sections"),
+        texts(json, "plugins"));
+  }
+
+  static Map<String, String> texts(ObjectValue json, String field) {
+    ObjectValue object = json.object(field).orElse(ObjectValue.empty());
+    Map<String, String> texts = new TreeMap<>();
+    for (String name : object.names()) {
+      texts.put(
+          name,
+          object
+              .text(name)
+              .orElseThrow(() -> new IllegalArgumentException(field + " must contain strings")));
+    }
+    return texts;
+  }
+
+  ObjectValue toJson() {
+    return ObjectValue.builder()
+        .put("settings", object(settings))
+        .put("files", object(files))
+        .put("sections", TextLists.of(sections))
+        .put("plugins", object(plugins))
+        .build();
+  }
+
+  private static ObjectValue object(Map<String, String> texts) {
+    ObjectValue.Builder object = ObjectValue.builder();
+    texts.forEach(object::put);
+    return object.build();
+  }
+}

@@ -1,0 +1,78 @@
+package io.binnacle.cluster.backup;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// What a restore needs besides the store: the PKI, the server's settings and the files that they
+/// refer to. These contain private keys, so only an encrypted backup can have them.
+///
+/// @param files the contents, by their paths in a restored data directory
+/// @param settings empty if the server did not record them, as release 0.2.0
+public record RecoveryFiles(Map<String, Bytes> files, Optional<RecordedSettings> settings) {
+  public static final String PKI = "pki";
+
+  /// The directory for the files that were outside the data directory.
+  public static final String CONFIGURATION = "restored-config";
+
+  static final int MAX_ENCODED_BYTES = 32 << 20;
+
+  /// No segment begins with a dot or has a separator of any system, so no name leaves its folder.
+  private static final Pattern NAME =
+      Pattern.compile("(" + PKI + "|" + CONFIGURATION + ")(/\\w[\\w.@+=-]{0,199}){1,4}");
+
+  /// @throws IllegalArgumentException if a name is not allowed
+  public RecoveryFiles {
+    files = Collections.unmodifiableMap(new TreeMap<>(files));
+    for (String name : files.keySet()) {
+      if (!isAllowedName(name)) {
+        throw new IllegalArgumentException(
+            "the file name " + FieldError.quote(name) + " is not allowed");
+      }
+    }
+  }
+
+  static boolean isAllowedName(String name) {
+    return NAME.matcher(name).matches();
+  }
+
+  byte[] encode() {
+    ObjectValue.Builder contents = ObjectValue.builder();
+    files.forEach(
+        (name, content) ->
+            contents.put(name, Base64.getEncoder().encodeToString(content.unsafeArray())));
+    ObjectValue.Builder all = ObjectValue.builder().put("files", contents.build());
+    settings.ifPresent(recorded -> all.put("server", recorded.toJson()));
+    return JsonWriter.write(all.build());
+  }
+
+  static RecoveryFiles decode(byte[] encoded) throws IOException {
+    try {
+      if (!(JsonReader.read(encoded) instanceof ObjectValue all)) {
+        throw BackupException.damaged("its keys and settings are not a JSON object");
+      }
+      Map<String, Bytes> files = new TreeMap<>();
+      RecordedSettings.texts(all, "files")
+          .forEach((name, text) -> files.put(name, Bytes.wrap(Base64.getDecoder().decode(text))));
+      return new RecoveryFiles(files, all.object("server").map(RecordedSettings::of));
+    } catch (MalformedException | IllegalArgumentException e) {
+      throw BackupException.damaged("its keys and settings are invalid: " + e.getMessage());
+    }
+  }
+
+  /// Without the contents, which must not be logged.
+  @Override
+  public String toString() {
+    return files.keySet().toString();
+  }
+}
