@@ -13,6 +13,7 @@ import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.storage.NewlyEnforcedObjects;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
@@ -128,6 +129,8 @@ public final class ClusterJoin {
     }
     Entrance.Join entrance = entrance(responseBody, applicant.learner());
     SharedPkiFiles.write(data.resolve("pki"), files);
+    // The cluster already enforces the objects that this node receives.
+    NewlyEnforcedObjects.skip(data);
     saveRecord(
         ObjectValue.builder()
             .put("cluster", entrance.cluster())

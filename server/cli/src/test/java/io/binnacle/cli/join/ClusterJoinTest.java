@@ -124,6 +124,12 @@ class ClusterJoinTest {
     assertThat(directory.resolve("b/pki")).doesNotExist();
   }
 
+  @Test
+  void aJoinedNodeIsNotTakenForAnUpgradedOne() throws Exception {
+    join("b");
+    assertThat(directory.resolve("b/admission-in-force")).hasContent("pod-security");
+  }
+
   /// With `--tls-cert-file` clients get another certificate unless they ask for the cluster's own.
   @Test
   void aServerMayHaveACertificateOfAnotherAuthority() throws Exception {
