@@ -12,6 +12,7 @@ import io.binnacle.cli.settings.EnabledExtensions;
 import io.binnacle.cli.settings.PluginFolder;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
@@ -31,6 +32,8 @@ public final class VerifyCommand {
   public static final Parameter PKI =
       Parameter.flag(
           "--pki", "DIR", "Saved pki directory to check against the backup.", Parameter.NO_DEFAULT);
+
+  private static final String STAND_IN = "h2";
 
   private VerifyCommand() {}
 
@@ -107,10 +110,9 @@ public final class VerifyCommand {
     try {
       Path temporary = Files.createTempDirectory("binnacle-verify-");
       boolean ephemeral = true;
-      long revisionBump = 0;
       try (DataDirectory directory = DataDirectory.open(temporary, ephemeral, "verify")) {
-        backup.restore(directory.path(), choice, plugins, revisionBump);
-        try (OfflineStore store = OfflineStore.of(directory.path(), choice, plugins)) {
+        ExtensionChoice local = restoreLocally(backup, directory.path(), choice, plugins);
+        try (OfflineStore store = OfflineStore.of(directory.path(), local, plugins)) {
           status = store.loadStatus();
         }
       }
@@ -129,5 +131,44 @@ public final class VerifyCommand {
         + ", made "
         + backup.header().created()
         + VerifiedBackup.describeContent(backup.key(), backup.recoveryFiles());
+  }
+
+  /// Restores a backup without touching an external database, which is either in use or must stay
+  /// empty for the real restore. A built-in store stands in for it, and for a store that is not set
+  /// up on this machine.
+  ///
+  /// @return the store that has the data
+  private static ExtensionChoice restoreLocally(
+      VerifiedBackup backup, Path directory, ExtensionChoice choice, PluginRegistry plugins)
+      throws SpiException {
+    long revisionBump = 0;
+    Optional<String> obstacle = whyNotLocal(backup, directory, choice, plugins);
+    if (obstacle.isEmpty()) {
+      backup.restore(directory, choice, plugins, revisionBump);
+      return choice;
+    }
+    ExtensionChoice standIn = ExtensionChoice.of(ExtensionPoint.STORAGE, STAND_IN, "verify");
+    try {
+      backup.restore(directory, standIn, plugins, revisionBump);
+      return standIn;
+    } catch (StartException e) {
+      throw new StartException(
+          e.kind(),
+          e.getMessage() + "; verify cannot use the store " + choice.name() + ": " + obstacle.get(),
+          e);
+    }
+  }
+
+  private static Optional<String> whyNotLocal(
+      VerifiedBackup backup, Path directory, ExtensionChoice choice, PluginRegistry plugins)
+      throws SpiException {
+    try (OfflineStore store = OfflineStore.of(directory, choice, plugins)) {
+      return store.isShared() ? Optional.of("it is external") : Optional.empty();
+    } catch (SpiException e) {
+      if (!choice.name().equals(backup.header().store())) {
+        throw e;
+      }
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
   }
 }

@@ -5,13 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cluster.backup.BackupFile;
+import io.binnacle.cluster.backup.BackupHeader;
+import io.binnacle.cluster.backup.BackupInput;
+import io.binnacle.cluster.backup.BackupOutput;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -140,6 +148,21 @@ class BackupWithKeysTest {
     Files.writeString(folder.resolve("wrong.yaml"), ENCRYPTION.formatted("B".repeat(32)));
     assertThat(withKey("verify", path("bare"), pki, flag + path("wrong.yaml")).err())
         .contains("missing: the aesgcm key \"first\"");
+  }
+
+  @Test
+  void verifyNeedsNeitherThePluginNorTheDatabaseOfAnExternalStore() throws Exception {
+    try (BackupInput in = BackupFile.open(folder.resolve("plain"), Optional.empty());
+        OutputStream file = Files.newOutputStream(folder.resolve("external"))) {
+      BackupHeader header = new BackupHeader(Instant.EPOCH, 1, "postgres", in.header().version());
+      BackupOutput out = new BackupOutput(file, header, Optional.empty(), new Random(1));
+      in.transferTo(out);
+      out.finish(in.revision());
+    }
+    assertThat(CommandRun.of(folder, "verify", path("external")).out())
+        .contains("good: ", "store postgres");
+    assertThat(CommandRun.of(folder, "verify", path("external"), "--store=typo").status())
+        .isEqualTo(ExitStatus.USAGE);
   }
 
   @Test
