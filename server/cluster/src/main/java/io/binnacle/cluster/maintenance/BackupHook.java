@@ -2,13 +2,13 @@ package io.binnacle.cluster.maintenance;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 
 /// The program that runs after each scheduled backup, for example to copy it to another site. It
 /// gets the backup's absolute path as its only argument, and no shell is involved.
@@ -17,8 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public record BackupHook(Path program, Duration timeout) {
   static final int MAX_OUTPUT_BYTES = 2048;
 
-  /// A background process of the hook can keep the output open for any time.
-  private static final Duration OUTPUT_WAIT = Duration.ofSeconds(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /// Why a run failed.
   ///
@@ -38,29 +37,26 @@ public record BackupHook(Path program, Duration timeout) {
     } catch (IOException e) {
       return Optional.of(new Failure("could not be started: " + e.getMessage(), ""));
     }
-    AtomicReference<byte[]> tail = new AtomicReference<>(new byte[0]);
-    // Reading a pipe would occupy the carrier of a virtual thread.
-    Thread reader =
-        Thread.ofPlatform()
-            .daemon()
-            .name("backup-hook-output")
-            .start(() -> keepTail(process.getInputStream(), tail));
+    long start = System.nanoTime();
+    byte[] tail = new byte[0];
     boolean hasExited;
     try {
-      hasExited = process.waitFor(timeout);
+      do {
+        hasExited = process.waitFor(POLL_INTERVAL);
+        tail = appendAvailable(tail, process.getInputStream());
+      } while (!hasExited && Duration.ofNanos(System.nanoTime() - start).compareTo(timeout) < 0);
     } finally {
       kill(process.toHandle());
     }
     if (hasExited && process.exitValue() == 0) {
       return Optional.empty();
     }
-    var _ = reader.join(OUTPUT_WAIT);
     return Optional.of(
         new Failure(
             hasExited
                 ? "exited with status " + process.exitValue()
                 : "was killed after --backup-hook-timeout",
-            new String(tail.get(), StandardCharsets.UTF_8).strip()));
+            new String(tail, StandardCharsets.UTF_8).strip()));
   }
 
   private static void kill(ProcessHandle process) {
@@ -72,18 +68,15 @@ public record BackupHook(Path program, Duration timeout) {
     }
   }
 
-  private static void keepTail(InputStream output, AtomicReference<byte[]> tail) {
-    byte[] buffer = new byte[4 * MAX_OUTPUT_BYTES];
-    int kept = 0;
-    try (output) {
-      for (int read; (read = output.read(buffer, kept, buffer.length - kept)) >= 0; ) {
-        int end = kept + read;
-        kept = Math.min(end, MAX_OUTPUT_BYTES);
-        System.arraycopy(buffer, end - kept, buffer, 0, kept);
-        tail.set(Arrays.copyOf(buffer, kept));
-      }
+  /// Never waits for output, which a background process of the hook can keep open for any time.
+  private static byte[] appendAvailable(byte[] tail, InputStream output) {
+    try {
+      byte[] more = output.readNBytes(output.available());
+      byte[] all = ByteBuffer.allocate(tail.length + more.length).put(tail).put(more).array();
+      return Arrays.copyOfRange(all, Math.max(0, all.length - MAX_OUTPUT_BYTES), all.length);
     } catch (IOException closed) {
       // The exit status decides; the output only explains it.
+      return tail;
     }
   }
 }
