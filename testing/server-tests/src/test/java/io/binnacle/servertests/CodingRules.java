@@ -133,6 +133,7 @@ final class CodingRules {
                               "io.binnacle.etcd.rpc..",
                               "io.binnacle.etcd.consul..",
                               "io.binnacle.tck..",
+                              "io.binnacle.testing..",
                               "io.binnacle.embedded.process..",
                               "io.binnacle.launcher..",
                               "io.binnacle.cli.command..",
