@@ -165,7 +165,14 @@ public final class OfflineStore implements AutoCloseable {
     if (salvaged.isPresent()) {
       return salvaged.get();
     }
-    storage.start();
+    try {
+      storage.start();
+    } catch (StorageException e) {
+      // Without a server, the store has the name of this machine, which is also a server's default.
+      throw isShared() && e.reason() == StorageException.Code.MEMBER
+          ? usedByOthers("one with the name of this machine")
+          : e;
+    }
     try {
       requireNoOtherServers();
       // All at one revision, since a lease may expire meanwhile.
@@ -188,12 +195,16 @@ public final class OfflineStore implements AutoCloseable {
             .flatMap(view -> view.servers().stream().filter(name -> !name.equals(view.self())))
             .toList();
     if (!others.isEmpty()) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
-          "other servers use it ("
-              + String.join(", ", others)
-              + "); stop them first. A server that was killed is listed for a few more seconds");
+      throw usedByOthers(String.join(", ", others));
     }
+  }
+
+  private static StartException usedByOthers(String servers) {
+    return new StartException(
+        ErrorKind.UNAVAILABLE,
+        "other servers use it ("
+            + servers
+            + "); stop them first. A server that was killed is listed for a few more seconds");
   }
 
   /// Whether the data is in a database that several servers can use, not in the data directory.

@@ -14,6 +14,7 @@ import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Salvage;
+import io.binnacle.spi.storage.StorageException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -195,10 +196,18 @@ public final class StoppedStore implements AutoCloseable {
   private void fill(
       Path staging, ExtensionChoice target, Path snapshot, Salvage state, long revisionBump)
       throws IOException, SpiException {
+    long revision = state.revision() + revisionBump;
     Salvage result;
     try (OfflineStore files = OfflineStore.of(staging, target, plugins)) {
       try (InputStream in = new BufferedInputStream(Files.newInputStream(snapshot))) {
         files.restore(in, revisionBump);
+      } catch (StorageException e) {
+        // A database keeps its data when a command is interrupted before the swap.
+        boolean isOccupied = files.isShared() && e.reason() == StorageException.Code.UNSUPPORTED;
+        if (isOccupied && containsCopy(files, state, revision, e)) {
+          return;
+        }
+        throw e;
       }
       Files.delete(snapshot);
       if (state.replica().isPresent()) {
@@ -208,17 +217,33 @@ public final class StoppedStore implements AutoCloseable {
     } catch (SpiException e) {
       throw notReplaced("the new store " + target.name() + " failed: " + e.getMessage(), e);
     }
-    Salvage expected =
-        new Salvage(
-            state.revision() + revisionBump, state.keys(), state.digest(), Optional.empty());
-    if (!result.equals(expected)) {
+    if (!isCopy(result, state, revision)) {
       throw new StartException(
           ErrorKind.CORRUPT,
           data
               + ": the store was not replaced: the new one differs in its revision or its hash; it"
               + " has revision %d and %d keys, and should have revision %d and %d keys"
-                  .formatted(result.revision(), result.keys(), expected.revision(), state.keys()));
+                  .formatted(result.revision(), result.keys(), revision, state.keys()));
     }
+  }
+
+  /// @param rejection why the store was not filled, which also gets a failure to read it
+  private static boolean containsCopy(
+      OfflineStore target, Salvage original, long revision, StorageException rejection) {
+    try {
+      return isCopy(target.read(OutputStream.nullOutputStream()), original, revision);
+    } catch (SpiException e) {
+      rejection.addSuppressed(e);
+      return false;
+    }
+  }
+
+  /// The revision may be higher: in etcd, it also advances with writes to other keys.
+  private static boolean isCopy(Salvage copy, Salvage original, long revision) {
+    return copy.revision() >= revision
+        && copy.keys() == original.keys()
+        && copy.digest().equals(original.digest())
+        && copy.replica().isEmpty();
   }
 
   private StartException notReplaced(String reason, Throwable cause) {
