@@ -58,6 +58,13 @@ final class ConnectionSource extends PGSimpleDataSource {
   @Override
   public void setLoginTimeout(int seconds) {}
 
+  /// Only the pool reads this, as its wait for a login in progress when it closes. With the
+  /// driver's default of 0, it logs a warning instead of waiting.
+  @Override
+  public int getLoginTimeout() {
+    return 1;
+  }
+
   /// Checks the configuration without connecting.
   ///
   /// @throws SpiException when the password cannot be read
