@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,7 +117,7 @@ class BetweenStoresIT {
   @Test
   void backupsAreRestoredIntoAllStores() throws Exception {
     String data = "data";
-    for (String store : Stream.concat(Stream.of("memory"), ROUTE.stream().skip(1)).toList()) {
+    for (String store : ROUTE) {
       useEmpty(store);
       if (!created.isEmpty()) {
         data = "data-" + created.size();
@@ -127,9 +126,9 @@ class BetweenStoresIT {
       try (JarProcess server = start(data, store)) {
         checkAndWrite(server);
         run(data, "backup", "backup");
-        // Neither needs nor touches the database that is in use.
-        ProcessResult verified = JarProcess.run(folder, "verify", "backup", config());
-        assertThat(verified.out()).as(verified.err()).contains("good");
+        // Without the configuration file, so it can neither need nor touch a database.
+        ProcessResult verified = JarProcess.run(folder, "verify", "backup");
+        assertThat(verified.out()).as(verified.err()).contains("good", "store " + store);
       }
     }
   }
