@@ -16,6 +16,7 @@ quietly binnacle server --name a --init --data-dir DATA --service-account-issuer
   --encryption-provider-config etc/binnacle/encryption.yaml --backup-dir backups --backup-interval 2s \
   --backup-key-file etc/binnacle/backup.key --backup-hook etc/binnacle/hook
 eventually prints 'binnacle_backup_hook_failed 1' kubectl get --raw /metrics
+eventually prints 'the backup hook failed' binnacle status --data-dir DATA
 mkdir -p var/offsite
 eventually prints 'binnacle_backup_hook_failed 0' kubectl get --raw /metrics
 
