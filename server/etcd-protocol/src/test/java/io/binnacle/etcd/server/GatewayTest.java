@@ -6,9 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.etcd.json.GatewaySchema;
 import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.BufferedReader;
@@ -18,6 +20,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
@@ -29,7 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The JSON gateway and the insecure port alongside Kubernetes objects. `RecordedGatewayTest`
@@ -146,6 +148,62 @@ class GatewayTest {
   }
 
   @Test
+  void theInsecurePortCannotReachObjectsIndirectly() throws Exception {
+    long lease = cluster.store().leases().grant(Duration.ofHours(1)).id();
+    assertThat(anonymous.post("/v3/lease/revoke", "{\"ID\":" + lease + "}").statusCode())
+        .isEqualTo(404);
+    assertThat(anonymous.post("/v3/lease/leases", "").body()).doesNotContain("leases");
+    String name = "{\"name\":\"" + base64("/registry/secrets") + "\"}";
+    assertThat(anonymous.post("/v3/election/leader", name).statusCode()).isEqualTo(403);
+
+    anonymous.post("/v3/kv/put", KEY_A);
+    String readAll = "{\"success\":[{\"request_range\":" + ALL_KEYS + "}]}";
+    assertThat(anonymous.post("/v3/kv/txn", readAll).body()).contains("\"count\":\"1\"");
+    String watches =
+        """
+        {"create_request":{"key":"%s"}}
+        {"create_request":{"key":"AA==","range_end":"AA==","start_revision":1}}
+        """
+            .formatted(base64(SECRET));
+    var watch = anonymous.request("POST", "/v3/watch", watches);
+    try (Stream<String> lines = anonymous.send(watch, HttpResponse.BodyHandlers.ofLines()).body()) {
+      assertThat(lines.limit(3).toList())
+          .satisfiesExactly(
+              line -> assertThat(line).contains("permission denied"),
+              line -> assertThat(line).contains("\"created\":true"),
+              line -> assertThat(line).containsOnlyOnce("\"key\"").contains("\"key\":\"YQ==\""));
+    }
+
+    String newest = "{\"revision\":" + cluster.store().revision(Consistency.LOCAL) + "}";
+    assertThat(anonymous.post("/v3/kv/compaction", newest).statusCode()).isEqualTo(200);
+    assertThat(cluster.store().maintenance().compactedRevision()).isZero();
+  }
+
+  /// Anyone on the insecure port can become etcd's root user while authentication is disabled.
+  @Test
+  void aRootTokenGivesNoAccessToObjects() throws Exception {
+    String root = "{\"name\":\"root\",\"password\":\"secret\"}";
+    anonymous.post("/v3/auth/user/add", root);
+    anonymous.post("/v3/auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
+    anonymous.post("/v3/auth/enable", "");
+    String token =
+        parse(anonymous.post("/v3/auth/authenticate", root).body()).text("token").orElseThrow();
+    String headers = "Authorization: " + token + "\r\nConnection: close\r\n";
+
+    assertThat(exchange(post("/v3/kv/range", headers, ALL_KEYS)))
+        .startsWith("HTTP/1.1 200")
+        .doesNotContain("kvs");
+    assertThat(exchange(post("/v3/maintenance/snapshot", headers, ""))).startsWith("HTTP/1.1 403");
+  }
+
+  @Test
+  void everyPathOfTheSchemaHasAMethod() throws Exception {
+    for (GatewaySchema.Route route : GatewaySchema.routes()) {
+      assertThat(anonymous.post(route.path(), "[]").statusCode()).as(route.path()).isEqualTo(400);
+    }
+  }
+
+  @Test
   void theMemberListHasTheUrlOfThePortThatWasUsed() throws Exception {
     try (JsonClient root = JsonClient.of(server, TestCluster.ROOT, HttpClient.Version.HTTP_1_1)) {
       for (JsonClient client : List.of(root, anonymous)) {
@@ -156,26 +214,29 @@ class GatewayTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "Host: localhost:2379, 200",
-    "Host: 127.0.0.1, 200",
-    "Host: [::1]:2379, 200",
-    "Sec-Fetch-Mode: cors, 200",
-    "Host: rebound.example:2379, 421",
-    "Host: 127.0.0.1.example, 421",
-    "Host: localhost.example, 421",
-    "Host: 0.0.0.0:2379, 421",
-    "Origin: https://page.example, 403",
-    "Origin: http://localhost:2379, 403",
-    "Origin: null, 403",
-    "Sec-Fetch-Site: cross-site, 403"
-  })
-  void webPagesCannotUseTheInsecurePort(String header, int status) throws Exception {
+  @Test
+  void webPagesCannotUseTheInsecurePort() throws Exception {
+    for (String host : List.of("rebound.example", "127.0.0.1.example", "localhost.a", "0.0.0.0")) {
+      assertPutReturns(421, "Host: " + host + ":2379");
+    }
+    for (String origin : List.of("https://page.example", "http://localhost:2379", "null")) {
+      assertPutReturns(403, "Origin: " + origin);
+    }
+    assertPutReturns(403, "Sec-Fetch-Site: cross-site");
+    assertThat(keys(anonymous)).isEmpty();
+
+    for (String host : List.of("localhost:2379", "LocalHost", "127.0.0.1", "[::1]:2379")) {
+      assertPutReturns(200, "Host: " + host);
+    }
+    // Node.js sends this header too.
+    assertPutReturns(200, "Sec-Fetch-Mode: cors");
+  }
+
+  private void assertPutReturns(int status, String header) throws IOException {
     assertThat(exchange(post("/v3/kv/put", header + "\r\nConnection: close\r\n", KEY_A)))
+        .as(header)
         .startsWith("HTTP/1.1 " + status)
         .doesNotContainIgnoringCase("access-control");
-    assertThat(keys(anonymous)).hasSize(status == 200 ? 1 : 0);
   }
 
   @Test

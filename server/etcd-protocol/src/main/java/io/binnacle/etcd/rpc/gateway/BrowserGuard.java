@@ -31,7 +31,7 @@ final class BrowserGuard {
 
   private static boolean isLoopback(String header) {
     String host = HostAndPort.parse(header, ANY_PORT).map(HostAndPort::host).orElse("");
-    return host.equals("localhost")
+    return host.equalsIgnoreCase("localhost")
         || IpAddress.parse(host).filter(IpAddress::isLoopback).isPresent();
   }
 }
