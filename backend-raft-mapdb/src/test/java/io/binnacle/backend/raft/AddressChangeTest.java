@@ -12,6 +12,7 @@ import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -164,8 +165,13 @@ class AddressChangeTest {
 
     ALL.forEach(cluster::stop);
     ALL.forEach(name -> cluster.move(name, cluster.port(name), cluster.port(name)));
+    Path peers = cluster.path("a").resolve("peers");
+    FileTime written = Files.getLastModifiedTime(peers);
     start(ALL);
     assertServing(ALL);
+    assertThat(Files.getLastModifiedTime(peers))
+        .as("replaying the log must not bring back the old addresses")
+        .isEqualTo(written);
   }
 
   @Test

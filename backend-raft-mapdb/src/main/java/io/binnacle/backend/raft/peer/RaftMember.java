@@ -225,6 +225,7 @@ public final class RaftMember {
             leases,
             members,
             applied,
+            status::commitIndex,
             lag,
             leaderCalls,
             network.isPresent(),

@@ -14,6 +14,7 @@ import io.binnacle.spi.storage.StorageException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,16 +22,23 @@ import org.slf4j.LoggerFactory;
 /// thread that applies log entries.
 final class StateMachineListener implements RatisStateMachine.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(StateMachineListener.class);
+  private static final long NEVER = Long.MAX_VALUE;
 
   private final ProposalBatcher batcher;
   private final LeaseManager leases;
   private final MemberLookup members;
   private final AppliedIndex applied;
+  private final LongSupplier commitIndex;
   private final ReplicationLag lag;
   private final LeaderCalls leaderCalls;
   private final boolean hasNetwork;
   private final Consumer<String> whenRemoved;
   private final CountDownLatch leaderReady = new CountDownLatch(1);
+
+  /// The log index at which a change of the members is written to the address file. Writing each
+  /// change at once would bring back earlier addresses while the log is replayed, and after a crash
+  /// at that moment the members would not find each other.
+  private long saveAddressesAt = NEVER;
 
   /// @param hasNetwork whether there may be other members
   /// @param whenRemoved called with the id of a member that was removed from the cluster
@@ -39,6 +47,7 @@ final class StateMachineListener implements RatisStateMachine.Listener {
       LeaseManager leases,
       MemberLookup members,
       AppliedIndex applied,
+      LongSupplier commitIndex,
       ReplicationLag lag,
       LeaderCalls leaderCalls,
       boolean hasNetwork,
@@ -47,6 +56,7 @@ final class StateMachineListener implements RatisStateMachine.Listener {
     this.leases = leases;
     this.members = members;
     this.applied = applied;
+    this.commitIndex = commitIndex;
     this.lag = lag;
     this.leaderCalls = leaderCalls;
     this.hasNetwork = hasNetwork;
@@ -68,7 +78,7 @@ final class StateMachineListener implements RatisStateMachine.Listener {
       whenRemoved.accept(removal.memberId());
     }
     if (operation instanceof Operation.PutMember || operation instanceof Operation.RemoveMember) {
-      members.saveAddresses();
+      saveAddressesAt = commitIndex.getAsLong();
     }
   }
 
@@ -79,6 +89,10 @@ final class StateMachineListener implements RatisStateMachine.Listener {
 
   @Override
   public void onAppliedUpTo(long index) {
+    if (index >= saveAddressesAt) {
+      saveAddressesAt = NEVER;
+      members.saveAddresses();
+    }
     applied.advance(index);
     lag.update();
   }
