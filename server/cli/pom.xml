@@ -76,6 +76,10 @@
     <!-- The built-in plugins, which ServiceLoader finds. -->
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>backend-etcd</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>backend-h2-single</artifactId>
     </dependency>
     <dependency>

@@ -1,10 +1,10 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -97,10 +97,7 @@ public final class HistoryCompaction {
     return newest - compacted > limit + limit / 10 ? newest - limit : 0;
   }
 
-  private boolean isLeaderOrStandalone() throws StorageException {
-    return backend
-        .membership()
-        .map(membership -> membership.leader().equals(Optional.of(membership.self())))
-        .orElse(true);
+  private boolean isLeaderOrStandalone() {
+    return backend.leadership().map(Leadership::isLeader).orElse(true);
   }
 }

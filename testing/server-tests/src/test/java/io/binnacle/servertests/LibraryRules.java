@@ -44,7 +44,8 @@ final class LibraryRules {
   static final ArchRule protobufAndGuavaStayWithTheLibrariesThatBringThem =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.binnacle.cel..", "io.binnacle.etcd..")
+          .resideOutsideOfPackages(
+              "io.binnacle.cel..", "io.binnacle.etcd..", "io.binnacle.backend.etcd..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -53,13 +54,22 @@ final class LibraryRules {
 
   @ArchTest
   static final ArchRule etcdMessagesStayInEtcd =
-      fence("io.binnacle.etcd..", "a server without the endpoint loads none of them", "io.etcd..");
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.binnacle.etcd..", "io.binnacle.backend.etcd..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.etcd..")
+          .because("a server without the etcd endpoint or store loads none of them");
 
   @ArchTest
   static final ArchRule grpcStaysInEtcdAndTheGrpcClient =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.binnacle.etcd..", "io.binnacle.transport.grpc..")
+          .resideOutsideOfPackages(
+              "io.binnacle.etcd..",
+              "io.binnacle.backend.etcd.client..",
+              "io.binnacle.transport.grpc..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.grpc..")
@@ -69,7 +79,10 @@ final class LibraryRules {
   static final ArchRule nettyStaysInTheGrpcTransports =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.binnacle.etcd.rpc..", "io.binnacle.transport.grpc..")
+          .resideOutsideOfPackages(
+              "io.binnacle.etcd.rpc..",
+              "io.binnacle.backend.etcd.client..",
+              "io.binnacle.transport.grpc..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.grpc.netty..")

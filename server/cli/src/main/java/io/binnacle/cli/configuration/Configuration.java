@@ -52,6 +52,10 @@ public final class Configuration {
       }
       values.put(setting, SettingValidator.validate(setting, value));
     }
+    Configuration configuration = new Configuration(values, file);
+    if (configuration.isSet(Setting.ETCD_SERVERS) && !configuration.isSet(Setting.STORE)) {
+      values.put(Setting.STORE, new SettingValue("etcd", SettingValue.DEFAULT));
+    }
     return new Configuration(values, file);
   }
 

@@ -48,7 +48,7 @@ public enum Setting {
       Kind.TEXT,
       "raft-mapdb",
       "NAME",
-      "Store: raft-mapdb, h2, memory or a plugin's. If unset, a data directory keeps its existing"
+      "Store: raft-mapdb, h2, etcd, memory or a plugin's. If unset, a data directory keeps its existing"
           + " store, and --ephemeral uses memory."),
   ADVERTISE_ADDRESS(
       Topic.NETWORKING,
@@ -663,13 +663,30 @@ public enum Setting {
       "BYTES",
       "Size at which the store stops accepting new data, such as 8Gi. 0 means no limit. The default"
           + " depends on the heap size."),
+  ETCD_SERVERS(
+      Topic.ETCD_STORE,
+      Kind.LIST,
+      "",
+      "URLS",
+      "Keep the data in this etcd cluster, such as https://10.0.0.1:2379,https://10.0.0.2:2379."
+          + " Selects the store etcd."),
+  ETCD_CAFILE(
+      Topic.ETCD_STORE, Kind.PATH, "", "FILE", "CA certificates that verify the etcd members."),
+  ETCD_CERTFILE(Topic.ETCD_STORE, Kind.PATH, "", "FILE", "Client certificate for --etcd-servers."),
+  ETCD_KEYFILE(Topic.ETCD_STORE, Kind.PATH, "", "FILE", "Private key of --etcd-certfile."),
+  ETCD_PREFIX(
+      Topic.ETCD_STORE,
+      Kind.TEXT,
+      "/registry",
+      "PREFIX",
+      "Prefix of all keys in etcd. It must not contain the data of kube-apiserver."),
   ETCD_PORT(
       Topic.ETCD,
       Kind.PORT,
       "",
       "PORT",
       "Enable the etcd API on this port; 0 picks a free port. Disabled by default, or 2379 with"
-          + " --store-only. The other etcd and Consul flags require the etcd API."),
+          + " --store-only. The other flags of this group require the etcd API."),
   ETCD_BIND_ADDRESS(
       Topic.ETCD,
       Kind.HOST,

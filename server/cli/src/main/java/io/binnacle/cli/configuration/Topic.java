@@ -18,6 +18,7 @@ public enum Topic {
   BACKUPS("Scheduled backups"),
   FLOW_CONTROL("Flow control"),
   KUBELETS("Kubelet connections"),
+  ETCD_STORE("etcd store"),
   ETCD("etcd API"),
   LOGGING("Logging and tracing");
 

@@ -19,6 +19,11 @@ public final class CreateSettings {
       EnumSet.of(
           Setting.EPHEMERAL,
           Setting.STORE_ONLY,
+          Setting.ETCD_SERVERS,
+          Setting.ETCD_CAFILE,
+          Setting.ETCD_CERTFILE,
+          Setting.ETCD_KEYFILE,
+          Setting.ETCD_PREFIX,
           Setting.PEER_PORT,
           Setting.INIT,
           Setting.JOIN,

@@ -76,8 +76,10 @@ public record EnabledExtensions(
       unused.add(
           choice(configuration, ExtensionPoint.ADMISSION, name, Setting.DISABLE_ADMISSION_PLUGINS));
     }
+    ExtensionChoice storage = storage(configuration, defaultStore);
+    EtcdStoreSettings.check(configuration, storage);
     return new EnabledExtensions(
-        storage(configuration, defaultStore),
+        storage,
         AuthenticatorSettings.of(configuration),
         AuthorizerSettings.choices(configuration),
         admission(configuration, admission, file),
@@ -123,7 +125,9 @@ public record EnabledExtensions(
 
   /// The store that the configuration names, or the default one.
   public static ExtensionChoice storage(Configuration configuration, String defaultStore) {
-    String storeIfUnset = configuration.isTrue(Setting.EPHEMERAL) ? MEMORY : defaultStore;
+    String durable =
+        configuration.isSet(Setting.ETCD_SERVERS) ? EtcdStoreSettings.STORE : defaultStore;
+    String storeIfUnset = configuration.isTrue(Setting.EPHEMERAL) ? MEMORY : durable;
     String name =
         configuration.isSet(Setting.STORE) ? configuration.text(Setting.STORE) : storeIfUnset;
     return choice(configuration, ExtensionPoint.STORAGE, name, Setting.STORE);
@@ -193,11 +197,15 @@ public record EnabledExtensions(
         configuration.section(point, name).isPresent()
             ? configuration.fileName() + ": " + section
             : section;
-    return new ExtensionChoice(
-        name,
-        configuration.section(point, name).orElse(ObjectValue.empty()),
-        path,
-        configuration.sourceOf(setting));
+    ExtensionChoice choice =
+        new ExtensionChoice(
+            name,
+            configuration.section(point, name).orElse(ObjectValue.empty()),
+            path,
+            configuration.sourceOf(setting));
+    return point.equals(ExtensionPoint.STORAGE) && name.equals(EtcdStoreSettings.STORE)
+        ? EtcdStoreSettings.configure(configuration, choice)
+        : choice;
   }
 
   /// Checks the sections of extensions that are not enabled, so that a misspelled name is noticed.

@@ -56,7 +56,9 @@ class CommandLineInterfaceTest {
         mistake("unknown flag --secure_port; did you mean \"--secure-port\"?", "--secure_port=1"),
         mistake("unknown flag --keyfile; did you mean \"--key-file\"?", "verify", "--keyfile", "k"),
         mistake("unknown flag -p; \"binnacle dev --help-all\" lists the flags", "-p", "7000"),
-        mistake("unknown flag --etcd-servers; \"binnacle dev --help-all\"", "--etcd-servers=a"));
+        mistake(
+            "unknown flag --watch-cache-sizes; \"binnacle dev --help-all\"",
+            "--watch-cache-sizes=a"));
   }
 
   @ParameterizedTest

@@ -171,11 +171,23 @@ class ApiServerFlagsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Setting.class)
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"ETCD_CAFILE", "ETCD_CERTFILE", "ETCD_KEYFILE", "ETCD_PREFIX"})
   void aFlagThatIsASettingHasItsEffect(Setting setting) {
     KnownFlags.ofApiServer()
         .find(setting.flag().substring(2))
         .ifPresent(flag -> assertThat(flag.effect()).isIn("setting", "read"));
+  }
+
+  /// They describe envtest's stand-in for etcd.
+  @Test
+  void etcdFlagsDoNotSelectTheEtcdStore() throws SpiException {
+    assertThat(
+            translate(
+                    "--etcd-cafile=a", "--etcd-certfile=b", "--etcd-keyfile=c", "--etcd-prefix=/d")
+                .arguments())
+        .noneMatch(argument -> argument.startsWith("--etcd-"));
   }
 
   @Test

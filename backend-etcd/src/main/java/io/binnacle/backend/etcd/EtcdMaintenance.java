@@ -1,0 +1,165 @@
+package io.binnacle.backend.etcd;
+
+import io.binnacle.backend.etcd.client.EtcdClient;
+import io.binnacle.backend.etcd.client.Rpc;
+import io.binnacle.mvcc.Backup;
+import io.binnacle.mvcc.EntryTree;
+import io.binnacle.mvcc.StoreRevision;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageException.Code;
+import io.binnacle.spi.storage.StorageStatus;
+import io.binnacle.spi.storage.StoreHash;
+import io.binnacle.spi.value.Bytes;
+import io.etcd.jetcd.api.CompactionRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Compaction, snapshots and status. Thread-safe.
+final class EtcdMaintenance implements Maintenance {
+  /// How long the status waits for the [StoreUsage] to include the newest revision.
+  private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final Duration DEFRAGMENT_TIMEOUT = Duration.ofHours(1);
+
+  /// The TTL in a snapshot of a lease that has ended since the snapshot's revision.
+  private static final long ENDED_LEASE_MILLIS = 1000;
+
+  private final EtcdBackend backend;
+  private final ServerDirectory directory;
+
+  EtcdMaintenance(EtcdBackend backend, ServerDirectory directory) {
+    this.backend = backend;
+    this.directory = directory;
+  }
+
+  /// Compacts the history of all prefixes: etcd cannot compact one alone.
+  @Override
+  public void compact(long revision) throws StorageException {
+    Session session = backend.session();
+    session.client().requireOpen();
+    if (revision < session.keyspace().store().firstRevision()) {
+      return;
+    }
+    CompactionRequest request =
+        CompactionRequest.newBuilder().setRevision(session.keyspace().toEtcd(revision)).build();
+    try {
+      // Repeating a compaction is safe.
+      var _ = session.client().read(Rpc.COMPACT, request, Deadline.usual());
+    } catch (StorageException e) {
+      if (e.reason() == Code.FUTURE_REVISION) {
+        throw EtcdStore.futureRevision(
+            revision, session.store().revision(Consistency.LINEARIZABLE));
+      }
+      if (e.reason() != Code.COMPACTED) {
+        throw e;
+      }
+    }
+    session.compacted().advanceTo(revision);
+  }
+
+  @Override
+  public long compactedRevision() throws StorageException {
+    return backend.session().compacted().get();
+  }
+
+  @Override
+  public long snapshot(OutputStream out) throws StorageException {
+    Session session = backend.session();
+    StoreRevision state = stateAt(session.store().revision(Consistency.LINEARIZABLE));
+    SortedMap<Long, Long> leases = new TreeMap<>();
+    session.leases().list().forEach(lease -> leases.put(lease.id(), lease.ttl().toMillis()));
+    state
+        .state()
+        .visit(
+            KeyRange.all(),
+            entry -> {
+              if (entry.leaseId() != 0) {
+                leases.putIfAbsent(entry.leaseId(), ENDED_LEASE_MILLIS);
+              }
+              return true;
+            });
+    try {
+      Backup.write(state, leases, out);
+    } catch (IOException e) {
+      throw new StorageException(Code.CLOSED, "cannot write the snapshot: " + e.getMessage(), e);
+    }
+    return state.number();
+  }
+
+  /// Reads all entries into memory, so that a slow output cannot run into a compaction.
+  private StoreRevision stateAt(long revision) throws StorageException {
+    List<Entry> entries = new ArrayList<>();
+    backend.session().store().scan(revision, entries::add);
+    return new StoreRevision(revision, EntryTree.of(entries), List.of());
+  }
+
+  @Override
+  public void restore(InputStream in, long revisionBump) throws StorageException {
+    // A damaged backup fails here, before anything is written.
+    Backup backup = Backup.read(in);
+    try (EtcdClient client = backend.connect()) {
+      ServerIdentity self = backend.identity();
+      directory.save(self, new Restore(client, backend.layout(), backup, revisionBump).run(self));
+    } catch (StorageException e) {
+      throw e;
+    } catch (SpiException e) {
+      throw new StorageException(Code.UNSUPPORTED, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /// The files and their fsyncs are etcd's, whose metrics report them.
+  @Override
+  public StorageStatus status() throws StorageException {
+    Session session = backend.session();
+    long compacted = session.compacted().get();
+    long revision = session.store().revision(Consistency.LOCAL);
+    StoreUsage.Totals totals = usageAt(session, revision);
+    return new StorageStatus(
+        revision,
+        compacted,
+        totals.keys(),
+        /* bytesOnDisk= */ 0,
+        totals.bytes(),
+        session.usage().quota(),
+        /* fsync= */ Duration.ZERO,
+        session.store().commitLatency());
+  }
+
+  private static StoreUsage.Totals usageAt(Session session, long revision) {
+    Duration timeout = session.client().isServing() ? USAGE_TIMEOUT : Duration.ZERO;
+    return session.usage().await(revision, Deadline.after(timeout));
+  }
+
+  @Override
+  public void defragment() throws StorageException {
+    backend.session().client().defragment(Deadline.after(DEFRAGMENT_TIMEOUT));
+  }
+
+  @Override
+  public StoreHash hash(long revision) throws StorageException {
+    Bytes digest = stateAt(revision).hash();
+    return new StoreHash(revision, compactedRevision(), digest);
+  }
+
+  /// Each server enforces its own quota, which it sets at startup.
+  @Override
+  public void quota(long bytes) throws StorageException {
+    Session session = backend.session();
+    // The next commit must be checked against the size after the previous one.
+    var _ = usageAt(session, session.store().revision(Consistency.LOCAL));
+    directory.saveQuota(bytes);
+    session.usage().setQuota(bytes);
+  }
+}

@@ -1,0 +1,197 @@
+package io.binnacle.backend.etcd;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.backend.etcd.client.EtcdClient;
+import io.binnacle.backend.etcd.client.Rpc;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Leadership;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageException.Code;
+import io.binnacle.spi.storage.StorageHealth;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Elects the leader: the running server whose key was written first. Thread-safe, but only one
+/// thread at a time may call [#renew].
+///
+/// A server's key names a lease that exists while the server runs. The key is not attached to the
+/// lease, so stopping a server or restarting the only one takes no revision.
+final class LeaderElection {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
+
+  /// How long the others wait for a leader that has failed.
+  private static final Duration TTL = Duration.ofSeconds(5);
+
+  private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(1);
+  private static final int MAX_DELETED_KEYS = 100;
+
+  private final EtcdClient client;
+  private final Keyspace keyspace;
+  private final KeyLayout layout;
+  private final ServerIdentity self;
+  private final long leaseId;
+
+  private volatile Renewal renewal = new Renewal(List.of(), Deadline.after(Duration.ZERO));
+  private volatile String failure = "etcd does not respond";
+
+  /// @param servers the names of the running servers, the leader first
+  /// @param expiry counted from before the request, so that a leader that is cut off or paused
+  ///   steps down before etcd expires its lease
+  private record Renewal(List<String> servers, Deadline expiry) {}
+
+  /// The key of a server.
+  private record Registration(String name, long leaseId, long modRevision, boolean isRunning) {}
+
+  LeaderElection(EtcdClient client, Keyspace keyspace, ServerIdentity self) {
+    this.client = client;
+    this.keyspace = keyspace;
+    this.layout = keyspace.layout();
+    this.self = self;
+    this.leaseId = self.leaseId(keyspace.store());
+  }
+
+  /// Returns the operation that puts a server at the end of the queue.
+  static RequestOp registration(KeyLayout layout, StoreRecord store, ServerIdentity server) {
+    return Requests.put(
+        layout.server(server.name()),
+        ByteString.copyFromUtf8(Long.toHexString(server.leaseId(store))));
+  }
+
+  /// Renews this server's lease and reads the queue. Joins the queue if necessary.
+  ///
+  /// @throws StorageException `MEMBER` if another running server has this name; `CORRUPT` if etcd
+  ///   has lost data of the store
+  void renew() throws StorageException {
+    Optional<String> before = leadership().leader();
+    try {
+      while (!tryRenew()) {
+        LOG.atDebug().log("joined the queue of servers");
+      }
+    } catch (StorageException e) {
+      failure = String.valueOf(e.getMessage());
+      throw e;
+    }
+    failure = "etcd does not respond";
+    Optional<String> leader = leadership().leader();
+    if (leader.isPresent() && !leader.equals(before)) {
+      LOG.atInfo().addKeyValue("leader", leader.get()).log("the store has a leader");
+    }
+  }
+
+  private boolean tryRenew() throws StorageException {
+    Deadline expiry = Deadline.after(TTL);
+    boolean hasLease = LeaseCalls.keepAlive(client, leaseId, expiry).isPresent();
+    List<Registration> queue = readQueue(expiry);
+    if (hasLease && queue.stream().anyMatch(server -> server.leaseId() == leaseId)) {
+      renewal =
+          new Renewal(
+              queue.stream().filter(Registration::isRunning).map(Registration::name).toList(),
+              expiry);
+      return true;
+    }
+    if (register(queue) && !hasLease) {
+      var _ = LeaseCalls.grant(client, leaseId, TTL, Deadline.usual());
+    }
+    return false;
+  }
+
+  /// Puts this server behind those that are running; returns false if another one interfered.
+  private boolean register(List<Registration> queue) throws StorageException {
+    Optional<Registration> existing =
+        queue.stream().filter(server -> server.name().equals(self.name())).findAny();
+    boolean isOwn = existing.filter(server -> server.leaseId() == leaseId).isPresent();
+    if (!isOwn && existing.filter(Registration::isRunning).isPresent()) {
+      throw new StorageException(
+          Code.MEMBER,
+          "another server \"%s\" uses the etcd prefix %s; choose another --name"
+              .formatted(self.name(), layout));
+    }
+    if (isOwn && queue.stream().noneMatch(Registration::isRunning)) {
+      return true;
+    }
+    TxnRequest.Builder txn =
+        TxnRequest.newBuilder()
+            .addCompare(Requests.modRevisionIs(layout.storeRecord(), keyspace.base()))
+            .addCompare(
+                Requests.modRevisionIs(
+                    layout.server(self.name()), existing.map(Registration::modRevision).orElse(0L)))
+            .addSuccess(registration(layout, keyspace.store(), self));
+    // If one of these servers is just starting, it finds its key missing and registers again.
+    queue.stream()
+        .filter(server -> !server.isRunning() && !server.name().equals(self.name()))
+        .limit(MAX_DELETED_KEYS)
+        .forEach(server -> txn.addSuccess(Requests.delete(layout.server(server.name()))));
+    return client.write(Rpc.TXN, txn.build(), Deadline.usual()).getSucceeded();
+  }
+
+  private List<Registration> readQueue(Deadline deadline) throws StorageException {
+    long seen = client.newestRevision();
+    TxnResponse response =
+        client.read(
+            Rpc.TXN,
+            TxnRequest.newBuilder()
+                .addCompare(Requests.modRevisionIs(layout.storeRecord(), keyspace.base()))
+                .addSuccess(Requests.get(Requests.withPrefix(layout.servers())))
+                .build(),
+            deadline);
+    if (!response.getSucceeded()) {
+      throw new StorageException(
+          Code.CORRUPT, "the store in the etcd prefix " + layout + " was deleted or replaced");
+    }
+    if (response.getHeader().getRevision() < seen) {
+      throw new StorageException(
+          Code.CORRUPT,
+          "etcd went back from revision %d to %d, so it has lost acknowledged writes"
+              .formatted(seen, response.getHeader().getRevision()));
+    }
+    List<Registration> queue = new ArrayList<>();
+    for (KeyValue stored : response.getResponses(0).getResponseRange().getKvsList()) {
+      String text = stored.getValue().toStringUtf8();
+      long lease = text.matches("[0-9a-f]{1,16}") ? Long.parseUnsignedLong(text, 16) : 0;
+      queue.add(
+          new Registration(
+              stored.getKey().substring(layout.servers().size()).toStringUtf8(),
+              lease,
+              stored.getModRevision(),
+              LeaseCalls.find(client, lease, deadline).isPresent()));
+    }
+    queue.sort(Comparator.comparingLong(Registration::modRevision));
+    return queue;
+  }
+
+  /// Revokes this server's lease, so that the next server leads at once. Call after the last
+  /// renewal.
+  void leave() {
+    boolean wasRunning = !renewal.expiry().passed();
+    renewal = new Renewal(List.of(), Deadline.after(Duration.ZERO));
+    failure = "the store is closed";
+    try {
+      if (wasRunning) {
+        LeaseCalls.revoke(client, leaseId, Deadline.after(LEAVE_TIMEOUT));
+      }
+    } catch (StorageException e) {
+      LOG.atDebug().setCause(e).log("cannot revoke the lease of this server; it will expire");
+    }
+  }
+
+  Leadership leadership() {
+    Renewal last = renewal;
+    List<String> servers = last.expiry().passed() ? List.of() : last.servers();
+    return new Leadership(
+        keyspace.store().id(), self.name(), servers.stream().findFirst(), servers);
+  }
+
+  /// A renewal needs etcd's leader and a quorum, so it shows whether etcd works.
+  StorageHealth health() {
+    return renewal.expiry().passed() ? StorageHealth.down(failure) : StorageHealth.serving();
+  }
+}

@@ -1,0 +1,87 @@
+package io.binnacle.backend.etcd;
+
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.tck.storage.StorageContract;
+import io.binnacle.tck.storage.StorageFixture;
+import io.binnacle.testing.EtcdCluster;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The storage contract on real etcd. The tests share one member, and each has its own prefix.
+@Tag(Tier.LONG)
+@Tag(Suite.ETCD)
+class EtcdContractTest extends StorageContract {
+  private static final AtomicInteger STORES = new AtomicInteger();
+
+  @TempDir static Path directory;
+  private static EtcdCluster etcd;
+
+  @BeforeAll
+  static void startEtcd() throws Exception {
+    etcd = EtcdCluster.start(directory.resolve("etcd"), 1);
+  }
+
+  @AfterAll
+  static void stopEtcd() {
+    etcd.close();
+  }
+
+  @Override
+  protected StorageFixture fixture() {
+    return new Fixture();
+  }
+
+  private static final class Fixture implements StorageFixture {
+    private final String name = "store-" + STORES.incrementAndGet();
+    private final List<StorageBackend> stores = new ArrayList<>();
+
+    @Override
+    public StorageBackend open() throws SpiException {
+      StorageBackend store = create(name);
+      store.start();
+      return store;
+    }
+
+    /// Kills etcd first, so that the store can write nothing when it closes.
+    @Override
+    public void crash() {
+      etcd.kill(0);
+      close();
+      try {
+        etcd.startStopped();
+      } catch (Exception e) {
+        throw new AssertionError("cannot restart etcd", e);
+      }
+    }
+
+    @Override
+    public StorageBackend reopen() throws SpiException {
+      return open();
+    }
+
+    @Override
+    public StorageBackend blank() {
+      return create(name + "-blank");
+    }
+
+    private StorageBackend create(String storeName) {
+      StorageBackend store = new TestServer(directory.resolve(storeName)).store(etcd, storeName);
+      stores.add(store);
+      return store;
+    }
+
+    @Override
+    public void close() {
+      stores.forEach(StorageBackend::close);
+    }
+  }
+}
