@@ -29,7 +29,18 @@ class BetweenStoresIT {
 
   /// Each external store follows and precedes every other durable store.
   private static final List<String> ROUTE =
-      List.of("h2", "postgres", "raft-mapdb", "postgres", "h2");
+      List.of(
+          "h2",
+          "postgres",
+          "raft-mapdb",
+          "postgres",
+          "etcd",
+          "raft-mapdb",
+          "etcd",
+          "h2",
+          "etcd",
+          "postgres",
+          "h2");
 
   @TempDir private Path folder;
 

@@ -10,9 +10,11 @@ import io.binnacle.testing.Tier;
 import io.binnacle.transport.tls.EtcdPki;
 import io.binnacle.transport.tls.Pki;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +160,25 @@ class EtcdStoreIT {
     assertThat(JarProcess.run(folder, onEtcd(String.join(" ", onH2))).errorLine())
         .contains("--etcd-servers: requires the store etcd");
     assertThat(closeLater(start(onH2).admin()).get(MAPS + "/kept").body()).isEqualTo(original);
+  }
+
+  @Test
+  void restoredSettingsReferToTheNewStore() throws Exception {
+    startEtcd(1);
+    Files.writeString(folder.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
+    JarProcess server = start(onEtcd("dev --data-dir data --secure-port 0 --etcd-prefix /old"));
+    create(closeLater(server.admin()), "kept");
+    output("backup backup --data-dir data --key-file key".split(" "));
+    assertThat(server.stop()).isZero();
+
+    output("restore backup --key-file key --data-dir local --store h2".split(" "));
+    output(onEtcd("restore backup --key-file key --data-dir shared"));
+
+    for (String data : List.of("local", "shared")) {
+      server = start("dev", "--config", data + "/restored-config/binnacle.yaml");
+      assertThat(closeLater(server.admin()).get(MAPS + "/kept").statusCode()).isEqualTo(200);
+      assertThat(server.stop()).isZero();
+    }
   }
 
   @Test

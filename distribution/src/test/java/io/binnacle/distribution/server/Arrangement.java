@@ -37,6 +37,7 @@ public record Arrangement(String store, int nodes, Door door) {
         alone("h2"),
         alone(REPLICATED),
         alone("postgres"),
+        alone("etcd"),
         follower(),
         new Arrangement(REPLICATED, 3, Door.EACH_IN_TURN));
   }
@@ -51,7 +52,7 @@ public record Arrangement(String store, int nodes, Door door) {
         : JarCluster.ready(directory, nodes, door, more);
   }
 
-  /// Whether the store is a drop-in that needs a database.
+  /// Whether the store needs a database outside the server.
   boolean isExternal() {
     return ExternalStores.NAMES.contains(store);
   }

@@ -63,6 +63,26 @@ public final class EtcdCluster implements AutoCloseable {
     }
   }
 
+  /// Returns a cluster of one member, which the first call starts. It is removed when the JVM
+  /// exits.
+  public static EtcdCluster shared() {
+    return Shared.INSTANCE;
+  }
+
+  private static final class Shared {
+    static final EtcdCluster INSTANCE = create();
+
+    private static EtcdCluster create() {
+      try {
+        EtcdCluster cluster = start(Files.createTempDirectory("binnacle-etcd"), 1);
+        Runtime.getRuntime().addShutdownHook(new Thread(cluster::remove));
+        return cluster;
+      } catch (Exception e) {
+        throw new IllegalStateException("cannot start etcd", e);
+      }
+    }
+  }
+
   /// Returns the client URLs of the members.
   public List<String> urls() {
     boolean usesTls = flags.stream().anyMatch(flag -> flag.startsWith("--cert-file="));
@@ -206,6 +226,11 @@ public final class EtcdCluster implements AutoCloseable {
 
   private static String url(int port) {
     return "http://127.0.0.1:" + port;
+  }
+
+  private void remove() {
+    close();
+    FileTree.delete(directory);
   }
 
   /// Kills all members. [#startStopped] starts them again with their data.

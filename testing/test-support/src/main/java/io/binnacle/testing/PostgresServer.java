@@ -125,13 +125,7 @@ public final class PostgresServer {
     if (Files.exists(data.resolve("postmaster.pid"))) {
       crash();
     }
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    FileTree.delete(directory);
   }
 
   private void run(String program, String... arguments) {

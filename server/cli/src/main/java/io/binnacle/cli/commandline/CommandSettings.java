@@ -1,7 +1,9 @@
 package io.binnacle.cli.commandline;
 
 import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.settings.EtcdStoreSettings;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Set;
 
 /// The settings that a command's help lists. Every command accepts all settings, so that the same
@@ -91,6 +93,13 @@ record CommandSettings(Set<Setting> listed) {
 
   CommandSettings {
     listed = Set.copyOf(listed);
+  }
+
+  /// Adds the flags of the store `etcd`, for a command that can fill it.
+  CommandSettings withEtcdStore() {
+    Set<Setting> all = new HashSet<>(listed);
+    all.addAll(EtcdStoreSettings.ALL);
+    return new CommandSettings(all);
   }
 
   boolean lists(Setting setting) {

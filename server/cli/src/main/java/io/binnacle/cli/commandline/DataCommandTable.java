@@ -38,7 +38,7 @@ final class DataCommandTable {
         command(
                 "restore",
                 "Restore a backup into an empty data directory.",
-                CommandSettings.OFFLINE_STORE,
+                CommandSettings.OFFLINE_STORE.withEtcdStore(),
                 RestoreCommand::run,
                 Parameter.positional(BackupCommand.FILE, "Backup file to restore."),
                 RestoreCommand.BUMP_PARAMETER,
@@ -67,7 +67,7 @@ final class DataCommandTable {
         command(
                 "migrate",
                 "Migrate a stopped server's data to another store.",
-                CommandSettings.STOPPED_STORE,
+                CommandSettings.STOPPED_STORE.withEtcdStore(),
                 MigrateCommand::run,
                 MigrateCommand.TO)
             .withExample("Migrate to the replicated store", "binnacle migrate --to raft-mapdb")
@@ -87,7 +87,7 @@ final class DataCommandTable {
                 "import",
                 "Import an etcd snapshot into an empty data directory. With --store-only, all keys"
                     + " are imported unchanged, including those below /registry/.",
-                CommandSettings.IMPORT,
+                CommandSettings.IMPORT.withEtcdStore(),
                 new ImportCommand(Clock.systemUTC(), new SecureRandom()),
                 ImportCommand.PARAMETERS)
             .withExample(

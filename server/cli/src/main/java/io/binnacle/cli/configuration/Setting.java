@@ -48,8 +48,8 @@ public enum Setting {
       Kind.TEXT,
       "raft-mapdb",
       "NAME",
-      "Store: raft-mapdb, h2, etcd, memory or a plugin's. If unset, a data directory keeps its existing"
-          + " store, and --ephemeral uses memory."),
+      "Store, such as raft-mapdb, h2, etcd or memory. If unset, a data directory keeps its"
+          + " existing store, and --ephemeral uses memory."),
   ADVERTISE_ADDRESS(
       Topic.NETWORKING,
       Prominence.COMMON,

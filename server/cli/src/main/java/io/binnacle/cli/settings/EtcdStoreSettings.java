@@ -11,10 +11,10 @@ import java.util.List;
 
 /// Maps kube-apiserver's `--etcd-*` flags to the section of the store `etcd`. [EtcdSettings] has
 /// the flags of the etcd API that Binnacle serves.
-final class EtcdStoreSettings {
+public final class EtcdStoreSettings {
   static final String STORE = "etcd";
 
-  private static final List<Setting> ALL =
+  public static final List<Setting> ALL =
       List.of(
           Setting.ETCD_SERVERS,
           Setting.ETCD_CAFILE,

@@ -57,6 +57,8 @@ public final class SettingsRecorder {
   public static void record(Configuration configuration, PluginRegistry plugins, Path data)
       throws ConfigurationException {
     Map<String, String> settings = settings(configuration);
+    // A restored server uses the store that `restore` has filled, not the original's.
+    EtcdStoreSettings.ALL.forEach(setting -> settings.remove(setting.key()));
     try {
       new RecordedSettings(settings, files(settings), sections(configuration), versions(plugins))
           .writeTo(data);

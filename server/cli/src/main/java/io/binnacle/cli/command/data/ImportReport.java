@@ -3,6 +3,7 @@ package io.binnacle.cli.command.data;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.settings.EtcdStoreSettings;
 import io.binnacle.cluster.migration.ClusterSettings;
 import io.binnacle.cluster.migration.ObjectImport;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
@@ -54,6 +55,9 @@ final class ImportReport {
     out.println("start the server with");
     printFlag(Setting.DATA_DIR, List.of(configuration.text(Setting.DATA_DIR)));
     printFlag(Setting.STORE, List.of(store));
+    EtcdStoreSettings.ALL.stream()
+        .filter(configuration::isSet)
+        .forEach(setting -> printFlag(setting, List.of(configuration.text(setting))));
     if (objects.isEmpty()) {
       out.println("  " + Setting.STORE_ONLY.flag());
       return;
