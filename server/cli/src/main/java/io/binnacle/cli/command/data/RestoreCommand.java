@@ -99,7 +99,8 @@ public final class RestoreCommand {
   private static List<String> stageFiles(
       VerifiedBackup backup, Path staging, Configuration configuration, ExtensionChoice store)
       throws IOException, SpiException {
-    // Later releases enforced the webhooks and policies that they stored.
+    // Later releases enforced the webhooks and policies that they stored. Backups of 0.2.0 can also
+    // have the version 0.1.0-SNAPSHOT, so their objects may be logged once without need.
     if (!backup.header().version().startsWith("0.1.")) {
       NewlyEnforcedObjects.skip(staging);
     }
