@@ -32,6 +32,10 @@ public final class FileWatcher {
   /// @return the source of the newest valid value
   /// @throws SpiException when the value cannot be loaded now
   public <T> Supplier<T> watch(List<Path> files, FileLoader<T> loader) throws SpiException {
+    if (files.isEmpty()) {
+      T value = loader.load();
+      return () -> value;
+    }
     WatchedFiles<T> added = new WatchedFiles<>(files, loader, meters);
     Path name = files.getFirst();
     // Several values may come from one file, which has one gauge.

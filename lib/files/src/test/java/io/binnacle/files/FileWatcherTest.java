@@ -68,6 +68,16 @@ class FileWatcherTest {
   }
 
   @Test
+  void aValueWithoutFilesStaysTheSame() throws SpiException {
+    Supplier<Object> value = watcher.watch(List.of(), Object::new);
+    Object first = value.get();
+
+    checkTwice();
+
+    assertThat(value.get()).isSameAs(first);
+  }
+
+  @Test
   void tellsWhetherTheContentOfFilesIsInForce() throws Exception {
     Path file = Files.writeString(directory.resolve("n"), "1");
     var _ = number(file);
