@@ -5,6 +5,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The result of all checks, with the most urgent findings first.
 ///
@@ -21,6 +22,10 @@ public record Diagnosis(List<String> servers, List<Finding> findings) {
                     .thenComparing(finding -> finding.subject().orElse(""))
                     .thenComparing(finding -> finding.server().orElse("")))
             .toList();
+  }
+
+  public Diagnosis with(List<Finding> more) {
+    return new Diagnosis(servers, Stream.concat(findings.stream(), more.stream()).toList());
   }
 
   /// Returns the findings on which an administrator should act.

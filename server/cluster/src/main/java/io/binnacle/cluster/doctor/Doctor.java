@@ -55,9 +55,7 @@ public final class Doctor {
         findings.add(storeFailure("cannot request new reports from the other servers", e));
       }
     }
-    Diagnosis diagnosis = examine().diagnosis();
-    findings.addAll(diagnosis.findings());
-    return new Diagnosis(diagnosis.servers(), findings);
+    return examine().diagnosis().with(findings);
   }
 
   Examination examine() {

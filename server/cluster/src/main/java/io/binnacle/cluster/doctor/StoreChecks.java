@@ -14,8 +14,9 @@ final class StoreChecks {
       "check that server's disk latency, CPU and network; a new member catches up by itself";
 
   private static final String QUORUM_REMEDY =
-      "start the members that are down, or fix the network between them; use \"binnacle recover\""
-          + " only if a majority is lost permanently";
+      "start the members that are down, or fix the network between them; if they have new addresses,"
+          + " restart with --peer-addresses; use \"binnacle recover\" only if a majority has lost its"
+          + " data";
 
   private StoreChecks() {}
 

@@ -91,7 +91,9 @@ class DoctorIT {
     assertThat(doctor(a, 4)).contains("differ in controllers");
     a.kill();
     a.launch();
-    eventually(WITHIN, () -> run(a, "doctor").out().contains("quorum: there is no leader"));
+    eventually(WITHIN, () -> run(a, "doctor").out().contains("there is no leader with a quorum"));
+    Files.writeString(a.data().resolve("pki/front-proxy-client.crt"), "damaged");
+    assertThat(doctor(a, 4)).contains("front-proxy-client.crt: contains no certificate");
 
     damageLog(b);
     assertThat(doctor(b, 4)).contains("the store is damaged");
@@ -155,6 +157,17 @@ class DoctorIT {
     Files.delete(backups);
     eventually(WITHIN, () -> run(a, "status").out().contains("warning:  backup-hook [a]"));
     assertThat(doctor(a, 3)).contains("the backup hook failed").doesNotContain("backup failed");
+  }
+
+  @Test
+  void theDirectoryOfARemovedMember() throws Exception {
+    Node a = start(node("a", List.of()), "--init");
+    Node b = start(node("b", List.of()), Cluster.joining(a));
+    assertThat(run(a, "member", "remove", "b").status()).isZero();
+    assertThat(b.endsWithin(WITHIN)).isTrue();
+
+    assertThat(doctor(b, 4)).contains("this member was removed from its cluster");
+    assertThat(doctor(a, 0)).contains("checked a: no problems");
   }
 
   private Node node(String name, List<String> prefix) throws IOException {

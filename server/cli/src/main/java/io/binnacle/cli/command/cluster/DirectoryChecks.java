@@ -61,6 +61,7 @@ final class DirectoryChecks {
               "run that command again"));
     } else {
       findings.addAll(ofStore());
+      rejection().ifPresent(findings::add);
     }
     if (!Files.exists(data.resolve("pki/ca.crt"))) {
       findings.add(
@@ -102,6 +103,23 @@ final class DirectoryChecks {
               "the store was not verified: " + e.getMessage(),
               "start the server, and run the command again"));
     }
+  }
+
+  /// The Raft store leaves these files in an intact directory that must not be used again.
+  private Optional<Finding> rejection() {
+    Path store = OfflineStore.directory(data);
+    String remedy = "to use this server, empty the data directory and join again";
+    if (Files.exists(store.resolve("removed"))) {
+      return Optional.of(
+          Check.MEMBER.critical(
+              "this member was removed from its cluster, so it cannot start", remedy));
+    }
+    return Files.exists(store.resolve("duplicate"))
+        ? Optional.of(
+            Check.MEMBER.critical(
+                "the cluster rejected this directory as a copy of a member's, so it cannot start",
+                remedy))
+        : Optional.empty();
   }
 
   private static Finding damage(String what) {

@@ -19,7 +19,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Checks a running cluster or a stopped data directory, and prints what to do.
@@ -54,7 +53,11 @@ public final class DoctorCommand {
         if (!isLocal) {
           throw e;
         }
-        diagnosis = withoutResponse(e, directory);
+        diagnosis = noResponse(e);
+      }
+      if (isLocal && diagnosis.servers().isEmpty()) {
+        // The server has checked nothing. Its files may show why, as with an expired certificate.
+        diagnosis = diagnosis.with(directory.ofFiles());
       }
     }
     if (isJson) {
@@ -82,32 +85,29 @@ public final class DoctorCommand {
       }
       return switch (response.status()) {
         case NOT_FOUND ->
-            new Diagnosis(
-                List.of(),
-                List.of(
-                    Check.UNKNOWN_SERVER.warning(
-                        "the server runs release 0.2.0 or earlier, which has no checks",
-                        "upgrade it, or run the command against an upgraded server")));
+            unchecked(
+                Check.UNKNOWN_SERVER.warning(
+                    "the server runs release 0.2.0 or earlier, which has no checks",
+                    "upgrade it, or run the command against an upgraded server"));
         case UNAVAILABLE ->
-            new Diagnosis(
-                List.of(),
-                List.of(
-                    Check.SERVER.critical(
-                        response.message(),
-                        "wait for it to start; if it waits for a leader, start the other members")));
+            unchecked(
+                Check.SERVER.critical(
+                    response.message(),
+                    "wait for it to start; if it waits for a leader, start the other members"));
         default -> Diagnosis.of(response.object());
       };
     }
   }
 
-  /// The files may show why, as with an expired certificate or a full disk.
-  private static Diagnosis withoutResponse(SpiException failure, DirectoryChecks directory) {
-    List<Finding> findings = new ArrayList<>(directory.ofFiles());
-    findings.add(
+  private static Diagnosis noResponse(SpiException failure) {
+    return unchecked(
         Check.SERVER.critical(
             "a process uses the data directory, but the request to it failed: "
                 + failure.getMessage(),
             "read the server's log; it may still be starting"));
-    return new Diagnosis(List.of(), findings);
+  }
+
+  private static Diagnosis unchecked(Finding reason) {
+    return new Diagnosis(List.of(), List.of(reason));
   }
 }

@@ -1,0 +1,68 @@
+package io.binnacle.cli.command.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.cli.command.CommandRun;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.storage.OfflineStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `doctor` on a data directory that has a store, no CA and no server.
+class DoctorCommandTest {
+  @TempDir private Path folder;
+
+  private Path data() {
+    return folder.resolve("data");
+  }
+
+  private CommandRun doctor(String format) throws Exception {
+    return CommandRun.of(folder, "doctor", "--data-dir=" + data(), "--output=" + format);
+  }
+
+  @BeforeEach
+  void createStore() throws Exception {
+    ExtensionChoice raft = ExtensionChoice.of(ExtensionPoint.STORAGE, "raft-mapdb", "--store");
+    try (PluginRegistry plugins =
+            PluginRegistry.load(DoctorCommandTest.class.getClassLoader(), Optional.empty());
+        DataDirectory directory = DataDirectory.open(data(), false, "--data-dir");
+        OfflineStore store = OfflineStore.of(data(), raft, plugins)) {
+      directory.recordStore("raft-mapdb", "--store");
+      store.loadStatus();
+    }
+  }
+
+  @Test
+  void aMissingCaIsAWarning() throws Exception {
+    CommandRun run = doctor("json");
+    assertThat(run.out())
+        .contains("\"result\": \"warning\"", "\"check\": \"certificate\"", "\"running\": false");
+    assertThat(run.status()).isEqualTo(3);
+  }
+
+  @Test
+  void aRejectedCopyIsCritical() throws Exception {
+    Files.writeString(data().resolve("store/duplicate"), "a copy\n");
+    CommandRun run = doctor("text");
+    assertThat(run.out()).startsWith("CRITICAL  member: the cluster rejected this directory");
+    assertThat(run.status()).isEqualTo(4);
+  }
+
+  @Test
+  void theFilesOfAServerThatDoesNotRespondAreStillChecked() throws Exception {
+    Files.writeString(Files.createDirectories(data().resolve("pki")).resolve("ca.crt"), "damaged");
+    try (var _ = DataDirectory.open(data(), false, "--data-dir")) {
+      CommandRun run = doctor("text");
+      assertThat(run.out())
+          .contains("server: a process uses the data directory", "ca.crt: contains no certificate");
+      assertThat(run.status()).isEqualTo(4);
+    }
+  }
+}
