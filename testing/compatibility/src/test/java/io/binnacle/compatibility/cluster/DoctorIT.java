@@ -91,6 +91,8 @@ class DoctorIT {
     assertThat(doctor(a, 4)).contains("differ in controllers");
     a.kill();
     a.launch();
+    // Until the server has locked its directory, the command would lock it and keep the server out.
+    eventually(WITHIN, () -> a.log().contains("serving stale reads only"));
     eventually(WITHIN, () -> run(a, "doctor").out().contains("there is no leader with a quorum"));
     Files.writeString(a.data().resolve("pki/front-proxy-client.crt"), "damaged");
     assertThat(doctor(a, 4)).contains("front-proxy-client.crt: contains no certificate");
@@ -166,7 +168,7 @@ class DoctorIT {
     assertThat(run(a, "member", "remove", "b").status()).isZero();
     assertThat(b.endsWithin(WITHIN)).isTrue();
 
-    assertThat(doctor(b, 4)).contains("this member was removed from its cluster");
+    assertThat(doctor(b, 4)).contains("was removed from its cluster").doesNotContain("damaged");
     assertThat(doctor(a, 0)).contains("checked a: no problems");
   }
 

@@ -60,8 +60,9 @@ final class DirectoryChecks {
               "a restore or import has not finished, so there is no usable store",
               "run that command again"));
     } else {
-      findings.addAll(ofStore());
-      rejection().ifPresent(findings::add);
+      // Verification would take a removal for damage.
+      Optional<Finding> rejection = rejection();
+      findings.addAll(rejection.isPresent() ? List.of(rejection.get()) : ofStore());
     }
     if (!Files.exists(data.resolve("pki/ca.crt"))) {
       findings.add(
