@@ -1,6 +1,8 @@
 package io.binnacle.kernel.exchange;
 
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FailureSource;
+import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +17,11 @@ public sealed interface Response {
 
   /// Returns the response with further headers.
   Response withHeaders(List<Header> more);
+
+  /// Returns a successful response with a JSON document.
+  static Content json(Value document) {
+    return new Content(200, "application/json", JsonWriter.write(document));
+  }
 
   /// Ends an HTTP/2 connection after the requests that are under way. HTTP/1.1 ignores it, and
   /// clients never see this header.

@@ -3,6 +3,7 @@ package io.binnacle.kernel.read;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.selector.FieldSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.ObjectFilter;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -23,7 +24,11 @@ public final class SelectionPredicate implements ObjectFilter {
   private static final String NAME = "metadata.name";
   private static final String NAMESPACE = "metadata.namespace";
 
+  /// Binnacle's own parameter, which selects the objects whose names contain its value.
+  private static final String NAME_CONTAINS = "binnacleNameContains";
+
   private final LabelSelector labels;
+  private final String namePart;
   private final List<Requirement> requirements;
   private final Strategy strategy;
 
@@ -33,8 +38,9 @@ public final class SelectionPredicate implements ObjectFilter {
   private record Requirement(String field, List<String> path, boolean equal, String value) {}
 
   private SelectionPredicate(
-      LabelSelector labels, List<Requirement> requirements, Strategy strategy) {
+      LabelSelector labels, String namePart, List<Requirement> requirements, Strategy strategy) {
     this.labels = labels;
+    this.namePart = namePart;
     this.requirements = List.copyOf(requirements);
     this.strategy = strategy;
   }
@@ -54,7 +60,8 @@ public final class SelectionPredicate implements ObjectFilter {
     } else if (!name.isEmpty() && !requiresName(requirements, name)) {
       throw ApiErrors.badRequest("fieldSelector metadata.name doesn't match requested name");
     }
-    return new SelectionPredicate(labels, requirements, target.strategy());
+    String namePart = QueryParameters.text(target.request().query(), NAME_CONTAINS);
+    return new SelectionPredicate(labels, namePart, requirements, target.strategy());
   }
 
   private static boolean requiresName(List<Requirement> requirements, String name) {
@@ -71,7 +78,7 @@ public final class SelectionPredicate implements ObjectFilter {
 
   /// Whether it selects every object.
   boolean selectsEverything() {
-    return labels.isEmpty() && requirements.isEmpty();
+    return labels.isEmpty() && namePart.isEmpty() && requirements.isEmpty();
   }
 
   /// The only object that can match; empty when several can.
@@ -97,7 +104,9 @@ public final class SelectionPredicate implements ObjectFilter {
 
   @Override
   public boolean test(ObjectVersion version) {
-    return (labels.isEmpty() || labels.matches(version.labels())) && matchesFields(version);
+    return version.key().name().contains(namePart)
+        && (labels.isEmpty() || labels.matches(version.labels()))
+        && matchesFields(version);
   }
 
   @Override

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /// Reads, writes, lists and watches objects of any resource. Failures are [ApiException]s.
 ///
@@ -121,6 +122,12 @@ public final class ObjectStore implements AutoCloseable {
   /// Sets the listener for the writes of this server.
   public void onWritten(WriteListener writeListener) {
     listener = writeListener;
+  }
+
+  /// Sets the listener for the revision of each commit of any server. It is called before the cache
+  /// has the commit, and must not block.
+  public void onCommit(LongConsumer commitListener) {
+    cache.onCommit(commitListener);
   }
 
   /// Loads the watch cache and starts to follow the store. After a failure it may be called again.
@@ -292,6 +299,14 @@ public final class ObjectStore implements AutoCloseable {
         .findCache(resource)
         .filter(objects -> objects.unreadable().isEmpty())
         .map(objects -> objects.snapshot(0));
+  }
+
+  /// Returns the objects of a namespace that are in memory and can be decrypted, without waiting.
+  public Iterable<ObjectVersion> cachedReadable(ResourceDefinition resource, String namespace) {
+    return cache
+        .findCache(resource)
+        .map(objects -> objects.snapshot(0).readableAfter(namespace, ""))
+        .orElse(List.of());
   }
 
   /// Reads an object.

@@ -22,7 +22,8 @@ public final class StorageKeys {
     return key.namespace().isEmpty() ? key.name() : key.namespace() + "/" + key.name();
   }
 
-  static ObjectKey parse(String relative) {
+  /// Parses the part of a key below the prefix of its resource.
+  public static ObjectKey parse(String relative) {
     int slash = relative.indexOf('/');
     return slash < 0
         ? new ObjectKey("", relative)

@@ -33,6 +33,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +80,8 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   private volatile boolean closed;
   private volatile @Nullable Subscription subscription;
   private volatile @Nullable StoreListener newestListener;
+
+  private volatile LongConsumer commitListener = _ -> {};
 
   /// When the watch on the store was interrupted, on the monotonic clock.
   private volatile long interruptedAt = NOT_INTERRUPTED;
@@ -233,6 +236,10 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   /// Loads all objects and starts the watch on the store. After a failure it may be called again.
   void start() throws StorageException {
     follow(loadAll(ListOptions.latest()));
+  }
+
+  void onCommit(LongConsumer listener) {
+    commitListener = listener;
   }
 
   boolean isReady() {
@@ -459,6 +466,9 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   private final class StoreListener implements ChangeListener {
     @Override
     public void changed(ChangeBatch batch) {
+      if (!batch.progress()) {
+        commitListener.accept(batch.revision());
+      }
       applying.lock();
       try {
         apply(batch);

@@ -335,9 +335,10 @@ public final class RequestPipeline {
         .orElseGet(() -> dispatch(authorized, notes));
   }
 
-  private static Optional<Response> answerOf(List<PathHandler> handlers, RawRequest raw) {
+  private static Optional<Response> answerOf(
+      List<PathHandler> handlers, AuthorizedRequest request) {
     for (PathHandler handler : handlers) {
-      Optional<Response> answer = handler.answer(raw);
+      Optional<Response> answer = handler.answer(request.raw(), request.user());
       if (answer.isPresent()) {
         return answer;
       }
@@ -417,7 +418,7 @@ public final class RequestPipeline {
       case ResourceInfo info when !hasExactPrefix(request.raw(), info) ->
           ErrorResponses.pageNotFound();
       case ResourceInfo info -> operations.dispatch(operationRequest(request, info, notes));
-      case PathInfo path -> answerOf(paths, request.raw()).orElseGet(ErrorResponses::pageNotFound);
+      case PathInfo path -> answerOf(paths, request).orElseGet(ErrorResponses::pageNotFound);
     };
   }
 

@@ -360,7 +360,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
         sum += seconds;
         longest = Math.max(longest, seconds);
       }
-      return new QueueState(waiting.size(), sum, longest);
+      return new QueueState(waiting.size(), sum, longest, failures.size());
     } finally {
       lock.unlock();
     }

@@ -6,6 +6,7 @@ import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -31,7 +32,12 @@ public final class WorkQueueMetrics {
   /// @param depth the number of keys that wait for a worker
   /// @param unfinishedSeconds the total time for which the workers have had their current keys
   /// @param longestSeconds the longest time for which a worker has had its current key
-  public record QueueState(int depth, double unfinishedSeconds, double longestSeconds) {}
+  /// @param failing the number of keys whose last reconciliation failed
+  public record QueueState(
+      int depth, double unfinishedSeconds, double longestSeconds, int failing) {}
+
+  /// A running queue, with its totals since the server started.
+  public record QueueSummary(String name, QueueState state, long additions, long retries) {}
 
   /// Records the events of one queue, whose time series are there from the beginning.
   public static final class Recorder {
@@ -131,6 +137,20 @@ public final class WorkQueueMetrics {
 
   public void unregister(String name) {
     queues.remove(name);
+  }
+
+  /// Returns the queues that run on this server, sorted by name.
+  public List<QueueSummary> summaries() {
+    return queues.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey())
+        .map(
+            queue ->
+                new QueueSummary(
+                    queue.getKey(),
+                    queue.getValue().get(),
+                    additions.labelValues(queue.getKey()).getLongValue(),
+                    retries.labelValues(queue.getKey()).getLongValue()))
+        .toList();
   }
 
   /// Sets whether this server holds a Lease of controllers.

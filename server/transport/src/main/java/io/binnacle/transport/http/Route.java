@@ -2,9 +2,11 @@ package io.binnacle.transport.http;
 
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /// An endpoint of Binnacle's own: a method, a path pattern and a handler. See [Router].
 ///
@@ -22,7 +24,9 @@ public record Route(String method, String pattern, Handler handler) {
   }
 
   /// A request with the values of its pattern's parameters.
-  public record Call(RawRequest request, Map<String, String> parameters) {
+  ///
+  /// @param user empty unless the request pipeline calls the router directly
+  public record Call(RawRequest request, Map<String, String> parameters, Optional<UserInfo> user) {
     public String parameter(String name) {
       return Objects.requireNonNull(parameters.get(name), name);
     }

@@ -6,6 +6,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageException;
 import io.javalin.config.RouterConfig;
 import io.javalin.http.HandlerType;
@@ -81,6 +82,15 @@ public final class Router implements PathHandler {
 
   @Override
   public Optional<Response> answer(RawRequest request) {
+    return route(request, Optional.empty());
+  }
+
+  @Override
+  public Optional<Response> answer(RawRequest request, UserInfo user) {
+    return route(request, Optional.of(user));
+  }
+
+  private Optional<Response> route(RawRequest request, Optional<UserInfo> user) {
     Registry known = registry.get();
     String path = escape(request.path());
     Optional<ParsedEndpoint> match =
@@ -90,15 +100,16 @@ public final class Router implements PathHandler {
             .anyMatch(type -> known.matcher().hasEntries(type, path))) {
       throw ApiErrors.methodNotAllowed();
     }
-    return match.map(found -> handle(found, path, request));
+    return match.map(found -> handle(found, path, request, user));
   }
 
-  private static Response handle(ParsedEndpoint match, String path, RawRequest request) {
+  private static Response handle(
+      ParsedEndpoint match, String path, RawRequest request, Optional<UserInfo> user) {
     Map<String, String> parameters = new HashMap<>(match.extractPathParams(path));
     parameters.replaceAll((_, value) -> unescape(value));
     Target target = Objects.requireNonNull(match.endpoint.metadata(Target.class));
     try {
-      return target.handler().handle(new Route.Call(request, parameters));
+      return target.handler().handle(new Route.Call(request, parameters, user));
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }
