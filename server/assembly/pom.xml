@@ -75,6 +75,10 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>dashboard</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>aggregation</artifactId>
     </dependency>
     <dependency>

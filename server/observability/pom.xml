@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>observability</artifactId>
-  <description>Trace export and the dashboard</description>
+  <description>Trace export</description>
 
   <properties>
     <forkCount>1</forkCount>

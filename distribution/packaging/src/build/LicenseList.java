@@ -21,6 +21,10 @@ final class LicenseList {
   private static final Pattern LEGAL_FILE =
       Pattern.compile("(?i)(META-INF/.*|[^/]*)(licen[cs]e|notice)[^/]*(?<!\\.class)");
 
+  /// Where a jar, or a WebJar, has its own license instead of that of a bundled library.
+  private static final Pattern OWN_LICENSE =
+      Pattern.compile("META-INF/(resources/webjars/[^/]+/[^/]+/)?LICENSE");
+
   private static final String INTRODUCTION =
       """
       Libraries in %s
@@ -118,7 +122,7 @@ final class LicenseList {
       for (ZipEntry entry : Collections.list(jar.entries())) {
         if (LEGAL_FILE.matcher(entry.getName()).matches()) {
           texts.add(new String(jar.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8));
-          hasLicense |= entry.getName().startsWith("META-INF/LICENSE");
+          hasLicense |= OWN_LICENSE.matcher(entry.getName()).lookingAt();
         }
       }
     }

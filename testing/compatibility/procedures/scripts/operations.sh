@@ -1,16 +1,6 @@
 page operations/maintenance
 quietly binnacle dev --data-dir DATA --backup-dir backups --backup-interval 1s --backup-keep 2
 
-run 'kubectl proxy'
-prints '<title>' curl --silent --fail http://127.0.0.1:8001/binnacle/ui
-refuses 'Forbidden' kubectl --as jane get --raw /binnacle/status
-run 'create clusterrole dashboard'
-for path in ui status load objects; do
-  eventually quietly kubectl --as jane get --raw /binnacle/$path
-done
-quietly kubectl --as jane get events --all-namespaces
-refuses 'Forbidden' kubectl --as jane get --raw /binnacle/backup
-
 run 'binnacle.jar status'
 printed 'raft-mapdb'
 prints '[+]quorum ok' kubectl get --raw '/readyz?verbose'

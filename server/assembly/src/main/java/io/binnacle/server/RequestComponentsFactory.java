@@ -6,6 +6,10 @@ import io.binnacle.apis.token.IssuerDiscovery;
 import io.binnacle.audit.AuditLog;
 import io.binnacle.audit.AuditLogFactory;
 import io.binnacle.cluster.release.ClusterDefault;
+import io.binnacle.dashboard.Dashboard;
+import io.binnacle.dashboard.DashboardAuthorizer;
+import io.binnacle.dashboard.server.ComponentsHandler;
+import io.binnacle.dashboard.server.LoadHandler;
 import io.binnacle.discovery.DiscoveryHandler;
 import io.binnacle.discovery.OpenApiHandler;
 import io.binnacle.kernel.access.AuthenticationChain;
@@ -23,8 +27,6 @@ import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.AuditIds;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.request.RequestPipeline;
-import io.binnacle.observability.dashboard.FiguresHandler;
-import io.binnacle.observability.dashboard.PageHandler;
 import io.binnacle.server.authorization.ConfiguredAuthorizers;
 import io.binnacle.server.authorization.NodeAuthorization;
 import io.binnacle.server.authorization.StartupHealthAuthorizer;
@@ -124,7 +126,9 @@ final class RequestComponentsFactory {
     AuthorizationChain authorization =
         new AuthorizationChain(
             nodes::authorizers,
-            List.of(new StartupHealthAuthorizer(server.lifecycle()::hasStarted)));
+            List.of(
+                new StartupHealthAuthorizer(server.lifecycle()::hasStarted),
+                new DashboardAuthorizer()));
     Predicate<ClusterDefault> isEnabled =
         clusterDefault ->
             switch (clusterDefault) {
@@ -152,15 +156,19 @@ final class RequestComponentsFactory {
                 storage.controllers().stream()
                     .anyMatch(choice -> choice.name().equals(ControllerOptions.HOLLOW_METRICS)),
             server.time());
+    Dashboard dashboard =
+        new Dashboard(storage::dashboardStore, server.catalog(), authorization, server.clock());
     RequestPipeline pipeline =
         new RequestPipeline(
             authentication,
             authorization,
             new MemoryAwareDispatcher(
-                storage::dispatch, server.memoryShortage(), ServerContext.SELF),
+                dashboard.withObjectViews(storage::dispatch),
+                server.memoryShortage(),
+                ServerContext.SELF),
             List.of(storage::answerJoinRequest),
             aggregation,
-            Stream.concat(ownPaths(aggregation).stream(), otherPaths.stream()).toList(),
+            Stream.concat(ownPaths(aggregation, dashboard).stream(), otherPaths.stream()).toList(),
             server.catalog(),
             server.metrics(),
             new AuditIds(server.random()),
@@ -198,7 +206,7 @@ final class RequestComponentsFactory {
         choice -> ConfiguredAuthorizers.startMode(choice, server.extensions(), metrics));
   }
 
-  private List<PathHandler> ownPaths(ApiAggregator aggregation) {
+  private List<PathHandler> ownPaths(ApiAggregator aggregation, Dashboard dashboard) {
     OpenApiHandler openApi =
         new OpenApiHandler(
             server.builtIn(), server.catalog(), aggregation::remoteApis, server.clock());
@@ -213,8 +221,9 @@ final class RequestComponentsFactory {
         new DiscoveryHandler(server.catalog()::established, aggregation::remoteApis, authority),
         openApi,
         new IssuerDiscovery(server.options().tokens(), keys.tokenSigner(), authority),
-        PageHandler.routes(),
-        new FiguresHandler(server.metrics().requests(), storage::objectCounts).routes(),
+        dashboard.routes(),
+        new ComponentsHandler(server.featureMetrics().workQueues(), server.plugins()).routes(),
+        new LoadHandler(server.metrics().requests(), storage::objectCounts).routes(),
         request -> limits.answer(request, server.clock()));
   }
 

@@ -33,7 +33,7 @@ public final class CaseProgram {
   /// The version before, for Node 18 and 20.
   static final CaseProgram JAVASCRIPT_1 = javaScript("v1");
 
-  /// A browser with the page of the server.
+  /// A browser with the dashboard.
   static final CaseProgram PAGE =
       new CaseProgram(
           "page",
@@ -73,12 +73,15 @@ public final class CaseProgram {
   ///
   /// @param fewest so many there are at least
   void passes(Served server, int fewest) throws Exception {
+    passes(Cases.atLeast(fewest), List.of(server.kubeconfig().toString()));
+  }
+
+  void passes(Cases cases, List<String> arguments) throws Exception {
     tools.forEach(Tool::require);
-    Cases.atLeast(fewest)
-        .pass(
-            Stream.concat(command().stream(), Stream.of(server.kubeconfig().toString())).toList(),
-            target(),
-            Map.of("PYTHONDONTWRITEBYTECODE", "1"));
+    cases.pass(
+        Stream.concat(command().stream(), arguments.stream()).toList(),
+        target(),
+        Map.of("PYTHONDONTWRITEBYTECODE", "1"));
   }
 
   /// The command that runs another script beside the main one, with the same interpreter and

@@ -37,6 +37,7 @@ class ArchitectureTest {
               "controllermanager",
               "admissionpolicy",
               "observability",
+              "dashboard",
               "aggregation",
               "cluster",
               "server",
@@ -75,7 +76,7 @@ class ArchitectureTest {
                       slice
                           .getNamePart(1)
                           .matches(
-                              "(backend.raft|kernel|apimachinery|server|transport|apis|cluster|customresources|controllermanager|observability|cli)\\b.*")))
+                              "(backend.raft|kernel|apimachinery|server|transport|apis|cluster|customresources|controllermanager|observability|dashboard|cli)\\b.*")))
           .should()
           .beFreeOfCycles()
           .because("each package can be understood with those below it");

@@ -20,6 +20,7 @@ import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.controllermanager.fence.TermKey;
 import io.binnacle.customresources.ServedDefinitions;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
+import io.binnacle.dashboard.DashboardStore;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.catalog.LiveCatalog;
@@ -82,6 +83,7 @@ public final class ServerStorage implements AutoCloseable {
   private volatile boolean simulatesByDefault;
   private volatile OperationDispatcher operations;
   private volatile @Nullable ObjectStore objectStore;
+  private volatile @Nullable DashboardStore dashboardStore;
   private volatile @Nullable ServedDefinitions servedDefinitions;
   private volatile @Nullable StoreMaintenance maintenance;
   private volatile Optional<ServerDoctor> doctor = Optional.empty();
@@ -224,6 +226,7 @@ public final class ServerStorage implements AutoCloseable {
         new ObjectStore(
             backend, BuiltInApis.storedResources(), server.metrics().storage(), server.time());
     objectStore = store;
+    dashboardStore = DashboardStore.of(store, backend, server.clock());
     StoreRetries.whileUnavailable(
         () -> {
           store.start();
@@ -305,6 +308,15 @@ public final class ServerStorage implements AutoCloseable {
   public Optional<ResourceSnapshot> cached(ResourceDefinition resource) {
     ObjectStore store = objectStore;
     return store == null ? Optional.empty() : store.cached(resource);
+  }
+
+  /// @throws io.binnacle.apimachinery.error.ApiException until the watch cache is loaded
+  public DashboardStore dashboardStore() {
+    DashboardStore store = dashboardStore;
+    if (store == null || !store.objects().isReady()) {
+      throw startupErrors.error();
+    }
+    return store;
   }
 
   /// How many objects each served resource has. Resources that show the same objects, such as the

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A client of one API server, configured by a kubeconfig. Thread-safe.
@@ -74,12 +75,18 @@ public final class ApiClient implements AutoCloseable {
             kubeconfig.proxy(),
             kubeconfig.tls(),
             kubeconfig.authority(),
-            kubeconfig.credentials()));
+            kubeconfig.credentials(),
+            kubeconfig.namespace()));
   }
 
   /// The trusted CA as PEM; empty when the Java runtime's CAs, or all servers, are trusted.
   public Optional<String> authority() {
     return kubeconfig.authority();
+  }
+
+  /// The namespace of the kubeconfig's context.
+  public String namespace() {
+    return kubeconfig.namespace();
   }
 
   /// The server's URL.
@@ -90,6 +97,23 @@ public final class ApiClient implements AutoCloseable {
   /// @param path with its query, beginning with a slash
   public ApiResponse get(String path) throws ClientException {
     return sendForText(request(path).timeout(RESPONSE_TIMEOUT).GET());
+  }
+
+  /// As [#get(String)], with another `Accept` header.
+  public ApiResponse get(String path, String accept) throws ClientException {
+    return sendForText(request(path).timeout(RESPONSE_TIMEOUT).setHeader("Accept", accept).GET());
+  }
+
+  /// Sends any request, and streams the response, whose body the caller closes. The time limit only
+  /// applies to the response's headers.
+  ///
+  /// @param path with its query, beginning with a slash
+  public HttpResponse<InputStream> exchange(
+      String method, String path, Map<String, String> headers, byte[] body) throws ClientException {
+    HttpRequest.Builder request =
+        request(path).timeout(RESPONSE_TIMEOUT).method(method, BodyPublishers.ofByteArray(body));
+    headers.forEach(request::setHeader);
+    return send(request, BodyHandlers.ofInputStream());
   }
 
   /// @param path with its query, beginning with a slash

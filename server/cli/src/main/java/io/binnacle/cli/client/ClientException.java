@@ -5,11 +5,11 @@ import io.binnacle.spi.SpiException;
 
 /// Thrown when the server cannot be reached or the request failed. The message is one line.
 public final class ClientException extends SpiException {
-  ClientException(String message) {
+  public ClientException(String message) {
     super(ErrorKind.UNAVAILABLE, "CLIENT", message);
   }
 
-  ClientException(String message, Throwable cause) {
+  public ClientException(String message, Throwable cause) {
     super(ErrorKind.UNAVAILABLE, "CLIENT", message, cause);
   }
 }

@@ -22,7 +22,9 @@ record Kubeconfig(
     Optional<InetSocketAddress> proxy,
     SSLContext tls,
     Optional<String> authority,
-    RequestCredentials credentials) {
+    RequestCredentials credentials,
+    String namespace) {
+  private static final String DEFAULT_NAMESPACE = "default";
   private static final int HTTP_PORT = 80;
   private static final int MAX_PORT = 65_535;
 
@@ -48,7 +50,8 @@ record Kubeconfig(
         ServerNameSslContext.forOwnCertificate(
             ClientTls.context(Optional.of(authority), Optional.empty())),
         Optional.of(authority),
-        RequestCredentials.NONE);
+        RequestCredentials.NONE,
+        DEFAULT_NAMESPACE);
   }
 
   private static Kubeconfig of(KubeconfigFiles files) throws SpiException {
@@ -71,7 +74,8 @@ record Kubeconfig(
         proxy,
         tls(cluster, authority, clientCertificate.or(pluginCredentials::certificate)),
         authority,
-        RequestCredentials.of(user, pluginCredentials.token()));
+        RequestCredentials.of(user, pluginCredentials.token()),
+        context.text("namespace").orElse(DEFAULT_NAMESPACE));
   }
 
   private static String server(KubeconfigEntry cluster) throws SpiException {

@@ -43,6 +43,28 @@ public final class TargetServer {
     return ApiClient.of(kubeconfigsFromVariable);
   }
 
+  /// Returns a client for commands that act as a user instead of the administrator. They prefer
+  /// `KUBECONFIG` to the default data directory, and last try `~/.kube/config`.
+  public static ApiClient userClient(Configuration configuration, CommandEnvironment environment)
+      throws SpiException {
+    if (configuration.isSet(Setting.KUBECONFIG) || configuration.isSet(Setting.DATA_DIR)) {
+      return client(configuration, environment);
+    }
+    List<Path> kubeconfigsFromVariable = kubeconfigsInVariable(environment);
+    if (!kubeconfigsFromVariable.isEmpty()) {
+      return ApiClient.of(kubeconfigsFromVariable);
+    }
+    Path home = homeKubeconfig(environment);
+    return Files.exists(home) && !Files.exists(adminKubeconfig(configuration))
+        ? ApiClient.of(home)
+        : client(configuration, environment);
+  }
+
+  /// Returns `~/.kube/config`.
+  public static Path homeKubeconfig(CommandEnvironment environment) {
+    return environment.userHome().resolve(".kube/config");
+  }
+
   /// Returns the files that the variable `KUBECONFIG` lists.
   public static List<Path> kubeconfigsInVariable(CommandEnvironment environment) {
     return Stream.of(

@@ -28,6 +28,7 @@ final class CommandTable {
     all.addAll(CredentialCommandTable.credentials());
     all.add(CredentialCommandTable.certs());
     all.addAll(ClusterCommandTable.maintenance());
+    all.addAll(DashboardCommandTable.commands());
     all.add(ClusterCommandTable.member());
     all.add(ClusterCommandTable.node());
     all.add(ClusterCommandTable.logLevel());

@@ -20,7 +20,6 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// The directory with a subdirectory for each cluster. Confined to one thread.
 ///
@@ -39,12 +38,6 @@ public final class ClustersDirectory implements AutoCloseable {
     this.locks = locks;
   }
 
-  static Path userHome(CommandEnvironment environment) {
-    return pathIn(environment, "HOME")
-        .orElseGet(() -> Path.of(System.getProperty("user.home", "")))
-        .toAbsolutePath();
-  }
-
   static Path location(CommandEnvironment environment) throws ConfigurationException {
     String chosen = environment.variables().getOrDefault(VARIABLE, "");
     if (!chosen.isEmpty()) {
@@ -55,16 +48,11 @@ public final class ClustersDirectory implements AutoCloseable {
       }
     }
     // The XDG specification ignores a relative path.
-    return pathIn(environment, "XDG_DATA_HOME")
+    return environment
+        .pathIn("XDG_DATA_HOME")
         .filter(Path::isAbsolute)
-        .orElseGet(() -> userHome(environment).resolve(".local/share"))
+        .orElseGet(() -> environment.userHome().resolve(".local/share"))
         .resolve("binnacle/clusters");
-  }
-
-  private static Optional<Path> pathIn(CommandEnvironment environment, String variable) {
-    return Optional.ofNullable(environment.variables().get(variable))
-        .filter(text -> !text.isEmpty())
-        .flatMap(PathParser::literal);
   }
 
   /// Creates the directory if necessary.

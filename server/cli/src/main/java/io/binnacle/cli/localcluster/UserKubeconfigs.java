@@ -34,7 +34,7 @@ record UserKubeconfigs(List<Path> files) {
             : TargetServer.kubeconfigsInVariable(environment);
     return new UserKubeconfigs(
         files.isEmpty()
-            ? List.of(ClustersDirectory.userHome(environment).resolve(".kube/config"))
+            ? List.of(TargetServer.homeKubeconfig(environment))
             : files.stream().map(Path::toAbsolutePath).distinct().toList());
   }
 

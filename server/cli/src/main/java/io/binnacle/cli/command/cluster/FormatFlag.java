@@ -17,7 +17,7 @@ public final class FormatFlag {
   private FormatFlag() {}
 
   /// @throws ConfigurationException when the flag names no format
-  static boolean isJson(Arguments arguments) throws ConfigurationException {
+  public static boolean isJson(Arguments arguments) throws ConfigurationException {
     String format = arguments.get(PARAMETER.name());
     if (!format.equals("text") && !format.equals("json")) {
       throw new ConfigurationException(
@@ -26,7 +26,7 @@ public final class FormatFlag {
     return format.equals("json");
   }
 
-  static void printJson(ObjectValue object, PrintStream out) {
+  public static void printJson(ObjectValue object, PrintStream out) {
     out.println(new String(JsonWriter.pretty(object), StandardCharsets.UTF_8).stripTrailing());
     out.flush();
   }

@@ -1,0 +1,74 @@
+package io.binnacle.cli.command.dashboard;
+
+import io.binnacle.apimachinery.client.ApiPath;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ClientException;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.cluster.FormatFlag;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/// Prints the retained revisions of an object.
+public final class HistoryCommand {
+  private static final Parameter OBJECT =
+      Parameter.positional("KIND/NAME", "The object, such as deployment/web or po/web-0.");
+  private static final Parameter NAMESPACE =
+      Parameter.flag(
+              "--namespace",
+              "NAME",
+              "Namespace of the object. Defaults to that of the kubeconfig's context.",
+              Parameter.NO_DEFAULT)
+          .withShortName("-n");
+  private static final Parameter SHOW_SECRETS =
+      Parameter.toggle("--show-secrets", "Print the values of a Secret.");
+
+  public static final List<Parameter> PARAMETERS =
+      List.of(OBJECT, NAMESPACE, SHOW_SECRETS, FormatFlag.PARAMETER);
+
+  private HistoryCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    boolean isJson = FormatFlag.isJson(arguments);
+    String query = "?binnacleView=history&showSecrets=" + arguments.isTrue(SHOW_SECRETS.name());
+    String[] object = arguments.get(OBJECT.name()).split("/", -1);
+    if (object.length != 2 || object[0].isEmpty() || object[1].isEmpty()) {
+      throw new ConfigurationException(
+          OBJECT.name(), "specify a kind and a name, such as deployment/web");
+    }
+    try (ApiClient client = TargetServer.userClient(configuration, environment)) {
+      DiscoveredResource resource = DiscoveredResource.find(client, object[0]);
+      String given = arguments.get(NAMESPACE.name());
+      String namespace = given.isEmpty() ? client.namespace() : given;
+      ObjectKey key = new ObjectKey(resource.isNamespaced() ? namespace : "", object[1]);
+      String path = ApiPath.ofObject(resource.address(), key, /* subresource= */ "");
+      ObjectValue history = client.get(escaped(path) + query).object();
+      if (history.has("metadata")) {
+        throw new ClientException(
+            "the server has no history of this object: an aggregated API serves it, or the server"
+                + " is not Binnacle 0.3.0 or later");
+      }
+      if (isJson) {
+        FormatFlag.printJson(history, environment.out());
+      } else {
+        HistoryText.lines(history).forEach(environment.out()::println);
+      }
+      return ExitStatus.CLEAN;
+    }
+  }
+
+  private static String escaped(String path) {
+    return URLEncoder.encode(path, StandardCharsets.UTF_8).replace("%2F", "/").replace("+", "%20");
+  }
+}

@@ -1,0 +1,69 @@
+package io.binnacle.cli.command.dashboard;
+
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The history of an object for a terminal, the oldest revision first.
+final class HistoryText {
+  /// Control characters and text direction marks in an object could forge other output.
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}]");
+
+  private HistoryText() {}
+
+  static List<String> lines(ObjectValue history) {
+    List<ObjectValue> revisions = history.objects("revisions");
+    List<String> lines = new ArrayList<>();
+    if (revisions.isEmpty() || !revisions.getFirst().hasTextAt("created", "type")) {
+      lines.add(
+          "Retained history starts after revision "
+              + history.integer("horizon", "revision").orElse(0L)
+              + history.text("horizon", "time").map(time -> " (" + time + ")").orElse("")
+              + (revisions.isEmpty() ? ". The object has not changed since." : "."));
+    }
+    for (ObjectValue revision : revisions) {
+      if (!lines.isEmpty()) {
+        lines.add("");
+      }
+      lines.add(heading(revision));
+      revision.objects("changes").forEach(change -> addChange(change, lines));
+      revision
+          .integer("omittedChanges")
+          .filter(count -> count > 0)
+          .ifPresent(count -> lines.add("  and " + count + " more fields"));
+    }
+    return lines.stream().map(HistoryText::printable).toList();
+  }
+
+  private static String heading(ObjectValue revision) {
+    return "revision "
+        + revision.integer("revision").orElse(0L)
+        + revision.text("time").map(time -> "  " + time).orElse("")
+        + "  "
+        + revision.text("type").orElse("")
+        + revision.text("manager").map(manager -> " by " + manager).orElse("")
+        + revision.text("subresource").map(name -> " (" + name + ")").orElse("");
+  }
+
+  private static void addChange(ObjectValue change, List<String> lines) {
+    String path = change.text("path").orElse("");
+    change.text("before").ifPresent(value -> addValue("- ", path, value, lines));
+    change.text("after").ifPresent(value -> addValue("+ ", path, value, lines));
+  }
+
+  private static void addValue(String sign, String path, String yaml, List<String> lines) {
+    if (yaml.contains("\n") || yaml.contains(": ") || yaml.startsWith("- ")) {
+      lines.add(sign + path + ":");
+      yaml.lines().forEach(line -> lines.add(sign + "  " + line));
+    } else {
+      lines.add(sign + path + ": " + yaml);
+    }
+  }
+
+  private static String printable(String line) {
+    return UNPRINTABLE
+        .matcher(line)
+        .replaceAll(match -> "\\\\u%04x".formatted(match.group().codePointAt(0)));
+  }
+}

@@ -1,0 +1,64 @@
+package io.binnacle.cli.command.dashboard;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.cli.client.ClientException;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.process.LauncherMonitor;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.concurrent.CountDownLatch;
+
+/// Serves the dashboard on loopback as the user of a kubeconfig, until the process is stopped.
+public final class UiCommand {
+  public static final Parameter PORT =
+      Parameter.flag("--port", "PORT", "Port on 127.0.0.1. 0 selects a free port.", "0");
+
+  private static final int MAX_PORT = 65_535;
+
+  private UiCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    int port = port(arguments);
+    try (ApiClient client = TargetServer.userClient(configuration, environment)) {
+      ApiResponse page = client.get(UiProxy.PAGE);
+      if (!page.succeeded()) {
+        throw new ClientException(
+            "cannot open the dashboard of " + client.server() + ": " + page.message());
+      }
+      try (UiProxy proxy = UiProxy.start(client, port, new SecureRandom())) {
+        environment.err().println("Serving the dashboard of " + client.server() + ".");
+        environment.err().println("Open this URL, which works once. Press Ctrl-C to stop.");
+        environment.out().println(proxy.loginUrl());
+        environment.out().flush();
+        LauncherMonitor.start();
+        new CountDownLatch(1).await();
+      }
+    } catch (IOException e) {
+      throw new ClientException(
+          "cannot listen on port " + port + ": " + e.getMessage() + "; select another with --port",
+          e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return ExitStatus.CLEAN;
+  }
+
+  private static int port(Arguments arguments) throws ConfigurationException {
+    String text = arguments.get(PORT.name());
+    if (!text.matches("[0-9]{1,5}") || Integer.parseInt(text) > MAX_PORT) {
+      throw new ConfigurationException(
+          PORT.name(), "\"" + text + "\" is not a port from 0 to " + MAX_PORT);
+    }
+    return Integer.parseInt(text);
+  }
+}

@@ -1,0 +1,44 @@
+package io.binnacle.cli.command.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HistoryTextTest {
+  private static List<String> lines(String history) {
+    return HistoryText.lines(JsonReader.readStored(history.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Test
+  void printsDiffsWithoutControlCharacters() {
+    String history =
+        """
+        {"horizon": {"revision": 7}, "revisions": [
+          {"revision": 9, "time": "T", "type": "modified", "manager": "m", "subresource": "scale",
+           "omittedChanges": 2, "changes": [
+             {"path": "a\\n\\u001b[2J", "before": "1", "after": "2"},
+             {"path": "b", "after": "c: 1\\nd: 2"}]}]}
+        """;
+    assertThat(lines(history))
+        .containsExactly(
+            "Retained history starts after revision 7.",
+            "",
+            "revision 9  T  modified by m (scale)",
+            "- a\\u000a\\u001b[2J: 1",
+            "+ a\\u000a\\u001b[2J: 2",
+            "+ b:",
+            "+   c: 1",
+            "+   d: 2",
+            "  and 2 more fields");
+  }
+
+  @Test
+  void saysThatNothingHasChanged() {
+    assertThat(lines("{\"horizon\": {\"revision\": 7, \"time\": \"T\"}, \"revisions\": []}"))
+        .containsExactly(
+            "Retained history starts after revision 7 (T). The object has not changed since.");
+  }
+}

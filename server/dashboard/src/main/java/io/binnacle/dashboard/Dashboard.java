@@ -1,0 +1,125 @@
+package io.binnacle.dashboard;
+
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.dashboard.history.ChangeChain;
+import io.binnacle.dashboard.objects.ObjectGraph;
+import io.binnacle.dashboard.objects.Problems;
+import io.binnacle.dashboard.objects.SummaryCache;
+import io.binnacle.dashboard.objects.UserObjects;
+import io.binnacle.dashboard.objects.VisibleNamespaces;
+import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.operation.QueryParameters;
+import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.transport.http.Route;
+import io.binnacle.transport.http.Router;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/// The routes below `/binnacle/ui`. Those in `api/` combine many objects, and are not a stable API.
+/// Thread-safe.
+public final class Dashboard {
+  private static final String API = DashboardFiles.ROOT + "/api/";
+
+  private final Supplier<DashboardStore> store;
+  private final Supplier<ResourceCatalog> catalog;
+  private final AuthorizationChain authorization;
+  private final Clock clock;
+  private final SummaryCache summaries = new SummaryCache();
+
+  /// @param store throws an `ApiException` until the store is open
+  public Dashboard(
+      Supplier<DashboardStore> store,
+      Supplier<ResourceCatalog> catalog,
+      AuthorizationChain authorization,
+      Clock clock) {
+    this.store = store;
+    this.catalog = catalog;
+    this.authorization = authorization;
+    this.clock = clock;
+  }
+
+  public PathHandler routes() {
+    List<Route> routes = new ArrayList<>();
+    routes.add(api("namespaces", (objects, _) -> VisibleNamespaces.of(objects)));
+    routes.add(api("problems", this::problems));
+    routes.add(api("graph", this::graph));
+    routes.add(api("chain", this::chain));
+    routes.addAll(new DashboardFiles().routes());
+    return new Router(routes);
+  }
+
+  /// Returns a dispatcher that adds the [ObjectViews] to the requests for objects.
+  public OperationDispatcher withObjectViews(OperationDispatcher next) {
+    return new ObjectViews(next, store, catalog, this::objectsOf, clock);
+  }
+
+  private Route api(String name, BiFunction<UserObjects, Query, ObjectValue> view) {
+    return Route.get(
+        API + name,
+        call -> {
+          UserObjects objects = objectsOf(call.user().orElseThrow(ApiErrors::unauthorized));
+          ObjectValue result = view.apply(objects, call.request().query());
+          objects.annotateAuditEvent();
+          return Response.json(result);
+        });
+  }
+
+  private UserObjects objectsOf(UserInfo user) {
+    return new UserObjects(user, authorization, catalog.get(), store.get().objects(), summaries);
+  }
+
+  private ObjectValue problems(UserObjects objects, Query query) {
+    return Problems.find(objects, segment(query, "namespace"), clock.instant());
+  }
+
+  private ObjectValue graph(UserObjects objects, Query query) {
+    ResourceDefinition resource = objects.resource(segment(query, "resource"));
+    return ObjectGraph.of(objects, resource, key(resource, query), clock.instant());
+  }
+
+  private ObjectValue chain(UserObjects objects, Query query) {
+    ResourceDefinition resource = objects.resource(segment(query, "resource"));
+    DashboardStore open = store.get();
+    return ChangeChain.read(
+        open.changes(),
+        objects,
+        resource,
+        key(resource, query),
+        Math.max(1, QueryParameters.integer(query, "from").orElse(1)),
+        open.revision(resource),
+        clock.instant());
+  }
+
+  private static ObjectKey key(ResourceDefinition resource, Query query) {
+    ObjectKey key = new ObjectKey(segment(query, "namespace"), segment(query, "name"));
+    if (key.name().isEmpty() || resource.namespaced() == key.namespace().isEmpty()) {
+      throw ApiErrors.badRequest(
+          resource.namespaced()
+              ? "specify a name and a namespace"
+              : "specify a name and no namespace");
+    }
+    return key;
+  }
+
+  /// With a slash, a parameter would be authorized as one name and read as another.
+  private static String segment(Query query, String parameter) {
+    String value = QueryParameters.text(query, parameter);
+    List<String> errors = NameRules.pathSegment(value);
+    if (!errors.isEmpty()) {
+      throw ApiErrors.badRequest(parameter + " " + String.join("; ", errors));
+    }
+    return value;
+  }
+}

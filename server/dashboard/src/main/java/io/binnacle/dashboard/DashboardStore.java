@@ -1,0 +1,26 @@
+package io.binnacle.dashboard;
+
+import io.binnacle.dashboard.history.RetainedChanges;
+import io.binnacle.dashboard.history.RevisionTimes;
+import io.binnacle.kernel.registry.ListVersion;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.StorageBackend;
+import java.time.Clock;
+
+/// What the dashboard reads from an open store.
+public record DashboardStore(ObjectStore objects, RetainedChanges changes) {
+
+  /// @param storage the store of `objects`, which returns decrypted values
+  public static DashboardStore of(ObjectStore objects, StorageBackend storage, Clock clock) {
+    RevisionTimes times = new RevisionTimes(clock);
+    objects.onCommit(times::add);
+    return new DashboardStore(objects, new RetainedChanges(storage, times));
+  }
+
+  /// Returns the revision that the cache of a resource has reached.
+  long revision(ResourceDefinition resource) {
+    return objects.snapshot(resource, new ListVersion.Any(), Deadline.usual()).revision();
+  }
+}

@@ -1,0 +1,140 @@
+package io.binnacle.dashboard;
+
+import io.binnacle.apimachinery.apply.ManagedFields;
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.YamlWriter;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.dashboard.health.Health;
+import io.binnacle.dashboard.health.ObjectStatus;
+import io.binnacle.dashboard.history.RevisionHistory;
+import io.binnacle.dashboard.history.SecretValues;
+import io.binnacle.dashboard.objects.UserObjects;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.operation.QueryParameters;
+import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Other representations of one object, which the parameter `binnacleView` selects. They are
+/// responses to the ordinary request for the object, so its authorization and audit apply.
+///
+/// - `details`: the object without `managedFields`, its YAML and its health; also for updates
+/// - `history`: its retained revisions
+///
+/// Both hide the values of Secrets unless `showSecrets` is set. Thread-safe.
+record ObjectViews(
+    OperationDispatcher next,
+    Supplier<DashboardStore> store,
+    Supplier<ResourceCatalog> catalog,
+    Function<UserInfo, UserObjects> objectsOfUser,
+    Clock clock)
+    implements OperationDispatcher {
+  private static final String PARAMETER = "binnacleView";
+  private static final int NOT_FOUND = 404;
+
+  @Override
+  public Response dispatch(OperationRequest request) {
+    Optional<String> view = request.query().first(PARAMETER);
+    if (view.isEmpty()) {
+      return next.dispatch(request);
+    }
+    boolean isGet = request.verb() == Verb.GET;
+    if (request.subresource().isEmpty()) {
+      if (view.get().equals("details") && (isGet || request.verb() == Verb.UPDATE)) {
+        return details(request);
+      }
+      if (view.get().equals("history") && isGet) {
+        return history(request);
+      }
+    }
+    throw ApiErrors.badRequest(
+        PARAMETER + " must be details or history, in a request that reads one object");
+  }
+
+  private static boolean showsSecrets(OperationRequest request) {
+    return QueryParameters.flag(request.query(), "showSecrets").orElse(false);
+  }
+
+  private Response details(OperationRequest request) {
+    // In any other format, such as a Table, values could not be hidden.
+    if (!request.headers().all("accept").equals(List.of("application/json"))) {
+      throw ApiErrors.notAcceptable(List.of("application/json"));
+    }
+    Response response = next.dispatch(request);
+    if (!(response instanceof Response.Content content) || content.status() / 100 != 2) {
+      return response;
+    }
+    ObjectValue object =
+        ManagedFields.withoutEntries(JsonReader.readStored(content.body().toArray()));
+    boolean hides = SecretValues.isSecret(request.resource()) && !showsSecrets(request);
+    ObjectValue shown = hides ? SecretValues.hide(object) : object;
+    Health health =
+        ObjectStatus.of(request.resource().qualifiedResource(), object).at(clock.instant());
+    return Response.json(
+            ObjectValue.builder()
+                .put("object", shown)
+                .put("yaml", YamlWriter.text(shown))
+                .put("health", health.toJson())
+                .build())
+        .withAuditObject(content.auditObject());
+  }
+
+  private Response history(OperationRequest request) {
+    // Some objects are public, such as cluster-info, and a replay costs far more than a get.
+    if (request.user().inGroup(UserInfo.ALL_UNAUTHENTICATED)) {
+      throw ApiErrors.unauthorized();
+    }
+    Optional<ApiException> missing = Optional.empty();
+    try {
+      // Also checks that the path fits the scope of the resource.
+      Response response = next.dispatch(request);
+      if (response.status() / 100 != 2) {
+        return response;
+      }
+    } catch (ApiException e) {
+      if (e.status().code() != NOT_FOUND) {
+        throw e;
+      }
+      missing = Optional.of(e);
+    }
+    ServedResource resource =
+        catalog
+            .get()
+            .findServed(request.resource())
+            .filter(served -> served.definition().isStored())
+            .orElseThrow(ApiErrors::resourceNotServed);
+    ResourceDefinition definition = resource.definition();
+    ObjectKey key =
+        new ObjectKey(definition.namespaced() ? request.namespace() : "", request.name());
+    // Through the API, only a watch can still read a deleted object.
+    if (missing.isPresent()
+        && !objectsOfUser.apply(request.user()).may("watch", definition, key.namespace())) {
+      throw missing.get();
+    }
+    DashboardStore open = store.get();
+    ObjectValue history =
+        RevisionHistory.read(
+            open.changes(),
+            resource,
+            key,
+            open.revision(definition),
+            showsSecrets(request),
+            request.deadline());
+    if (missing.isPresent() && history.items("revisions").isEmpty()) {
+      throw missing.get();
+    }
+    return Response.json(history);
+  }
+}

@@ -1,0 +1,47 @@
+package io.binnacle.dashboard.health;
+
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Locale;
+
+/// The state of an object in a few words.
+///
+/// @param reason as in kubectl's STATUS column, such as `CrashLoopBackOff` or `2/3 ready`
+/// @param message the explanation; may be empty
+/// @param restarts the container restarts of a Pod
+public record Health(Level level, String reason, String message, long restarts) {
+  /// For objects that have no status, such as ConfigMaps.
+  static final Health NO_STATUS = ok("");
+
+  /// From best to worst.
+  public enum Level {
+    OK,
+    /// Not as specified, but may get there without help.
+    WARNING,
+    ERROR
+  }
+
+  static Health ok(String reason) {
+    return new Health(Level.OK, reason, "", 0);
+  }
+
+  static Health warning(String reason, String message) {
+    return new Health(Level.WARNING, reason, message, 0);
+  }
+
+  static Health error(String reason, String message) {
+    return new Health(Level.ERROR, reason, message, 0);
+  }
+
+  Health withRestarts(long count) {
+    return new Health(level, reason, message, count);
+  }
+
+  public ObjectValue toJson() {
+    return ObjectValue.builder()
+        .put("level", level.name().toLowerCase(Locale.ROOT))
+        .put("reason", reason)
+        .put("message", message)
+        .put("restarts", restarts)
+        .build();
+  }
+}

@@ -1,0 +1,148 @@
+package io.binnacle.dashboard.history;
+
+import io.binnacle.kernel.registry.StorageErrors;
+import io.binnacle.kernel.registry.UnreadableValue;
+import io.binnacle.spi.storage.ChangeBatch;
+import io.binnacle.spi.storage.ChangeListener;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.Event;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.Subscription;
+import io.binnacle.spi.storage.WatchOptions;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the changes that the store has not compacted yet, as a watch from an old revision does.
+/// Thread-safe.
+public final class RetainedChanges {
+  private final StorageBackend storage;
+  private final RevisionTimes times;
+
+  /// Receives the changes in order, on a thread of the store, so it must not block.
+  @FunctionalInterface
+  interface Reader {
+    /// @return false to stop
+    boolean read(long revision, Event event);
+  }
+
+  /// @param storage returns decrypted values
+  public RetainedChanges(StorageBackend storage, RevisionTimes times) {
+    this.storage = storage;
+    this.times = times;
+  }
+
+  Optional<Instant> timeOf(long revision) {
+    return times.of(revision);
+  }
+
+  /// Reads the retained changes after one revision, up to and including another. Skips values that
+  /// cannot be decrypted.
+  ///
+  /// @return the revision after which no change is missing; above `after` if that is compacted
+  long read(KeyRange range, long after, long last, Deadline deadline, Reader reader) {
+    try {
+      long start = Math.max(after, storage.maintenance().compactedRevision());
+      long position = start;
+      while (position < last) {
+        try {
+          new Replay(last, reader).run(range, position, deadline);
+          break;
+        } catch (StorageException e) {
+          if (e.reason() == StorageException.Code.COMPACTED && !deadline.passed()) {
+            start = e.revision();
+          } else if (e.reason() != StorageException.Code.SLOW_CONSUMER || deadline.passed()) {
+            throw e;
+          }
+          position = Math.max(position, e.revision());
+        }
+      }
+      return start;
+    } catch (StorageException e) {
+      throw StorageErrors.translate(e);
+    }
+  }
+
+  /// Describes where the retained history ends.
+  ObjectValue horizon(long revision) {
+    ObjectValue.Builder horizon = ObjectValue.builder().put("revision", revision);
+    times.of(revision).ifPresent(time -> horizon.put("time", time.toString()));
+    return horizon.build();
+  }
+
+  /// One subscription.
+  private final class Replay implements ChangeListener {
+    private final long last;
+    private final Reader reader;
+    private final CountDownLatch done = new CountDownLatch(1);
+    private volatile @Nullable StorageException failure;
+
+    Replay(long last, Reader reader) {
+      this.last = last;
+      this.reader = reader;
+    }
+
+    void run(KeyRange range, long after, Deadline deadline) throws StorageException {
+      try (Subscription subscription =
+          storage.store().watch(range, after, WatchOptions.usual(), this)) {
+        subscription.requestProgress();
+        if (!done.await(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)) {
+          throw new StorageException(StorageException.Code.TIMEOUT, "timed out reading history");
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new StorageException(StorageException.Code.TIMEOUT, "interrupted", e);
+      }
+      StorageException cause = failure;
+      if (cause != null) {
+        throw cause;
+      }
+    }
+
+    @Override
+    public void changed(ChangeBatch batch) {
+      try {
+        for (Event event : batch.events()) {
+          if (done.getCount() > 0
+              && batch.revision() <= last
+              && isReadable(event)
+              && !reader.read(batch.revision(), event)) {
+            done.countDown();
+          }
+        }
+      } catch (RuntimeException damaged) {
+        ended(
+            Optional.of(
+                new StorageException(
+                    StorageException.Code.CORRUPT, "cannot decode an earlier revision", damaged)));
+      }
+      if (batch.revision() >= last) {
+        done.countDown();
+      }
+    }
+
+    @Override
+    public void ended(Optional<StorageException> cause) {
+      if (done.getCount() > 0) {
+        failure = cause.orElse(null);
+        done.countDown();
+      }
+    }
+  }
+
+  static Optional<Entry> entryAfter(Event event) {
+    return event instanceof Event.Put put ? Optional.of(put.entry()) : Optional.empty();
+  }
+
+  private static boolean isReadable(Event event) {
+    return Stream.concat(event.previous().stream(), entryAfter(event).stream())
+        .allMatch(entry -> UnreadableValue.reasonOf(entry.value()).isEmpty());
+  }
+}

@@ -1,0 +1,72 @@
+package io.binnacle.dashboard.objects;
+
+import io.binnacle.apimachinery.codec.PartialJsonReader;
+import io.binnacle.dashboard.health.Category;
+import io.binnacle.dashboard.health.ObjectStatus;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What the overview and the owner graph need of one version of an object.
+///
+/// @param node the node of a Pod; empty for other objects
+public record ObjectSummary(
+    ResourceDefinition resource,
+    ObjectKey key,
+    String uid,
+    List<Owner> owners,
+    Optional<String> node,
+    ObjectStatus status) {
+
+  private static final PartialJsonReader FIELDS =
+      PartialJsonReader.only(
+          Stream.concat(
+                  Stream.of("metadata.uid", "metadata.ownerReferences"),
+                  ObjectStatus.FIELDS.stream())
+              .toArray(String[]::new));
+
+  /// An owner reference.
+  public record Owner(GroupVersionKind kind, String name, String uid) {}
+
+  /// @param stored the object as JSON
+  public static ObjectSummary of(ResourceDefinition resource, ObjectKey key, Bytes stored) {
+    ObjectValue object = FIELDS.read(stored.unsafeArray());
+    String name = resource.address().qualifiedResource();
+    return new ObjectSummary(
+        resource,
+        key,
+        object.text("metadata", "uid").orElse(""),
+        object.objects("metadata", "ownerReferences").stream().map(ObjectSummary::owner).toList(),
+        Category.of(name) == Category.PODS ? object.text("spec", "nodeName") : Optional.empty(),
+        ObjectStatus.of(name, object));
+  }
+
+  private static Owner owner(ObjectValue reference) {
+    return new Owner(
+        GroupVersionKind.of(
+            reference.text("apiVersion").orElse(""), reference.text("kind").orElse("")),
+        reference.text("name").orElse(""),
+        reference.text("uid").orElse(""));
+  }
+
+  /// Returns what a link to the object needs, and its health.
+  public ObjectValue toJson(Instant now) {
+    return reference(resource.address().qualifiedResource(), resource.kind().kind(), key)
+        .with("health", status.at(now).toJson());
+  }
+
+  static ObjectValue reference(String resource, String kind, ObjectKey key) {
+    return ObjectValue.builder()
+        .put("resource", resource)
+        .put("kind", kind)
+        .put("namespace", key.namespace())
+        .put("name", key.name())
+        .build();
+  }
+}

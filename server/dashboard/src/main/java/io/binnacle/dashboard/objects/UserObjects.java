@@ -1,0 +1,157 @@
+package io.binnacle.dashboard.objects;
+
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.exchange.AuditAnnotations;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.CooperativeYield;
+import io.binnacle.spi.authorization.AccessRequest;
+import io.binnacle.spi.authorization.Decision;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// The cached objects as one user may read them, for one request. Each read is authorized like the
+/// API request that returns the same objects, and is named in the request's audit event.
+///
+/// Confined to the request's thread.
+public final class UserObjects {
+  private static final String AUDIT_ANNOTATION = "dashboard.binnacle.io/resources";
+
+  private final UserInfo user;
+  private final AuthorizationChain authorization;
+  private final ResourceCatalog catalog;
+  private final ObjectStore store;
+  private final SummaryCache summaries;
+  private final Map<AccessRequest, Boolean> decisions = new HashMap<>();
+  private final Set<String> readResources = new TreeSet<>();
+
+  public UserObjects(
+      UserInfo user,
+      AuthorizationChain authorization,
+      ResourceCatalog catalog,
+      ObjectStore store,
+      SummaryCache summaries) {
+    this.user = user;
+    this.authorization = authorization;
+    this.catalog = catalog;
+    this.store = store;
+    this.summaries = summaries;
+  }
+
+  /// Returns each stored resource once, in its preferred group and version.
+  public List<ResourceDefinition> resources() {
+    Set<String> paths = new HashSet<>();
+    return catalog.all().stream()
+        .filter(resource -> resource.isStored() && paths.add(resource.storagePath()))
+        .toList();
+  }
+
+  /// @param name such as `deployments.apps`
+  /// @throws ApiException 404 if this server stores no such resource
+  public ResourceDefinition resource(String name) {
+    return find(resource -> resource.address().qualifiedResource().equals(name))
+        .orElseThrow(ApiErrors::resourceNotServed);
+  }
+
+  /// Finds a kind in any version.
+  Optional<ResourceDefinition> resource(GroupVersionKind kind) {
+    return find(resource -> resource.kind().qualifiedKind().equals(kind.qualifiedKind()));
+  }
+
+  private Optional<ResourceDefinition> find(Predicate<ResourceDefinition> test) {
+    return catalog.all().stream().filter(test.and(ResourceDefinition::isStored)).findFirst();
+  }
+
+  /// @param namespace empty for all namespaces, and for cluster-scoped resources
+  public boolean may(String verb, ResourceDefinition resource, String namespace) {
+    return allows(access(verb, resource, new ObjectKey(namespace, "")));
+  }
+
+  /// @throws ApiException 403 unless the user may do this with the object
+  public void require(String verb, ResourceDefinition resource, ObjectKey key) {
+    authorization.require(access(verb, resource, key));
+  }
+
+  private boolean allows(AccessRequest request) {
+    return decisions.computeIfAbsent(
+        request, _ -> authorization.evaluate(request).decision() instanceof Decision.Allow);
+  }
+
+  private AccessRequest access(String verb, ResourceDefinition resource, ObjectKey key) {
+    // Otherwise a RoleBinding in the namespace would open cluster-scoped objects.
+    if (!resource.namespaced() && !key.namespace().isEmpty()) {
+      throw ApiErrors.badRequest(resource.address().qualifiedResource() + " have no namespace");
+    }
+    GroupVersionResource address = resource.address();
+    return new AccessRequest.ResourceAccess(
+        user,
+        verb,
+        address.group(),
+        address.version(),
+        address.resource(),
+        /* subresource= */ "",
+        key.namespace(),
+        key.name());
+  }
+
+  /// Returns the objects that can be decrypted; none if the user may not list them.
+  List<ObjectSummary> list(ResourceDefinition resource, String namespace) {
+    if (!may("list", resource, namespace)) {
+      return List.of();
+    }
+    List<ObjectSummary> objects = new ArrayList<>();
+    for (ObjectVersion object : store.cachedReadable(resource, namespace)) {
+      CooperativeYield.giveWayAt(objects.size());
+      objects.add(summaries.get(resource, object));
+    }
+    if (!objects.isEmpty()) {
+      audit(resource);
+    }
+    return objects;
+  }
+
+  /// Returns an object; empty if it does not exist, or the user may not get it.
+  public Optional<ObjectSummary> get(ResourceDefinition resource, ObjectKey key) {
+    boolean isValid =
+        NameRules.pathSegment(key.name()).isEmpty()
+            && resource.namespaced() != key.namespace().isEmpty();
+    if (!isValid || !allows(access("get", resource, key))) {
+      return Optional.empty();
+    }
+    audit(resource);
+    return store
+        .cached(resource)
+        .flatMap(snapshot -> snapshot.get(key))
+        .map(object -> summaries.get(resource, object));
+  }
+
+  /// Returns all namespaces without authorization, for a caller that checks each one.
+  Iterable<ObjectVersion> uncheckedNamespaces() {
+    return store.cachedReadable(resource("namespaces"), ObjectStore.ALL_NAMESPACES);
+  }
+
+  /// Records that the request has read objects of a resource.
+  public void audit(ResourceDefinition resource) {
+    readResources.add(resource.address().qualifiedResource());
+  }
+
+  /// Adds the resources that were read to the audit event.
+  public void annotateAuditEvent() {
+    AuditAnnotations.add(AUDIT_ANNOTATION, String.join(",", readResources));
+  }
+}

@@ -1,0 +1,40 @@
+package io.binnacle.dashboard.objects;
+
+import io.binnacle.apimachinery.value.TextLists;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Finds the namespaces that the namespace picker offers to a user.
+public final class VisibleNamespaces {
+  /// A webhook authorizer may need a request for each namespace.
+  private static final Duration SEARCH_TIME = Duration.ofSeconds(3);
+
+  private VisibleNamespaces() {}
+
+  /// Returns all namespaces if the user may list them, and otherwise those in which the user may
+  /// list Pods. `all` is whether the user may list the Pods of all namespaces.
+  public static ObjectValue of(UserObjects objects) {
+    ResourceDefinition namespaces = objects.resource("namespaces");
+    ResourceDefinition pods = objects.resource("pods");
+    boolean mayList = objects.may("list", namespaces, ObjectStore.ALL_NAMESPACES);
+    Deadline deadline = Deadline.after(SEARCH_TIME);
+    List<String> names = new ArrayList<>();
+    for (ObjectVersion namespace : objects.uncheckedNamespaces()) {
+      String name = namespace.key().name();
+      if (mayList || (!deadline.passed() && objects.may("list", pods, name))) {
+        names.add(name);
+      }
+    }
+    objects.audit(namespaces);
+    return ObjectValue.builder()
+        .put("all", objects.may("list", pods, ObjectStore.ALL_NAMESPACES))
+        .put("names", TextLists.of(names))
+        .build();
+  }
+}

@@ -1,0 +1,42 @@
+// Numbers and times for people.
+
+/** @param {number} value @param {number} digits */
+export const rounded = (value, digits = 3) =>
+  value.toLocaleString('en', value >= 10 ** digits ? {maximumFractionDigits: 0} : {maximumSignificantDigits: digits});
+
+/** @param {number} count */
+export const whole = (count) => count.toLocaleString('en', {maximumFractionDigits: 0});
+
+/** With one decimal, so that the numbers of a column are aligned. @param {number} value */
+export const tenths = (value) => value.toLocaleString('en', {minimumFractionDigits: 1, maximumFractionDigits: 1});
+
+/** @param {number} count @param {string} noun */
+export const counted = (count, noun) => `${whole(count)} ${noun}${count === 1 ? '' : 's'}`;
+
+/** @param {number} size */
+export function bytes(size) {
+  const power = Math.min(4, Math.max(0, Math.floor(Math.log2(Math.max(size, 1)) / 10)));
+  return `${rounded(size / 1024 ** power)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`;
+}
+
+/** @param {number} seconds */
+export function duration(seconds) {
+  if (seconds === 0) return '0';
+  if (seconds < 0.001) return `${rounded(seconds * 1e6, 2)} µs`;
+  return seconds < 1 ? `${rounded(seconds * 1e3)} ms` : `${rounded(seconds)} s`;
+}
+
+/** A time span in kubectl's style, such as `5m`. @param {number} seconds */
+export function span(seconds) {
+  const minutes = Math.floor(seconds / 60);
+  const hours = Math.floor(minutes / 60);
+  if (hours >= 48) return `${Math.floor(hours / 24)}d`;
+  if (hours >= 3) return `${hours}h`;
+  return minutes >= 2 ? `${minutes}m` : `${Math.max(0, Math.floor(seconds))}s`;
+}
+
+/** @param {string | undefined} time @param {number} now in milliseconds */
+export const age = (time, now) => (time ? span((now - Date.parse(time)) / 1000) : '');
+
+/** The local time of day. @param {number | string} time */
+export const clock = (time) => new Date(time).toLocaleTimeString('en-GB');

@@ -1,0 +1,69 @@
+// What the server returns, as far as the dashboard reads it. DashboardTest looks for these fields in real responses.
+
+/**
+ * `/binnacle/status`
+ * @typedef {{node: string, version: string, store: Store, health: StoreHealth, self?: string, members?: Member[],
+ *   leader?: string, servers?: string[]}} Status
+ * @typedef {{name: string, revision?: number, bytesInUse: number, bytesOnDisk: number, quotaBytes: number,
+ *   quotaReached: boolean, commitSeconds: number, fsyncSeconds: number}} Store
+ * @typedef {{readable: boolean, writable: boolean, leader: boolean, message: string}} StoreHealth
+ * @typedef {{name: string, role: string, address: string, appliedIndex: number, lag: number, reachable: boolean,
+ *   version?: string}} Member
+ *
+ * `/binnacle/load`
+ * @typedef {{process: Process, recent: Recent, longRunning: number, requests: RequestTotal[]}} Load
+ * @typedef {{started: string, uptimeSeconds: number, cpuSeconds: number, processors: number, heapBytes: number,
+ *   heapLimitBytes: number}} Process
+ * @typedef {{intervalSeconds: number, successes: number[], clientErrors: number[], serverErrors: number[],
+ *   medianSeconds: number[], percentile99Seconds: number[]}} Recent the last minutes, a number for each interval
+ * @typedef {{verb: string, resource: string, successes: number, clientErrors: number, serverErrors: number,
+ *   seconds: number}} RequestTotal since the process started
+ *
+ * `/binnacle/objects`
+ * @typedef {{resources: ObjectCount[]}} Objects
+ * @typedef {{group: string, resource: string, objects: number}} ObjectCount
+ *
+ * `/binnacle/controllers`
+ * @typedef {{controllers: Controller[]}} Controllers
+ * @typedef {{name: string, depth: number, failing: number, longestRunningSeconds: number, adds: number,
+ *   retries: number}} Controller
+ *
+ * `/binnacle/plugins`
+ * @typedef {{plugins: Plugin[], problems: string[]}} Plugins
+ * @typedef {{name: string, version: string, source: string, extensions: string[]}} Plugin
+ *
+ * `/binnacle/doctor`
+ * @typedef {{findings: Finding[]}} Diagnosis
+ * @typedef {{check: string, severity: string, message: string, remedy: string, server?: string,
+ *   object?: TypedName}} Finding
+ * @typedef {{apiVersion: string, kind: string, name: string}} TypedName
+ *
+ * `/binnacle/ui/api/`
+ * @typedef {{all: boolean, names: string[]}} Namespaces
+ * @typedef {{pods: Section, workloads: Section, nodes: Section, deletions: Section, api_services: Section,
+ *   other: Section}} Problems
+ * @typedef {{objects: number, errors: number, warnings: number, items: Reference[], forbidden: string[]}} Section
+ * @typedef {{resource: string, kind: string, namespace: string, name: string, health?: Health}} Reference
+ * @typedef {{level: string, reason: string, message: string, restarts: number}} Health
+ * @typedef {{vertices: Vertex[], edges: Edge[]}} Graph
+ * @typedef {{id: string, column: number, object: Reference, omittedDependents?: number}} Vertex
+ * @typedef {{from: string, to: string}} Edge
+ * @typedef {{steps: Step[], isTruncated: boolean, horizon: Horizon}} Chain
+ * @typedef {{change: Revision, object: Reference, depth: number, owner?: string}} Step
+ *
+ * `?binnacleView=history`
+ * @typedef {{revisions: Revision[], horizon: Horizon}} History
+ * @typedef {{revision: number, type: string, isStatusUpdate: boolean, time?: string, manager?: string,
+ *   operation?: string, subresource?: string, changes: FieldChange[], omittedChanges: number}} Revision
+ * @typedef {{path: string, before?: string, after?: string}} FieldChange
+ * @typedef {{revision: number, time?: string}} Horizon no change after this revision is missing
+ *
+ * `?binnacleView=details`
+ * @typedef {{object: ApiObject, yaml: string, health?: Health}} Details
+ * @typedef {{metadata: Metadata, spec?: any, status?: any, data?: any}} ApiObject
+ * @typedef {{name: string, namespace?: string, uid?: string, resourceVersion?: string, creationTimestamp?: string,
+ *   deletionTimestamp?: string, generation?: number, labels?: any, annotations?: any, finalizers?: string[],
+ *   ownerReferences?: TypedName[]}} Metadata
+ */
+
+export {};

@@ -1,0 +1,71 @@
+// The log of a container, as it is written.
+
+import {useLayoutEffect, useRef, useState} from 'preact/hooks';
+import {ApiError, lineBatches, request, withQuery} from '../core/api.js';
+import {html} from '../core/html.js';
+import {useTask} from '../core/poll.js';
+import {setQuery} from '../core/route.js';
+import {Checkbox, Empty, Panel, Select, whenLoaded} from '../parts/common.js';
+import {pathOfSubject} from './subject.js';
+
+/** @import {Loaded} from '../core/poll.js' */
+/** @import {ApiObject} from '../core/types.js' */
+/** @import {Subject} from './subject.js' */
+
+const MAX_LINES = 2000;
+const MAX_LINE_LENGTH = 10_000;
+
+/** Keeps the end in view, unless the user has scrolled up. @param {{lines: string[]}} props */
+function LogText({lines}) {
+  const view = useRef(/** @type {HTMLElement | null} */ (null));
+  const isAtEnd = useRef(true);
+  useLayoutEffect(() => {
+    if (isAtEnd.current) view.current?.scrollTo(0, view.current.scrollHeight);
+  }, [lines]);
+  /** @param {{currentTarget: HTMLElement}} event */
+  const onScroll = ({currentTarget: {scrollHeight, scrollTop, clientHeight}}) => {
+    isAtEnd.current = scrollHeight - scrollTop - clientHeight < 30;
+  };
+  return html`<pre class="code log" ref=${view} tabindex="0" role="log" onScroll=${onScroll}>${lines.join('\n')}</pre>`;
+}
+
+/** @param {{subject: Subject, pod: ApiObject, query: Record<string, string>}} props */
+export function Logs({subject, pod: {metadata, spec, status}, query}) {
+  /** @type {string[]} */
+  const names = [spec?.containers, spec?.initContainers, spec?.ephemeralContainers].flatMap((list) => list ?? []).map(({name}) => name);
+  const container = query.container ?? metadata.annotations?.['kubectl.kubernetes.io/default-container'] ?? names[0];
+  const previous = !!query.previous;
+  const {restartCount, state = {}} =
+    [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])].find(({name}) => name === container) ?? {};
+  const [log, setLog] = useState(/** @type {Loaded<string[]> & {hasEnded?: boolean}} */ ({}));
+
+  useTask(
+    async (signal) => {
+      /** @type {string[] | undefined} */
+      let lines;
+      try {
+        const path = withQuery(pathOfSubject(subject, 'log'), {container, previous, follow: !previous, tailLines: MAX_LINES});
+        const response = await request(path, {signal});
+        lines = [];
+        setLog({data: lines});
+        for await (const batch of lineBatches(response)) {
+          lines = [...lines, ...batch.map((line) => line.slice(0, MAX_LINE_LENGTH))].slice(-MAX_LINES);
+          setLog({data: lines});
+        }
+        setLog({data: lines, hasEnded: true});
+      } catch (failure) {
+        if (!signal.aborted) setLog({data: lines, error: ApiError.of(failure), hasEnded: true});
+      }
+    },
+    [container, previous, restartCount, !!state.running],
+  );
+
+  const tools = html`
+    <${Select} label="Container" value=${container} options=${names.map((name) => [name, name])}
+      onChange=${(/** @type {string} */ name) => setQuery({container: name})} />
+    <${Checkbox} label="Previous run" isChecked=${previous} onChange=${(/** @type {boolean} */ is) => setQuery({previous: is})} />`;
+  return html`
+    <${Panel} title="Logs" note=${log.data && (log.hasEnded ? 'ended' : 'live')} tools=${tools}>
+      ${whenLoaded(log, (lines) => (lines.length ? html`<${LogText} lines=${lines} />` : html`<${Empty}>The log is empty<//>`))}
+    <//>`;
+}

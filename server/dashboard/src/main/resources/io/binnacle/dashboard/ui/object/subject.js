@@ -1,0 +1,42 @@
+// The object of a page, and the requests for its views.
+
+import {ApiError, json, pathOf, withQuery} from '../core/api.js';
+
+/** @import {Query} from '../core/api.js' */
+/** @import {Kind} from '../core/discovery.js' */
+/** @import {Details, History, Reference} from '../core/types.js' */
+
+/**
+ * @typedef {object} Subject
+ * @property {Kind} kind
+ * @property {Reference} object
+ * @property {boolean} showsSecrets
+ */
+
+/** @param {Subject} subject @param {...string} subresource */
+export const pathOfSubject = ({kind, object}, ...subresource) => pathOf(kind, object.namespace, object.name, ...subresource);
+
+/** Identifies what the views of a subject show. @param {Subject} subject */
+export const keyOf = ({object, showsSecrets}) => [object.resource, object.namespace, object.name, showsSecrets].join('/');
+
+/** A route of the dashboard that takes an object. @param {string} route @param {Subject} subject @param {Query} [query] */
+export const apiPath = (route, {object: {resource, namespace, name}}, query) =>
+  withQuery(`ui/api/${route}`, {resource, namespace, name, ...query});
+
+/** @param {Subject} subject */
+export const detailsQuery = ({showsSecrets}) => ({binnacleView: 'details', showSecrets: showsSecrets});
+
+/** An aggregated API ignores the view and returns the object. @param {any} body @returns {Details} */
+export const asDetails = (body) => (body.metadata ? {object: body, yaml: `${JSON.stringify(body, null, 2)}\n`} : body);
+
+/** @param {Subject} subject @param {Query} [query] @param {AbortSignal} [signal] */
+export const readDetails = async (subject, query, signal) =>
+  asDetails(await json(withQuery(pathOfSubject(subject), {...detailsQuery(subject), ...query}), {signal}));
+
+/** @param {Subject} subject @param {AbortSignal} signal @returns {Promise<History>} */
+export async function readHistory(subject, signal) {
+  const query = {binnacleView: 'history', showSecrets: subject.showsSecrets, resourceVersion: '0'};
+  const body = await json(withQuery(pathOfSubject(subject), query), {signal});
+  if (body.metadata) throw new ApiError(400, 'an aggregated API serves this object, so Binnacle has no history of it');
+  return body;
+}

@@ -1,0 +1,79 @@
+// The bar at the top: navigation, the namespace picker, the cluster's state and the theme.
+
+import {useEffect, useState} from 'preact/hooks';
+import {DISCONNECTED} from '../core/api.js';
+import {counted} from '../core/format.js';
+import {html} from '../core/html.js';
+import {href, setQuery} from '../core/route.js';
+import {Badge, Select} from './common.js';
+
+/** @import {Loaded} from '../core/poll.js' */
+/** @import {Finding, Namespaces, Problems} from '../core/types.js' */
+
+const VIEWS = [
+  ['overview', 'Overview'],
+  ['browse', 'Browse'],
+  ['cluster', 'Cluster'],
+  ['metrics', 'Metrics'],
+];
+const THEMES = ['auto', 'light', 'dark'];
+const THEME_KEY = 'binnacle-theme';
+
+/** No namespace can have this name. */
+const OTHER_NAMESPACE = '?';
+
+/** @param {Loaded<Problems>} problems @param {Finding[]} findings @returns {[string, string]} level and text */
+function stateOf({data, error}, findings) {
+  if (error) return ['error', error.status === DISCONNECTED ? 'Disconnected' : 'Unavailable'];
+  if (!data) return ['unknown', 'Loading'];
+  const sections = Object.values(data);
+  const severe = findings.filter(({severity}) => severity === 'critical').length;
+  const errors = sections.reduce((sum, section) => sum + section.errors, severe);
+  const all = sections.reduce((sum, section) => sum + section.errors + section.warnings, findings.length);
+  if (all) return [errors ? 'error' : 'warning', counted(all, 'problem')];
+  return data.pods.forbidden.length ? ['unknown', 'Limited access'] : ['ok', 'No problems'];
+}
+
+/** @param {{namespace: string, namespaces?: Namespaces}} props */
+function NamespacePicker({namespace, namespaces = {all: false, names: []}}) {
+  const names = [...new Set([...(namespaces.all || !namespace ? [''] : []), ...namespaces.names, namespace])];
+  const options = [...names.map((name) => [name, name || 'All namespaces']), [OTHER_NAMESPACE, 'Other…']];
+  /** @param {string} value */
+  const pick = (value) => setQuery({namespace: value === OTHER_NAMESPACE ? (prompt('Namespace') ?? namespace) : value});
+  return html`<${Select} label="Namespace" value=${namespace} options=${options} onChange=${pick} />`;
+}
+
+function ThemePicker() {
+  const [theme, setTheme] = useState(localStorage.getItem(THEME_KEY) ?? THEMES[0]);
+  useEffect(() => {
+    document.documentElement.dataset.theme = theme;
+    localStorage.setItem(THEME_KEY, theme);
+  }, [theme]);
+  const next = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length];
+  const label = `Theme: ${theme}`;
+  return html`<button class="theme" aria-label=${label} title=${label} onClick=${() => setTheme(next)}></button>`;
+}
+
+/**
+ * @param {{view: string, namespace: string, namespaces?: Namespaces, problems: Loaded<Problems>,
+ *   findings: Finding[]}} props
+ */
+export function Header({view, namespace, namespaces, problems, findings}) {
+  const [level, state] = stateOf(problems, findings);
+  useEffect(() => {
+    document.title = `${state} · Binnacle`;
+  }, [state]);
+  return html`
+    <header class="top">
+      <button class="skip" onClick=${() => document.querySelector('main')?.focus()}>Skip to content</button>
+      <b class="brand">Binnacle</b>
+      <nav aria-label="Views">
+        ${VIEWS.map(([id, text]) => html`<a href=${href([id])} aria-current=${id === view ? 'page' : null}>${text}</a>`)}
+      </nav>
+      <a class="state" href=${href(['overview'])} title=${problems.error?.message}>
+        <span role="status"><${Badge} level=${level}>${state}<//></span>
+      </a>
+      <${NamespacePicker} namespace=${namespace} namespaces=${namespaces} />
+      <${ThemePicker} />
+    </header>`;
+}

@@ -1,0 +1,100 @@
+package io.binnacle.dashboard.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RevisionTest {
+  private static final Revision.Detail ALL = new Revision.Detail(10, 100, false);
+
+  private static ObjectValue change(String before, String after, Revision.Detail detail) {
+    return new Revision(2, Optional.of(object(before)), Optional.of(object(after)))
+        .toJson(Optional.empty(), detail);
+  }
+
+  private static ObjectValue object(String json) {
+    return JsonReader.readStored(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String text(ObjectValue revision) {
+    return revision.objects("changes").stream()
+        .map(
+            change ->
+                Stream.of("path", "before", "after")
+                    .map(name -> change.text(name).orElse("_").replace('\n', ' '))
+                    .collect(Collectors.joining(" > ")))
+        .collect(Collectors.joining("; "));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'a': {'b': 1, 'c': 2}} | {'a': {'b': 3, 'd': 'yes'}} | a.b > 1 > 3; a.d > _ > "yes"; a.c > 2 > _
+          {'n': 9007199254740992} | {'n': 9007199254740993} | n > 9007199254740992 > 9007199254740993
+          {'m': {'a.b/c': 1}} | {'m': {'a.b/c': 2}} | m["a.b/c"] > 1 > 2
+          {'l': [{'name': 'x', 'v': 1}]} | {'l': [{'name': 'w'}, {'name': 'x', 'v': 2}]} | l[name=w] > _ > name: w; l[name=x].v > 1 > 2
+          {'l': [{'name': 'x'}, {'name': 'w'}]} | {'l': [{'name': 'w'}, {'name': 'x'}]} | l > - name: x - name: w > - name: w - name: x
+          {'l': [{'name': 'x', 'v': 1}, {'name': 'x'}]} | {'l': [{'name': 'x', 'v': 2}, {'name': 'x'}]} | l[0].v > 1 > 2
+          {'l': [1]} | {'l': [1, 2]} | l > - 1 > - 1 - 2
+          {'a': {}} | {'a': []} | a > {} > []
+          {'metadata': {'managedFields': [{}]}} | {'metadata': {}} | ``
+          """)
+  void reportsTheSmallestChangedFields(String before, String after, String expected) {
+    assertThat(text(change(before, after, ALL))).isEqualTo(expected);
+  }
+
+  @Test
+  void limitsTheNumberAndLengthOfChanges() {
+    ObjectValue revision =
+        change("{}", "{'a': 'abcdef', 'b': 1}", new Revision.Detail(1, 3, false));
+    assertThat(text(revision)).isEqualTo("a > _ > abc…");
+    assertThat(revision.integer("omittedChanges")).contains(1L);
+  }
+
+  @Test
+  void showsWhichValuesOfASecretChangedButNotTheValues() {
+    String secret =
+        "{'metadata': {'annotations': {'copy': '{%s}'}}, 'data': {'same': 'x', 'key': '%1$s'%s}}";
+    ObjectValue revision =
+        change(
+            secret.formatted("old", ", 'gone': 'x'"),
+            secret.formatted("new", ""),
+            new Revision.Detail(10, 100, true));
+    assertThat(text(revision))
+        .isEqualTo(
+            "metadata.annotations.copy > (hidden) > (hidden, changed);"
+                + " data.key > (hidden) > (hidden, changed); data.gone > (hidden) > _");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The entry whose time has changed; else the owner of the changed field; else nobody.
+    "2, 1, 1, 2, one",
+    "1, 1, 2, 2, two",
+    "1, 2, 1, 2, one",
+    "1, 1, 1, 2, ''"
+  })
+  void infersTheFieldManager(int timeOfOne, int a, int b, int unowned, String manager) {
+    String object =
+        """
+        {'metadata': {'managedFields': [
+           {'manager': 'one', 'time': '%d', 'fieldsV1': {'f:spec': {'f:a': {}}}},
+           {'manager': 'two', 'time': '1', 'fieldsV1': {'f:spec': {'f:b': {}}}}]},
+         'spec': {'a': %d, 'b': %d, 'c': %d}}
+        """;
+    ObjectValue revision =
+        change(object.formatted(1, 1, 1, 1), object.formatted(timeOfOne, a, b, unowned), ALL);
+    assertThat(revision.text("manager").orElse("")).isEqualTo(manager);
+  }
+}

@@ -1,0 +1,193 @@
+package io.binnacle.servertests.audit;
+
+import static io.binnacle.testing.Polling.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The dashboard's routes and object views reveal no more than the API does. The user `viewer` has
+/// the verbs get, list and watch on everything in the namespace `team`, and `getter` only get.
+class DashboardAccessTest {
+  private static final String API = "/binnacle/ui/api/";
+  private static final String TEAM = "/api/v1/namespaces/team/";
+  private static final String HISTORY = "?binnacleView=history";
+  private static final String ADMIN = "administrator";
+
+  @TempDir private static Path folder;
+  private static AuditedServer server;
+
+  @BeforeAll
+  static void start() throws Exception {
+    Path policy =
+        Files.writeString(
+            folder.resolve("policy.yaml"),
+            "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
+    server =
+        new AuditedServer(
+            folder,
+            "--ephemeral",
+            "--audit-policy-file=" + policy,
+            "--audit-log-path=" + folder.resolve("audit.log"));
+    for (String namespace : List.of("team", "private")) {
+      create("/api/v1/namespaces", "{'metadata': {'name': '%s'}}".formatted(namespace));
+      create(
+          "/apis/apps/v1/namespaces/" + namespace + "/deployments",
+          """
+          {'metadata': {'name': 'app'}, 'spec': {'selector': {'matchLabels': {'a': 'b'}}, 'template':
+            {'metadata': {'labels': {'a': 'b'}}, 'spec': {'containers': [{'name': 'c', 'image': 'i'}]}}}}
+          """);
+    }
+    create("/api/v1/nodes", "{'metadata': {'name': 'private-node'}}");
+    allow("viewer", "'get', 'list', 'watch'");
+    allow("getter", "'get'");
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  private static void allow(String user, String verbs) throws Exception {
+    String rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/team/";
+    create(
+        rbac + "roles",
+        "{'metadata': {'name': '%s'}, 'rules': [{'apiGroups': ['*'], 'resources': ['*'], 'verbs': [%s]}]}"
+            .formatted(user, verbs));
+    create(
+        rbac + "rolebindings",
+        """
+        {'metadata': {'name': '%1$s'}, 'subjects': [{'kind': 'User', 'name': '%1$s'}],
+         'roleRef': {'kind': 'Role', 'name': '%1$s'}}
+        """
+            .formatted(user));
+  }
+
+  private static void create(String path, String object) throws Exception {
+    assertThat(server.send("POST", path, object.replace('\'', '"'))).isEqualTo(201);
+  }
+
+  private static HttpResponse<String> get(String user, String path) throws Exception {
+    List<String> headers =
+        new ArrayList<>(List.of("Authorization", "Bearer " + ADMIN, "Accept", "application/json"));
+    if (!user.equals(ADMIN)) {
+      headers.addAll(List.of("Impersonate-User", user));
+    }
+    return server.send("GET", path, "", headers.toArray(String[]::new));
+  }
+
+  private static String body(String user, String path) throws Exception {
+    HttpResponse<String> response = get(user, path);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return response.body();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "nobody, /binnacle/ui, 200",
+    "nobody, /binnacle/uix, 403",
+    "nobody, /binnacle/ui/%2e%2e/backup, 404",
+    "nobody, /binnacle/ui/../libraries.properties, 404",
+    "system:anonymous, /binnacle/ui, 403",
+    "viewer, /binnacle/controllers, 403",
+    "viewer, /binnacle/plugins, 403",
+    "getter, /binnacle/ui/api/graph?resource=deployments.apps&namespace=team&name=app, 200",
+    "getter, /binnacle/ui/api/chain?resource=deployments.apps&namespace=team&name=app, 403",
+    "viewer, /binnacle/ui/api/graph?resource=deployments.apps&namespace=private&name=app, 403",
+    "viewer, /binnacle/ui/api/graph?resource=deployments.apps&namespace=private&name=none, 403",
+    "viewer, /binnacle/ui/api/chain?resource=deployments.apps&namespace=private&name=app, 403",
+    "viewer, /binnacle/ui/api/graph?resource=nodes&namespace=team&name=private-node, 400",
+    "viewer, /binnacle/ui/api/chain?resource=deployments.apps&name=private/app, 400",
+    "viewer, /binnacle/ui/api/problems?namespace=team/, 400",
+    "getter, /apis/apps/v1/namespaces/team/deployments/app?binnacleView=history, 200",
+    "viewer, /apis/apps/v1/namespaces/private/deployments/app?binnacleView=history, 403",
+    "viewer, /api/v1/namespaces/team/nodes/private-node?binnacleView=history, 404",
+    "viewer, /apis/apps/v1/namespaces/team/deployments/app/scale?binnacleView=history, 400",
+    "viewer, /apis/apps/v1/namespaces/team/deployments?binnacleView=details, 400"
+  })
+  void eachRequestNeedsThePermissionsOfWhatItReturns(String user, String path, int status)
+      throws Exception {
+    assertThat(get(user, path).statusCode()).isEqualTo(status);
+  }
+
+  @Test
+  void aUserOfOneNamespaceLearnsNothingAboutTheOthers() throws Exception {
+    assertThat(body(ADMIN, API + "problems")).contains("\"private\"", "private-node");
+    assertThat(body("viewer", API + "namespaces"))
+        .isEqualTo("{\"all\":false,\"names\":[\"team\"]}");
+    assertThat(body("viewer", API + "problems?namespace=team"))
+        .contains("0/1 ready")
+        .doesNotContain("private");
+    assertThat(body("viewer", API + "problems?namespace=private"))
+        .isEqualTo(body("viewer", API + "problems?namespace=none"))
+        .isEqualTo(body("viewer", API + "problems"))
+        .doesNotContain("\"name\"");
+  }
+
+  @Test
+  void anOwnerReferenceOpensNoOtherObject() throws Exception {
+    String node = uid("/api/v1/nodes/private-node");
+    create(TEAM + "configmaps", owned("of-node", "Node", "private-node", node));
+    create(
+        "/api/v1/namespaces/private/configmaps",
+        owned("private-map", "ConfigMap", "of-node", uid(TEAM + "configmaps/of-node")));
+    String query = "?resource=configmaps&namespace=team&name=of-node";
+    assertThat(body(ADMIN, API + "graph" + query)).contains("NotReady");
+    assertThat(body("viewer", API + "graph" + query)).doesNotContain("NotReady", "private-map");
+    assertThat(body("viewer", API + "chain" + query))
+        .contains("of-node")
+        .doesNotContain("private-map");
+  }
+
+  private static String uid(String path) throws Exception {
+    return JsonReader.readStored(body(ADMIN, path).getBytes(StandardCharsets.UTF_8))
+        .text("metadata", "uid")
+        .orElseThrow();
+  }
+
+  private static String owned(String name, String kind, String owner, String uid) {
+    return """
+    {'metadata': {'name': '%s',
+      'ownerReferences': [{'apiVersion': 'v1', 'kind': '%s', 'name': '%s', 'uid': '%s'}]}}
+    """
+        .formatted(name, kind, owner, uid);
+  }
+
+  @Test
+  void historyHidesSecretValuesAndEarlierObjectsOfTheSameName() throws Exception {
+    String path = TEAM + "secrets/db";
+    create(TEAM + "secrets", "{'metadata': {'name': 'db'}, 'data': {'old': 'b2xk'}}");
+    assertThat(server.send("DELETE", path, "")).isEqualTo(200);
+    assertThat(get("getter", path + HISTORY).statusCode()).isEqualTo(404);
+    assertThat(body("viewer", path + HISTORY)).contains("deleted").doesNotContain("b2xk");
+
+    create(TEAM + "secrets", "{'metadata': {'name': 'db'}, 'data': {'new': 'bmV3'}}");
+    assertThat(body("getter", path + "?binnacleView=details")).doesNotContain("bmV3");
+    assertThat(body("getter", path + HISTORY)).doesNotContain("bmV3");
+    assertThat(body("getter", path + HISTORY + "&showSecrets=true"))
+        .contains("bmV3")
+        .doesNotContain("b2xk", "deleted");
+  }
+
+  @Test
+  void theAuditLogNamesTheResourcesThatWereRead() throws Exception {
+    body("viewer", API + "problems?namespace=team&audited");
+    eventually(
+        () ->
+            Files.readAllLines(folder.resolve("audit.log")).stream()
+                .filter(line -> line.contains("audited") && line.contains("viewer"))
+                .anyMatch(
+                    line -> line.matches(".*dashboard.binnacle.io/resources.*deployments.apps.*")));
+  }
+}
