@@ -1,12 +1,17 @@
 package io.binnacle.backend.etcd;
 
+import com.google.protobuf.ByteString;
+import io.binnacle.backend.etcd.client.EtcdClient;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
 import io.binnacle.tck.storage.StorageContract;
 import io.binnacle.tck.storage.StorageFixture;
 import io.binnacle.testing.EtcdCluster;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
+import io.etcd.jetcd.api.RangeRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +29,32 @@ class EtcdContractTest extends StorageContract {
 
   @TempDir static Path directory;
   private static EtcdCluster etcd;
+  private static EtcdClient cleaner;
 
   @BeforeAll
   static void startEtcd() throws Exception {
     etcd = EtcdCluster.start(directory.resolve("etcd"), 1);
+    cleaner = new TestServer(directory.resolve("cleaner")).store(etcd, "cleaner").connect();
   }
 
   @AfterAll
   static void stopEtcd() {
+    cleaner.close();
     etcd.close();
+  }
+
+  /// A lease that expires during a later test would take one of that test's revisions.
+  private static void revokeAllLeases() throws StorageException {
+    RangeRequest barrier = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("/")).build();
+    for (long id : cleaner.leaseIds(barrier, Deadline.usual())) {
+      try {
+        LeaseCalls.revoke(cleaner, id, Deadline.usual());
+      } catch (StorageException e) {
+        if (e.reason() != StorageException.Code.LEASE_NOT_FOUND) {
+          throw e;
+        }
+      }
+    }
   }
 
   @Override
@@ -55,7 +77,7 @@ class EtcdContractTest extends StorageContract {
     @Override
     public void crash() {
       etcd.kill(0);
-      close();
+      stores.forEach(StorageBackend::close);
       try {
         etcd.startStopped();
       } catch (Exception e) {
@@ -82,6 +104,11 @@ class EtcdContractTest extends StorageContract {
     @Override
     public void close() {
       stores.forEach(StorageBackend::close);
+      try {
+        revokeAllLeases();
+      } catch (StorageException e) {
+        throw new AssertionError("cannot revoke the test's leases", e);
+      }
     }
   }
 }

@@ -42,7 +42,9 @@ class CommandLineIT {
             List.of("--service-cluster-ip-range", "10.96.0.1/16"),
             "--service-cluster-ip-range: \"10.96.0.1/16\" is not an IPv4 range"),
         new Mistake(
-            List.of("--store", "etcd"), "--store: unknown store \"etcd\"; known: h2, memory"),
+            List.of("--store", "mysql"),
+            "--store: unknown store \"mysql\"; known: etcd, h2, memory"),
+        new Mistake(List.of("--store", "etcd"), "the store etcd requires --etcd-servers"),
         new Mistake(
             List.of("--authorization-mode", "Rumour"),
             "--authorization-mode: unknown authorizer \"rumour\""),
