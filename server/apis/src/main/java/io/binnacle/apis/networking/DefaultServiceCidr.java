@@ -58,7 +58,7 @@ public record DefaultServiceCidr(List<ServiceIpRange> ranges) implements Bootstr
       return existing.withAt(cidrs(), "spec", "cidrs");
     }
     LOG.atWarn()
-        .addKeyValue("ServiceCIDR", storedCidrs)
+        .addKeyValue("ServiceCIDR", existing.texts("spec", "cidrs"))
         .addKeyValue("service-cluster-ip-range", ranges)
         .log(
             "the kubernetes ServiceCIDR differs from --service-cluster-ip-range and is kept; create"
