@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
@@ -43,6 +45,12 @@ public final class GrpcServer implements AutoCloseable {
 
   private final List<Server> servers = new CopyOnWriteArrayList<>();
   private final EventLoopGroup eventLoops;
+
+  /// A platform thread, because a virtual thread that computes keeps its carrier from all others.
+  /// One thread also limits the memory of parsed JSON, which is many times that of its text.
+  private final ExecutorService jsonDecoder =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().name("etcd-json").daemon().factory());
+
   private final CallRunner calls;
   private final List<ServerServiceDefinition> services;
   private final Gateway gateway;
@@ -60,7 +68,7 @@ public final class GrpcServer implements AutoCloseable {
     this.hasLeader = hasLeader;
     this.calls = new CallRunner(hasLeader, meters);
     this.services = services.stream().map(calls::define).toList();
-    this.gateway = new Gateway(this.services, probes, CallRunner.METADATA_NAMES);
+    this.gateway = new Gateway(this.services, probes, CallRunner.METADATA_NAMES, jsonDecoder);
     // These threads only decrypt and decode; the other processors run the calls and the store.
     int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     this.eventLoops =
@@ -153,5 +161,6 @@ public final class GrpcServer implements AutoCloseable {
     eventLoops
         .shutdownGracefully(0, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(STOP_TIMEOUT.toMillis());
+    jsonDecoder.shutdownNow();
   }
 }

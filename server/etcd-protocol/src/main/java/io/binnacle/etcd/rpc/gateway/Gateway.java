@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -46,16 +47,20 @@ public final class Gateway {
   private final Map<String, Target> targets = new HashMap<>();
   private final Map<String, Probe> probes;
   private final List<String> metadataNames;
+  private final Executor decoder;
   private final Semaphore requests = new Semaphore(MAX_REQUESTS);
   private final Semaphore bufferedBytes = new Semaphore(MAX_BUFFERED_BYTES);
   private volatile boolean stopping;
 
   /// @param probes by path
   /// @param metadataNames the gRPC metadata that the services read
+  /// @param decoder decodes large requests, which would hold up the other clients of an event loop
   public Gateway(
       List<ServerServiceDefinition> services,
       Map<String, Probe> probes,
-      List<String> metadataNames) {
+      List<String> metadataNames,
+      Executor decoder) {
+    this.decoder = decoder;
     this.probes = Map.copyOf(probes);
     this.metadataNames = List.copyOf(metadataNames);
     for (GatewaySchema.Route route : GatewaySchema.routes()) {
@@ -131,7 +136,8 @@ public final class Gateway {
           target.route(),
           target.method(),
           exchange.request().metadata(metadataNames),
-          bufferedBytes);
+          bufferedBytes,
+          decoder);
     }
   }
 

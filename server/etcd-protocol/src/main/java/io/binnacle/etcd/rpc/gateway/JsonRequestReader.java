@@ -15,6 +15,7 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +31,23 @@ final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
   /// How long a client can take to send a request, or one message of a stream.
   static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
+  /// Messages up to this size are decoded on the event loop, so they never wait for large ones.
+  static final int MAX_INLINE_BYTES = 8 << 10;
+
   private final Exchange exchange;
   private final GatewaySchema.Route route;
   private final ServerMethodDefinition<Q, R> method;
   private final Semaphore bufferedBytes;
+  private final Executor decoder;
   private final JsonFrames frames = new JsonFrames();
   private final JsonServerCall<Q, R> call;
   private ServerCall.Listener<Q> listener = new ServerCall.Listener<>() {};
   private @Nullable Future<?> readTimeout;
   private int reservedBytes;
+
+  /// The size of the message that is with the decoder, or 0. It stays reserved even if the client
+  /// has gone, so that the decoder's queue is limited too.
+  private int decodingBytes;
 
   /// How many more messages the handler has requested.
   private int demand;
@@ -51,7 +60,9 @@ final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
       Exchange exchange,
       GatewaySchema.Route route,
       ServerMethodDefinition<Q, R> method,
-      Semaphore bufferedBytes) {
+      Semaphore bufferedBytes,
+      Executor decoder) {
+    this.decoder = decoder;
     this.exchange = exchange;
     this.route = route;
     this.method = method;
@@ -71,8 +82,10 @@ final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
       GatewaySchema.Route route,
       ServerMethodDefinition<Q, R> method,
       Metadata metadata,
-      Semaphore bufferedBytes) {
-    JsonRequestReader<Q, R> json = new JsonRequestReader<>(exchange, route, method, bufferedBytes);
+      Semaphore bufferedBytes,
+      Executor decoder) {
+    JsonRequestReader<Q, R> json =
+        new JsonRequestReader<>(exchange, route, method, bufferedBytes, decoder);
     exchange.readBody(json);
     exchange.onClose(json::cancel);
     json.listener = method.getServerCallHandler().startCall(json.call, metadata);
@@ -120,19 +133,14 @@ final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
         deliverStream();
       }
     } catch (EtcdException e) {
-      if (hasDelivered) {
-        // As in etcd, a stream outlives a malformed message and only stops reading.
-        halfClose();
-      } else {
-        fail(e.status());
-      }
+      reject(e);
     }
     if (inputClosed) {
       return;
     }
-    if (!reserve(frames.capacity())) {
+    if (!reserve(frames.capacity() + decodingBytes)) {
       fail(EtcdError.TOO_MANY_REQUESTS.status());
-    } else if (readTimeout == null && (!hasDelivered || frames.size() > 0)) {
+    } else if (readTimeout == null && decodingBytes == 0 && (!hasDelivered || frames.size() > 0)) {
       Status timedOut = Status.DEADLINE_EXCEEDED.withDescription("timed out reading the request");
       readTimeout = exchange.schedule(READ_TIMEOUT, () -> fail(timedOut));
     }
@@ -140,26 +148,64 @@ final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
 
   /// As in etcd, an empty body is an empty message, and what follows the first object is ignored.
   private void deliverOnlyRequest() throws EtcdException {
-    if (bodyEnded && demand > 0) {
+    if (bodyEnded && canDeliver()) {
       deliver(frames.next(bodyEnded).orElseGet(() -> new byte[] {'{', '}'}));
-      halfClose();
     }
   }
 
   private void deliverStream() throws EtcdException {
-    while (demand > 0) {
+    while (canDeliver()) {
       Optional<byte[]> frame = frames.next(bodyEnded);
       if (frame.isEmpty()) {
         break;
       }
       deliver(frame.get());
     }
-    if (bodyEnded && frames.size() == 0) {
+    if (bodyEnded && frames.size() == 0 && decodingBytes == 0 && !inputClosed) {
       halfClose();
     }
   }
 
   private void deliver(byte[] json) throws EtcdException {
+    stopReadTimeout();
+    if (json.length <= MAX_INLINE_BYTES) {
+      accept(decode(json));
+    } else if (reserve(frames.capacity() + json.length)) {
+      decodingBytes = json.length;
+      decoder.execute(() -> decodeAndResume(json));
+    } else {
+      fail(EtcdError.TOO_MANY_REQUESTS.status());
+    }
+  }
+
+  /// Runs on the decoder's thread.
+  private void decodeAndResume(byte[] json) {
+    // Also resumes after an unexpected exception, which the thread then reports.
+    Runnable outcome = () -> fail(Status.INTERNAL.withDescription("cannot decode the request"));
+    try {
+      if (!call.isCancelled()) {
+        Q request = decode(json);
+        outcome = () -> accept(request);
+      }
+    } catch (EtcdException e) {
+      outcome = () -> reject(e);
+    } finally {
+      Runnable next = outcome;
+      exchange.execute(() -> resume(next));
+    }
+  }
+
+  private void resume(Runnable outcome) {
+    decodingBytes = 0;
+    var _ = reserve(frames.capacity());
+    if (!inputClosed) {
+      outcome.run();
+      advance();
+    }
+  }
+
+  /// Any thread can call this.
+  private Q decode(byte[] json) throws EtcdException {
     ByteString protobuf = JsonRequests.toProtobuf(json, route.request());
     if (protobuf.size() > Gateway.MAX_MESSAGE_BYTES) {
       throw new EtcdException(
@@ -167,16 +213,33 @@ final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
               "grpc: received message larger than max (%d vs. %d)"
                   .formatted(protobuf.size(), Gateway.MAX_MESSAGE_BYTES)));
     }
-    Q request;
     try {
-      request = method.getMethodDescriptor().parseRequest(protobuf.newInput());
+      return method.getMethodDescriptor().parseRequest(protobuf.newInput());
     } catch (StatusRuntimeException e) {
       throw new EtcdException(e.getStatus());
     }
-    stopReadTimeout();
+  }
+
+  private void accept(Q request) {
     demand--;
     hasDelivered = true;
     listener.onMessage(request);
+    if (takesOneRequest()) {
+      halfClose();
+    }
+  }
+
+  private void reject(EtcdException malformed) {
+    if (hasDelivered) {
+      // As in etcd, a stream outlives a malformed message and only stops reading.
+      halfClose();
+    } else {
+      fail(malformed.status());
+    }
+  }
+
+  private boolean canDeliver() {
+    return demand > 0 && decodingBytes == 0 && !inputClosed;
   }
 
   private void halfClose() {
@@ -200,7 +263,7 @@ final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
     inputClosed = true;
     stopReadTimeout();
     frames.clear();
-    var _ = reserve(0);
+    var _ = reserve(decodingBytes);
   }
 
   private void stopReadTimeout() {

@@ -17,23 +17,28 @@ import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.grpc.protobuf.lite.ProtoLiteUtils;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// The timeouts and shared limits at their real sizes, on in-memory connections with their own
-/// clocks. The only method is a watch that accepts requests and never responds.
+/// clocks. The only method is a watch that counts requests and never responds.
 class GatewayLimitsTest {
   private static final String WATCH = "POST /v3/watch HTTP/1.1\r\nContent-Length: 9999999\r\n\r\n";
   private static final String UNKNOWN = "GET /unknown HTTP/1.1\r\n\r\n";
 
   private final List<EmbeddedChannel> channels = new ArrayList<>();
-  private final Gateway gateway = new Gateway(List.of(silentWatch()), Map.of(), List.of());
+  private final Queue<Runnable> decoder = new ArrayDeque<>();
+  private final List<String> received = new ArrayList<>();
+  private final Gateway gateway =
+      new Gateway(List.of(silentWatch()), Map.of(), List.of(), decoder::add);
 
-  private static ServerServiceDefinition silentWatch() {
+  private ServerServiceDefinition silentWatch() {
     var empty = ProtoLiteUtils.marshaller(Empty.getDefaultInstance());
     return ServerServiceDefinition.builder("etcdserverpb.Watch")
         .addMethod(
@@ -43,7 +48,17 @@ class GatewayLimitsTest {
                 .build(),
             (call, _) -> {
               call.request(100);
-              return new ServerCall.Listener<>() {};
+              return new ServerCall.Listener<>() {
+                @Override
+                public void onMessage(Empty request) {
+                  received.add(request.getSerializedSize() == 0 ? "empty" : "progress");
+                }
+
+                @Override
+                public void onHalfClose() {
+                  received.add("end");
+                }
+              };
             })
         .build();
   }
@@ -131,6 +146,50 @@ class GatewayLimitsTest {
     assertThat(output(connect(UNKNOWN))).startsWith("HTTP/1.1 429");
     channels.getFirst().finishAndReleaseAll();
     assertThat(output(connect(UNKNOWN))).startsWith("HTTP/1.1 404");
+  }
+
+  private static String largeMessage(int bytes) {
+    return "{\"progress_request\": {}" + " ".repeat(bytes) + "}";
+  }
+
+  @Test
+  void aLargeMessageDelaysOnlyItsOwnStream() {
+    String body = largeMessage(JsonRequestReader.MAX_INLINE_BYTES) + "{}";
+    EmbeddedChannel large =
+        connect(WATCH.replace("9999999", Integer.toString(body.length())) + body);
+    pass(large, JsonRequestReader.READ_TIMEOUT);
+    assertThat(received).isEmpty();
+
+    connect(WATCH + "{}");
+    assertThat(received).containsExactly("empty");
+
+    decoder.remove().run();
+    large.runPendingTasks();
+    assertThat(received).containsExactly("empty", "progress", "empty", "end");
+  }
+
+  @Test
+  void aLargeMalformedMessageIsRejected() {
+    EmbeddedChannel channel =
+        connect(WATCH + "{" + "x".repeat(JsonRequestReader.MAX_INLINE_BYTES) + "}");
+    decoder.remove().run();
+    channel.runPendingTasks();
+    assertThat(output(channel)).startsWith("HTTP/1.1 400");
+  }
+
+  @Test
+  void messagesThatWaitForTheDecoderCountEvenIfTheirClientsHaveGone() {
+    int bytes = JsonRequestReader.MAX_JSON_BYTES / 2;
+    String request = WATCH + largeMessage(bytes);
+    while (output(connect(request)).isEmpty()) {
+      assertThat(channels.size()).isLessThanOrEqualTo(Gateway.MAX_BUFFERED_BYTES / bytes);
+      var _ = channels.getLast().close();
+    }
+
+    decoder.forEach(Runnable::run);
+    channels.forEach(EmbeddedChannel::runPendingTasks);
+    assertThat(received).isEmpty();
+    assertThat(output(connect(request))).isEmpty();
   }
 
   @Test
