@@ -36,7 +36,8 @@ class EtcdEndpointStartTest {
           return new FakeEndpoint(Map.of(), 0);
         };
     EtcdEndpointOptions etcd =
-        new EtcdEndpointOptions(/* storeOnly= */ false, "127.0.0.1", 0, starter);
+        new EtcdEndpointOptions(
+            /* storeOnly= */ false, "127.0.0.1", /* hasInsecurePort= */ false, 0, starter);
     return BinnacleServer.begin(
         NodesPlugin.options(directory, member, etcd), NodesPlugin.registry(directory));
   }

@@ -3,6 +3,7 @@ package io.binnacle.server.doctor;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.encryption.Encryption;
+import io.binnacle.server.options.EtcdEndpointOptions;
 import io.binnacle.server.options.ServerOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,14 @@ final class SecurityChecks {
           CHECK
               .info("scheduled backups are not encrypted", "set --backup-key-file")
               .about("backup-encryption"));
+    }
+    if (options.etcd().filter(EtcdEndpointOptions::hasInsecurePort).isPresent()) {
+      findings.add(
+          CHECK
+              .warning(
+                  "every local user can use the etcd API without a certificate",
+                  "remove --etcd-insecure-port, and create client certificates with \"binnacle certs etcd-client\"")
+              .about("etcd-insecure-port"));
     }
     if (options.isStoreOnly()) {
       return findings;

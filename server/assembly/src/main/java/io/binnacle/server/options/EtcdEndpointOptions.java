@@ -4,7 +4,12 @@ package io.binnacle.server.options;
 ///
 /// @param storeOnly whether the node serves no Kubernetes API besides
 /// @param bindAddress the address on which the endpoint listens
+/// @param hasInsecurePort whether it also accepts local clients without a certificate
 /// @param quotaBytes the limit for the keys and values of its clients; 0 for none
 /// @param starter starts the endpoint
 public record EtcdEndpointOptions(
-    boolean storeOnly, String bindAddress, long quotaBytes, EtcdEndpoint.Starter starter) {}
+    boolean storeOnly,
+    String bindAddress,
+    boolean hasInsecurePort,
+    long quotaBytes,
+    EtcdEndpoint.Starter starter) {}

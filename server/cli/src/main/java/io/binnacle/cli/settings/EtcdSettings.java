@@ -89,15 +89,17 @@ public final class EtcdSettings {
     }
     String bindAddress = configuration.text(Setting.ETCD_BIND_ADDRESS);
     long quota = quota(configuration);
+    Optional<Integer> insecurePort = optionalPort(configuration, Setting.ETCD_INSECURE_PORT);
     return Optional.of(
         new EtcdEndpointOptions(
             configuration.isTrue(Setting.STORE_ONLY),
             bindAddress,
+            insecurePort.isPresent(),
             quota,
             new EtcdEndpointStarter(
                 bindAddress,
                 port(configuration),
-                optionalPort(configuration, Setting.ETCD_INSECURE_PORT),
+                insecurePort,
                 optionalPort(configuration, Setting.CONSUL_PORT),
                 quota,
                 configuration.duration(Setting.ETCD_PROGRESS_INTERVAL))));

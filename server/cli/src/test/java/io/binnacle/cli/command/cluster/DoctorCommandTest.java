@@ -2,20 +2,24 @@ package io.binnacle.cli.command.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.storage.OfflineStore;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `doctor` on a data directory that has a store, no CA and no server.
+/// `doctor` on a data directory that has a store, no CA and, unless a test starts one, no server.
 class DoctorCommandTest {
   @TempDir private Path folder;
 
@@ -45,6 +49,23 @@ class DoctorCommandTest {
     assertThat(run.out())
         .contains("\"result\": \"warning\"", "\"check\": \"certificate\"", "\"running\": false");
     assertThat(run.status()).isEqualTo(3);
+  }
+
+  @Test
+  @Tag(Tier.LONG)
+  @Tag(Suite.OPERATIONS)
+  void theInsecureEtcdPortOfARunningServerIsAWarning() throws Exception {
+    try (ServerHere _ =
+        ServerHere.start(
+            data(),
+            "--controllers=-*",
+            "--scheduler=false",
+            "--nodes=0",
+            "--etcd-port=0",
+            "--etcd-insecure-port=0")) {
+      assertThat(doctor("text").out())
+          .containsPattern("WARNING +insecure-setting.*etcd API without a certificate");
+    }
   }
 
   @Test
