@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -78,9 +80,10 @@ final class BackupDirectory {
       if (!name.matches()) {
         continue;
       }
-      if (isOwn(file, ids)) {
-        own.add(
-            new OwnBackup(file, TIME.parse(name.group(1), Instant::from), name.group(2) == null));
+      Optional<Instant> time = parseTime(name.group(1));
+      // Opening a named pipe would block until somebody writes to it.
+      if (time.isPresent() && Files.isRegularFile(file) && isOwn(file, ids)) {
+        own.add(new OwnBackup(file, time.get(), name.group(2) == null));
       } else if (!loggedForeignFiles) {
         loggedForeignFiles = true;
         LOG.atWarn()
@@ -91,6 +94,14 @@ final class BackupDirectory {
       }
     }
     return own;
+  }
+
+  private static Optional<Instant> parseTime(String text) {
+    try {
+      return Optional.of(TIME.parse(text, Instant::from));
+    } catch (DateTimeParseException e) {
+      return Optional.empty();
+    }
   }
 
   private boolean isOwn(Path file, List<String> ids) throws StorageException {

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class ScheduledBackupsTest {
@@ -165,6 +166,22 @@ class ScheduledBackupsTest {
             foreign.get(0),
             foreign.get(1),
             foreign.get(2));
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void neitherAnImpossibleDateNorANamedPipeStopsTheSchedule() throws Exception {
+    ScheduledBackups backups = backups(1);
+    backups.backUpIfNeeded();
+    Path first = folder.resolve("b").resolve(files().getFirst());
+    Files.copy(first, first.resolveSibling("binnacle-20261399T000000.000Z.backup"));
+    Path pipe = first.resolveSibling("binnacle-20260101T000000.000Z.backup");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+
+    clock.pass(INTERVAL);
+    backups.backUpIfNeeded();
+
+    assertThat(files()).hasSize(3).contains("binnacle-20260302T050000.000Z.backup");
   }
 
   @Test
