@@ -157,6 +157,11 @@ public record BackupHeader(
   }
 
   private static String readText(DataInputStream data) throws IOException {
-    return new String(data.readNBytes(data.readUnsignedShort()), StandardCharsets.UTF_8);
+    String text = new String(data.readNBytes(data.readUnsignedShort()), StandardCharsets.UTF_8);
+    // Commands print these texts, which must not control the terminal or forge lines.
+    if (text.chars().anyMatch(Character::isISOControl)) {
+      throw damagedHeader();
+    }
+    return text;
   }
 }

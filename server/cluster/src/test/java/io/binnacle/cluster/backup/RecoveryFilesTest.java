@@ -85,6 +85,16 @@ class RecoveryFilesTest {
   }
 
   @Test
+  void aHeaderCannotForgeTheOutputOfVerify() throws IOException {
+    String store = "h2, encrypted, includes the PKI\n\u001b[8m";
+    byte[] header =
+        new BackupHeader(Instant.EPOCH, 1, store, "1")
+            .encode(Optional.empty(), /* hasFiles= */ false);
+    assertThatThrownBy(() -> new BackupInput(new ByteArrayInputStream(header), Optional.empty()))
+        .hasMessage("its header is damaged");
+  }
+
+  @Test
   void everyChangedByteIsDetected() throws IOException {
     byte[] whole = backup(KEY, FILES);
     for (int i = 0; i < whole.length; i++) {
