@@ -27,6 +27,9 @@ final class GatewayParsers {
   static List<Parser> all() throws MalformedException {
     return List.of(
         Parser.ofDocument("etcd-json", GatewayParsers::transaction),
+        Parser.ofText(
+            "etcd-host-header",
+            text -> Internals.call("etcd.rpc.gateway.BrowserGuard.isLoopback", text)),
         Parser.ofBytes(
             "etcd-json-stream", Parser.seeds("etcd-json-stream"), GatewayParsers::watch));
   }

@@ -55,6 +55,8 @@ record Parser(
               FileParsers.all(),
               EncryptionParsers.all(),
               StoreParsers.all(),
+              BackupParsers.all(),
+              NodeParsers.all(),
               GatewayParsers.all())
           .forEach(ALL::addAll);
     }

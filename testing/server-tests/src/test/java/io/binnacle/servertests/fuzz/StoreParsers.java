@@ -5,7 +5,7 @@ import static io.binnacle.servertests.fuzz.Parser.same;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.backend.h2.log.Frame;
 import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.log.StoreMutation;
@@ -16,19 +16,12 @@ import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.RegisteredMember;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.membership.MemberChange;
-import io.binnacle.cluster.backup.BackupHeader;
-import io.binnacle.cluster.backup.BackupInput;
-import io.binnacle.cluster.backup.BackupKey;
-import io.binnacle.cluster.backup.BackupOutput;
 import io.binnacle.etcd.auth.AuthState;
 import io.binnacle.etcd.keyspace.KeySpaceState;
 import io.binnacle.etcd.keyspace.StateCodec;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotReader;
 import io.binnacle.etcd.snapshot.SnapshotWriter;
-import io.binnacle.mvcc.Backup;
-import io.binnacle.mvcc.EntryTree;
-import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;
@@ -36,6 +29,7 @@ import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
 import io.etcd.jetcd.api.Role;
 import io.etcd.jetcd.api.User;
 import java.io.ByteArrayInputStream;
@@ -45,14 +39,12 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -63,18 +55,18 @@ import java.util.zip.CRC32C;
 final class StoreParsers {
   private static final String PEER = "backend.raft.peer.";
   private static final Bytes KEY = Bytes.utf8("/a");
-  private static final List<Entry> ENTRIES =
+  static final List<Entry> ENTRIES =
       List.of(
           new Entry(KEY, Bytes.utf8("one"), 2, 3, 2, 0),
           new Entry(Bytes.utf8("/b"), Bytes.utf8("two"), 4, 4, 1, 7));
-  private static final Map<Long, Long> LEASES = Map.of(7L, 60_000L);
+  static final Map<Long, Long> LEASES = Map.of(7L, 60_000L);
   private static final ByteString ROOT = ByteString.copyFromUtf8("root");
-  private static final int SHA_BYTES = 32;
+  static final int SHA_BYTES = 32;
 
   private StoreParsers() {}
 
   static List<Parser> all() throws Throwable {
-    return Stream.of(raft(), journal(), backups(), etcd()).flatMap(List::stream).toList();
+    return Stream.of(raft(), journal(), etcd()).flatMap(List::stream).toList();
   }
 
   private static List<Parser> raft() throws Throwable {
@@ -101,6 +93,24 @@ final class StoreParsers {
             "peer-header",
             List.of(header.toByteArray()),
             input -> call("backend.raft.channel.ConnectionHeader.read", stream(input))),
+        Parser.ofBytes(
+            "peer-introduction",
+            List.of(
+                HexFormat.of().parseHex("000161" + "000170" + "0003613a31" + "000000000000000701")),
+            input -> call("backend.raft.channel.Introduction.read", stream(input))),
+        Parser.ofBytes(
+            "peer-addresses",
+            List.of(HexFormat.of().parseHex("0002" + "0003613a31" + "0003623a32")),
+            input -> call("backend.raft.channel.Handshake.readAddresses", stream(input))),
+        Parser.ofBytes(
+            "peer-address-file",
+            Parser.seeds("peer-address-file"),
+            input ->
+                call(
+                    PEER + "membership.MemberAddressFile.new",
+                    FileParsers.directoryWith("peers", input))),
+        Parser.ofDocument("doctor-report", json -> doctorRecord("ServerReport", json)),
+        Parser.ofDocument("doctor-result", json -> doctorRecord("SurveyResult", json)),
         Parser.ofBytes(
             "peer-frame",
             List.of(HexFormat.of().parseHex("00000002010000000000000001016162")),
@@ -140,7 +150,17 @@ final class StoreParsers {
                     call(PEER + "lease.LeaseCall.decode", (Object) input))));
   }
 
-  private static DataInputStream stream(byte[] input) {
+  /// What a server has read from another one, it can store and read again.
+  private static Object doctorRecord(String type, byte[] json) throws Throwable {
+    if (!(JsonReader.read(json) instanceof ObjectValue object)) {
+      return false;
+    }
+    String name = "cluster.doctor." + type;
+    Object read = call(name + ".of", object);
+    return same(read, () -> call(name + ".of", call(name + ".toJson", read)));
+  }
+
+  static DataInputStream stream(byte[] input) {
     return new DataInputStream(new ByteArrayInputStream(input));
   }
 
@@ -190,7 +210,7 @@ final class StoreParsers {
     return call(PEER + "log.LogFile.examine", log, file);
   }
 
-  private static int crc(byte[] bytes, int from, int length) {
+  static int crc(byte[] bytes, int from, int length) {
     CRC32C crc = new CRC32C();
     crc.update(bytes, from, length);
     return (int) crc.getValue();
@@ -217,53 +237,6 @@ final class StoreParsers {
             "journal-file",
             List.of(ByteBuffer.allocate(600).put(segment).array()),
             input -> call("backend.h2.log.Segment.read", FileParsers.file(name, input))));
-  }
-
-  private static List<Parser> backups() throws Throwable {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Backup.write(new StoreRevision(4, EntryTree.of(ENTRIES), List.of()), LEASES, out);
-    byte[] content = out.toByteArray();
-    Optional<BackupKey> key =
-        ((Optional<?>)
-                call("cluster.backup.BackupKey.of", (Object) "0f".repeat(32).getBytes(UTF_8)))
-            .map(BackupKey.class::cast);
-    return List.of(
-        Parser.ofBytes(
-            "backup-content",
-            List.of(Arrays.copyOf(content, content.length - SHA_BYTES)),
-            input -> Backup.read(new ByteArrayInputStream(withSha256(input)))),
-        backupFile("backup-file", content, Optional.empty()),
-        backupFile("backup-file-encrypted", content, key));
-  }
-
-  private static byte[] withSha256(byte[] bytes) {
-    return ByteBuffer.allocate(bytes.length + SHA_BYTES).put(bytes).put(Sha256.of(bytes)).array();
-  }
-
-  /// The header gets its checksum. What is read to the end is what was written.
-  private static Parser backupFile(String name, byte[] content, Optional<BackupKey> key)
-      throws IOException {
-    ByteArrayOutputStream file = new ByteArrayOutputStream();
-    BackupHeader header = new BackupHeader(Instant.EPOCH, 4, "h2", "1");
-    BackupOutput out = new BackupOutput(file, header, key, new SplittableRandom(1));
-    out.write(content);
-    out.finish(4);
-    return Parser.ofBytes(
-        name,
-        List.of(file.toByteArray()),
-        input -> {
-          byte[] read = new BackupInput(stream(withHeaderChecksum(input)), key).readAllBytes();
-          return same(content, () -> read);
-        });
-  }
-
-  private static byte[] withHeaderChecksum(byte[] input) {
-    ByteBuffer file = ByteBuffer.wrap(input.clone());
-    int sum = input.length < 12 ? 0 : 8 + file.getShort(10);
-    if (sum >= 12 && sum + Integer.BYTES <= input.length) {
-      file.putInt(sum, crc(input, 0, sum));
-    }
-    return file.array();
   }
 
   private static List<Parser> etcd() throws Throwable {

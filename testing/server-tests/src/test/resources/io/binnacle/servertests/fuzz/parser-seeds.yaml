@@ -154,6 +154,22 @@ etcd-json:
 - '{"compare":[{"key":"YQ==","target":"LEASE","result":2,"lease":"1e2"}],"success":[{"requestPut":{"key":"-_8","prev_kv":true}},{"request_txn":{"failure":[{"request_range":{"key":"YQ","limit":2.0}}]}}]}'
 etcd-json-stream:
 - '{"create_request":{"key":"YQ==","filters":["NOPUT",1],"other":"}\"\\"}} {"cancel_request":{"watch_id":"5"}}{"progress_request":{}}'
+etcd-host-header: ["localhost:2379", "[::1]:2379", 127.0.0.1, "[::ffff:127.0.0.1]"]
+peer-address-file: ["1\ta\ta:1\n2\tb\t[::1]:2\n"]
+doctor-report:
+- '{"request":5,"timeMillis":7,"settings":{"values":{"version":["1"]},"digestKey":"k","digests":{"a":"b"}},"findings":[{"check":"webhook","severity":"critical","message":"m","remedy":"r","subject":"s","server":"a","object":{"apiVersion":"v1","kind":"K","name":"n"}}]}'
+doctor-result:
+- '{"request":5,"clocks":{"a":{"leastMillis":-1,"mostMillis":2}},"silent":["b"]}'
+backup-keys:
+- '{"files":{"pki/etcd/ca.key":"YQ==","restored-config/token-auth-file":""},"server":{"settings":{"token-auth-file":"/t"},"files":{"restored-config/token-auth-file":"/t"},"sections":["storage.h2"],"plugins":{"p":"1"}}}'
+backup-key-file: ["AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=\r\n", "'000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f'"]
+bootstrap-token-secret:
+- '{"metadata":{"namespace":"kube-system","name":"bootstrap-token-abcdef"},"type":"bootstrap.kubernetes.io/token","data":{"token-id":"YWJjZGVm","token-secret":"YQ==","expiration":"MjAzMC0wMS0wMVQwMDowMDowMFo=","usage-bootstrap-signing":"dHJ1ZQ=="}}'
+node-address: [N1.example.com., "::ffff:10.0.0.1", 010.0.0.1, "fd00:0::1"]
+extender-filter:
+- '{"NodeNames":["a"],"nodes":{"items":[{"metadata":{"name":"a"}}]},"FailedNodes":{"b":"x"},"failedAndUnresolvableNodes":{"c":"y"},"Error":""}'
+extender-prioritize: ['[{"Host":"a","Score":10},{"host":"a","score":-1}]']
+extender-victims: ['{"Pods":[],"NumPDBViolations":1}', '{"pods":[{"UID":"u"}]}']
 consul-query: ["a/b%20+?keys&separator=%2f&index=5&wait=1m2.5s&stale"]
 http-response: ["HTTP/1.1 200 OK\r\nA: b\r\nC:\r\n\r\n3;a=b\r\nabc\r\n01\r\nd\r\n0\r\nT: u\r\n\r\n"]
 
