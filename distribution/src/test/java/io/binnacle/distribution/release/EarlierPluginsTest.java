@@ -7,12 +7,12 @@ import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Polling;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Plugins that strangers compiled against the SPI of an earlier release: they load, and do what
 /// they are there for.
@@ -24,10 +24,8 @@ class EarlierPluginsTest {
 
   @TempDir Path folder;
 
-  @ParameterizedTest
-  @ValueSource(strings = "4c0e6aa")
-  void theStoreStoresAndThePoliciesRefuse(String release) throws Exception {
-    Path plugins = Path.of(EarlierDataTest.resource(release + "/plugins").toURI());
+  @Test
+  void theStoreStoresAndThePoliciesRefuse() throws Exception {
     Path configuration = folder.resolve("binnacle.yaml");
     Files.writeString(
         configuration,
@@ -39,7 +37,7 @@ class EarlierPluginsTest {
         authorization: {read-only-group: {group: auditors}}
         admission: {required-label: {label: team}}
         """
-            .formatted(plugins));
+            .formatted(plugins("4c0e6aa")));
     Path data = folder.resolve("data");
     try (ServerHere server = ServerHere.start(data, "--config", configuration.toString())) {
       ApiClient admin = server.admin();
@@ -73,6 +71,35 @@ class EarlierPluginsTest {
                   + " does not implement purgeHistory\\R");
       assertThat(server.admin().get(SECRETS + "/s").status()).isEqualTo(200);
     }
+  }
+
+  @Test
+  void theControllerCopiesWhatThePolicyLabeled() throws Exception {
+    Path configuration = folder.resolve("binnacle.yaml");
+    Files.writeString(
+        configuration,
+        """
+        plugins-dir: %s
+        store: jsonl
+        enable-admission-plugins: [required-label]
+        admission: {required-label: {label: copy, usual: "true", resources: [configmaps]}}
+        enabled-controllers: [configmap-copier]
+        """
+            .formatted(plugins("9ed88405")));
+    try (ServerHere server =
+        ServerHere.start(folder.resolve("data"), "--config", configuration.toString())) {
+      ApiClient admin = server.admin();
+      ObjectValue original = object("{'metadata':{'name':'motd'},'data':{'text':'hello'}}");
+      assertThat(admin.post(CONFIG_MAPS, original).status()).isEqualTo(201);
+
+      String copy = "/api/v1/namespaces/kube-public/configmaps/motd";
+      Polling.eventually(() -> admin.get(copy).status() == 200);
+      assertThat(admin.get(copy).object().text("data", "text")).contains("hello");
+    }
+  }
+
+  private static Path plugins(String release) throws Exception {
+    return Path.of(EarlierDataTest.resource(release + "/plugins").toURI());
   }
 
   private static ObjectValue pod(String image) throws Exception {

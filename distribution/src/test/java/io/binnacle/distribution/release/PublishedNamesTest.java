@@ -58,6 +58,7 @@ class PublishedNamesTest {
     released.addAll(namesOf("9ed88405"));
     try (ServerHere server = start("raft-mapdb")) {
       checksAndMetrics(server.admin());
+      assertPathsRespondAsIn("9ed88405", server.admin());
     }
     try (ServerHere server = start("h2")) {
       // Some metrics appear only after the controllers have started.
@@ -72,9 +73,23 @@ class PublishedNamesTest {
     assertThat(names).containsAll(released);
   }
 
+  /// A path that takes no GET requests shows that it exists with 405.
+  private static void assertPathsRespondAsIn(String release, ApiClient admin) throws Exception {
+    List<String> released = lines(release + "/http-paths.txt");
+    List<String> current = new ArrayList<>();
+    for (String line : released) {
+      String path = line.substring(0, line.indexOf(' '));
+      current.add(path + " " + admin.get(path).status());
+    }
+    assertThat(current).containsExactlyElementsOf(released);
+  }
+
   private static List<String> namesOf(String release) throws Exception {
-    try (InputStream list =
-        EarlierDataTest.resource(release + "/published-names.txt").openStream()) {
+    return lines(release + "/published-names.txt");
+  }
+
+  private static List<String> lines(String resource) throws Exception {
+    try (InputStream list = EarlierDataTest.resource(resource).openStream()) {
       return new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
     }
   }

@@ -7,6 +7,7 @@ import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.command.server.ServerStarter.RunningServer;
 import io.binnacle.cli.commandline.CommandLineInterface;
+import io.binnacle.cli.logging.LogLevelHandler;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.server.BinnacleServer;
@@ -71,7 +72,10 @@ public final class ServerHere implements AutoCloseable {
               ended.complete(
                   command(
                       out,
-                      (options, plugins) -> new Told(BinnacleServer.begin(options, plugins), ready),
+                      (options, plugins) ->
+                          new Told(
+                              BinnacleServer.begin(options, plugins, LogLevelHandler.ofProcess()),
+                              ready),
                       words.toArray(String[]::new)));
               ready.completeExceptionally(new AssertionError(out.toString(StandardCharsets.UTF_8)));
             });
