@@ -44,6 +44,24 @@ class DataDirectoryTest {
     assertThat(folder.resolve("data/a")).hasContent("1");
   }
 
+  /// A later release may be the next to open the directory, so these names never change.
+  @Test
+  void aRestoreThatWasKilledIsFinishedOnlyIfItsStoreIsComplete() throws Exception {
+    Path data = folder.resolve("data");
+    Path building = data.resolve("restore.new");
+    Files.createDirectories(building.resolve("store"));
+    Files.writeString(building.resolve("store/a"), "1");
+    Files.writeString(building.resolve("store.name"), "h2\n");
+    assertThat(new StagedRestore(data).isInterrupted()).isTrue();
+
+    Path ready = Files.move(building, data.resolve("restore.ready"));
+    open(false).close();
+
+    assertThat(data.resolve("store/a")).hasContent("1");
+    assertThat(data.resolve("store.name")).hasContent("h2");
+    assertThat(ready).doesNotExist();
+  }
+
   @Test
   void onlyTheStoreThatFilledADirectoryMayHaveIt() throws Exception {
     try (DataDirectory data = open(false)) {

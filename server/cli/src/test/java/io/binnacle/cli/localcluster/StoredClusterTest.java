@@ -74,6 +74,20 @@ class StoredClusterTest {
   }
 
   @Test
+  void aServerThatIsStillRunningIsFound() throws Exception {
+    String token = "0b0e8a52-6f0d-4b53-9c56-3f1f4c1f7a10";
+    Process server =
+        new ProcessBuilder("sh", "-c", "read line", "-Dbinnacle.cluster.token=" + token).start();
+    try {
+      Files.writeString(
+          cluster.directory().resolve("server.pid"), server.pid() + " " + token + "\n");
+      assertThat(new BackgroundServer(cluster).process()).contains(server.toHandle());
+    } finally {
+      server.destroy();
+    }
+  }
+
+  @Test
   void theEntriesInTheKubeconfigAreRecognized() throws Exception {
     assertThat(run("delete --name shop")).contains("deleted");
     assertThat(home.resolve(".kube/config"))

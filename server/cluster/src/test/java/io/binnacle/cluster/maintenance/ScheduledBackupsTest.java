@@ -213,6 +213,18 @@ class ScheduledBackupsTest {
     assertThat(unfinished).exists();
   }
 
+  /// Later releases read these files, so their names and lines never change.
+  @Test
+  void theIdentityInADataDirectoryIsRead() throws Exception {
+    Files.writeString(folder.resolve("backup-ids"), "before-migrate\ncurrent\n");
+    Files.createFile(folder.resolve("restored"));
+
+    BackupIdentity identity = new BackupIdentity(folder);
+
+    assertThat(identity.ids(storage)).containsExactly("before-migrate", "current");
+    assertThat(identity.isRestored()).isTrue();
+  }
+
   @Test
   void theNextLeaderContinuesTheRotation() throws Exception {
     storage.membership = Optional.of(new FakeMembership());
