@@ -1,6 +1,5 @@
 package io.binnacle.aggregation.hollowmetrics;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.SchemaSet;
@@ -60,7 +59,7 @@ public final class HollowMetricsApi implements ApiServer {
       throw ApiErrors.methodNotAllowed();
     }
     if (!(call.info() instanceof ResourceInfo info)) {
-      return new Response.Content(200, "application/json", JsonWriter.write(resourceList()));
+      return Response.json(resourceList());
     }
     try {
       return read(call.raw(), info);

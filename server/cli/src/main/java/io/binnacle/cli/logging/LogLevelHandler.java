@@ -3,7 +3,6 @@ package io.binnacle.cli.logging;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
@@ -70,7 +69,7 @@ public final class LogLevelHandler {
   }
 
   private Response currentLevels() {
-    return new Response.Content(200, "application/json", JsonWriter.write(document()));
+    return Response.json(document());
   }
 
   private List<String> loggers(String name) {

@@ -1,6 +1,5 @@
 package io.binnacle.cluster.doctor;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.storage.StorageBackend;
@@ -43,7 +42,7 @@ public final class Doctor {
   }
 
   private static Response respond(Diagnosis diagnosis) {
-    return new Response.Content(200, "application/json", JsonWriter.write(diagnosis.toJson()));
+    return Response.json(diagnosis.toJson());
   }
 
   Diagnosis surveyAndDiagnose() {

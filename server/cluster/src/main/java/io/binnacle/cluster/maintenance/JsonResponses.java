@@ -5,7 +5,8 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
-/// Builds JSON responses.
+/// Builds the JSON responses of the maintenance paths. Unlike [Response#json], they end with a line
+/// break.
 final class JsonResponses {
   private static final byte[] LINE_BREAK = {'\n'};
 

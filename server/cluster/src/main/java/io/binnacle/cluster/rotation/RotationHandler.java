@@ -1,6 +1,5 @@
 package io.binnacle.cluster.rotation;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.cluster.doctor.ClockOffsets;
@@ -88,7 +87,7 @@ public final class RotationHandler {
       if (wanted.isPresent()) {
         order(wanted.get(), request);
       }
-      return new Response.Content(200, "application/json", JsonWriter.write(status()));
+      return Response.json(status());
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     } catch (SpiException e) {
