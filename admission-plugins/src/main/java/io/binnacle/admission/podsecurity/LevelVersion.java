@@ -8,10 +8,6 @@ record LevelVersion(Level level, PolicyVersion version) {
     return new LevelVersion(other, version);
   }
 
-  LevelVersion withVersion(PolicyVersion other) {
-    return new LevelVersion(level, other);
-  }
-
   boolean isPrivileged() {
     return level == Level.PRIVILEGED;
   }

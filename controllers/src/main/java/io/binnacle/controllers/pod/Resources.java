@@ -82,11 +82,6 @@ public record Resources(
     return combine(removed, (amount, other) -> amount - other);
   }
 
-  /// Returns the larger amount of each resource.
-  public Resources max(Resources other) {
-    return combine(other, Math::max);
-  }
-
   private Resources combine(Resources other, LongBinaryOperator operator) {
     return new Resources(
         operator.applyAsLong(milliCpu, other.milliCpu),

@@ -148,17 +148,6 @@ public record DeleteOptions(
     return orphanDependents.isPresent() || propagationPolicy.isPresent();
   }
 
-  DeleteOptions withGracePeriod(long seconds) {
-    return new DeleteOptions(
-        OptionalLong.of(seconds),
-        uid,
-        resourceVersion,
-        orphanDependents,
-        propagationPolicy,
-        dryRun,
-        ignoreReadError);
-  }
-
   public DeleteOptions withUid(String expected) {
     return new DeleteOptions(
         gracePeriodSeconds,
@@ -186,17 +175,6 @@ public record DeleteOptions(
         gracePeriodSeconds,
         uid,
         Optional.of(expected),
-        orphanDependents,
-        propagationPolicy,
-        dryRun,
-        ignoreReadError);
-  }
-
-  DeleteOptions withoutResourceVersion() {
-    return new DeleteOptions(
-        gracePeriodSeconds,
-        uid,
-        Optional.empty(),
         orphanDependents,
         propagationPolicy,
         dryRun,

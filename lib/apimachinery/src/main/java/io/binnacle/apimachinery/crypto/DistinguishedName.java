@@ -15,7 +15,6 @@ import javax.security.auth.x500.X500Principal;
 /// the order of their encoding. Immutable.
 public final class DistinguishedName {
   public static final String COMMON_NAME = "2.5.4.3";
-  public static final String SERIAL_NUMBER = "2.5.4.5";
   public static final String ORGANIZATION = "2.5.4.10";
 
   private static final int UTF8_STRING = 0x0c;

@@ -31,10 +31,6 @@ public final class FieldSelector {
     this.requirements = List.copyOf(requirements);
   }
 
-  public static FieldSelector everything() {
-    return EVERYTHING;
-  }
-
   /// Parses the query parameter `fieldSelector`, e.g. `metadata.name=a,status.phase!=Running`.
   ///
   /// @throws ApiException 400 with apimachinery's message if it is malformed
@@ -103,11 +99,6 @@ public final class FieldSelector {
       value.append(c);
     }
     return value.toString();
-  }
-
-  /// Returns whether it selects every object.
-  public boolean isEmpty() {
-    return requirements.isEmpty();
   }
 
   public List<Requirement> requirements() {

@@ -42,13 +42,4 @@ public record OutboundRequest(
     String target = (path.isEmpty() ? "/" : path) + (query.isEmpty() ? "" : "?" + query);
     return new RequestMessage(method, target, headers, body, length);
   }
-
-  /// The whole URL.
-  public String url() {
-    return destination.scheme()
-        + "://"
-        + destination.authority()
-        + path
-        + (query.isEmpty() ? "" : "?" + query);
-  }
 }
