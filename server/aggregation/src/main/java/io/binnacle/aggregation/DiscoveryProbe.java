@@ -1,5 +1,6 @@
 package io.binnacle.aggregation;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.time.TaskScope;
 import io.binnacle.spi.SpiException;
@@ -85,7 +86,10 @@ final class DiscoveryProbe {
     String url;
     try {
       address = connections.address(apiService.service());
-      url = "https://" + hostAndPort(address) + apiService.path();
+      url =
+          "https://"
+              + HostAndPort.join(address.getHostString(), address.getPort())
+              + apiService.path();
     } catch (SpiException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
@@ -102,11 +106,6 @@ final class DiscoveryProbe {
     } catch (SpiException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
-  }
-
-  private static String hostAndPort(InetSocketAddress address) {
-    String host = address.getHostString();
-    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.getPort();
   }
 
   private static String failing(String url, String reason) {

@@ -28,6 +28,11 @@ public record HostAndPort(String host, int port) {
 
   /// Returns `HOST:PORT`, as in a URL.
   public String text() {
+    return join(host, port);
+  }
+
+  /// Returns `HOST:PORT` with brackets around an IPv6 address, as Go's `net.JoinHostPort` does.
+  public static String join(String host, int port) {
     return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.server.options;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.cluster.presence.IdentityLease;
 import io.binnacle.transport.tls.PeerSettings;
 import io.binnacle.transport.tls.ServingCertificates;
@@ -100,7 +101,7 @@ public final class ServerNames {
   }
 
   public static URI url(String host, int port) {
-    return URI.create("https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port);
+    return URI.create("https://" + HostAndPort.join(host, port));
   }
 
   /// Returns the server's id, which is the name of its identity Lease.

@@ -1,5 +1,6 @@
 package io.binnacle.cli.join;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import java.net.URI;
 import java.util.Optional;
 
@@ -32,6 +33,6 @@ public record JoinTarget(String host, int port) {
 
   /// The URL of the server.
   public String url() {
-    return "https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    return "https://" + HostAndPort.join(host, port);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.transport.http;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Supplier;
@@ -27,6 +28,6 @@ public record HttpSettings(
 
   /// Returns the address and port to listen on, for messages.
   String address() {
-    return (bindAddress.indexOf(':') < 0 ? bindAddress : "[" + bindAddress + "]") + ":" + port;
+    return HostAndPort.join(bindAddress, port);
   }
 }

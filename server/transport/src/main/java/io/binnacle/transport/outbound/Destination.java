@@ -1,5 +1,6 @@
 package io.binnacle.transport.outbound;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.transport.tls.OutboundTls;
 
 /// Where the server connects to: the address of a kubelet, or of a program in a pod or on a node.
@@ -15,10 +16,6 @@ public record Destination(boolean secure, String host, int port, OutboundTls.Bac
 
   /// Returns host and port, e.g. `10.0.0.1:10250` or `[::1]:10250`.
   public String authority() {
-    return hostAndPort(host, port);
-  }
-
-  static String hostAndPort(String host, int port) {
-    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    return HostAndPort.join(host, port);
   }
 }

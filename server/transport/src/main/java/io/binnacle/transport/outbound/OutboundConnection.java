@@ -1,5 +1,6 @@
 package io.binnacle.transport.outbound;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.transport.tls.CertificateDefect;
 import io.binnacle.transport.tls.TlsChannel;
 import io.binnacle.transport.tls.TlsClient;
@@ -135,8 +136,7 @@ final class OutboundConnection implements AutoCloseable {
         close(socket);
         if (i == 0) {
           firstError =
-              GoNetworkErrors.dialError(
-                  Destination.hostAndPort(addresses[i].getHostAddress(), port), e);
+              GoNetworkErrors.dialError(HostAndPort.join(addresses[i].getHostAddress(), port), e);
         }
       }
     }

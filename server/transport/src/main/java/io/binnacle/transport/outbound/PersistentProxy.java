@@ -1,5 +1,6 @@
 package io.binnacle.transport.outbound;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.ProxiedBody;
@@ -41,7 +42,7 @@ public final class PersistentProxy {
       InetSocketAddress address,
       Optional<Deadline> deadline)
       throws OutboundException {
-    String authority = Destination.hostAndPort(address.getHostString(), address.getPort());
+    String authority = HostAndPort.join(address.getHostString(), address.getPort());
     String path = UrlPath.escape(request.path());
     List<Header> added = new ArrayList<>(ownHeaders);
     added.add(new Header("X-Forwarded-Uri", UrlPath.clean(path)));
@@ -81,7 +82,7 @@ public final class PersistentProxy {
   /// @param address a host, unresolved, and a port
   public Response upgrade(RawRequest request, List<Header> ownHeaders, InetSocketAddress address)
       throws OutboundException {
-    String authority = Destination.hostAndPort(address.getHostString(), address.getPort());
+    String authority = HostAndPort.join(address.getHostString(), address.getPort());
     RequestMessage message =
         new RequestMessage(
             request.method(),
@@ -164,7 +165,7 @@ public final class PersistentProxy {
       throws OutboundException {
     List<Header> headersWithHost = new ArrayList<>(headers);
     headersWithHost.addFirst(
-        new Header("Host", Destination.hostAndPort(address.getHostString(), address.getPort())));
+        new Header("Host", HostAndPort.join(address.getHostString(), address.getPort())));
     RequestCancellation cancellation =
         new RequestCancellation(ClientConnection.permanent(), Optional.of(Deadline.after(timeout)));
     RequestMessage message =

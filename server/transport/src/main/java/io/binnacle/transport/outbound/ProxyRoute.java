@@ -1,6 +1,7 @@
 package io.binnacle.transport.outbound;
 
 import io.binnacle.apimachinery.address.GoUrl;
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.kernel.exchange.Header;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -92,7 +93,7 @@ public final class ProxyRoute {
   }
 
   private String authority() {
-    return Destination.hostAndPort(server.getHostString(), server.getPort());
+    return HostAndPort.join(server.getHostString(), server.getPort());
   }
 
   private Optional<String> credentials() {

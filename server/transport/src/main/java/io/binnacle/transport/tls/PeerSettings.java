@@ -1,5 +1,6 @@
 package io.binnacle.transport.tls;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.spi.Entrance;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -34,11 +35,6 @@ public record PeerSettings(
 
   /// Returns the address at which peers reach this node, `host:port`.
   public String advertised() {
-    return address(advertisedHost, listen.getPort());
-  }
-
-  /// Returns `host:port`, with brackets around an IPv6 address.
-  public static String address(String host, int port) {
-    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    return HostAndPort.join(advertisedHost, listen.getPort());
   }
 }

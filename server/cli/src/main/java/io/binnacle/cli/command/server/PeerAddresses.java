@@ -1,10 +1,10 @@
 package io.binnacle.cli.command.server;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.apimachinery.address.HostName;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.transport.tls.PeerSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class PeerAddresses {
     String host = HostName.normalized(hasPort ? parts.group(1) : text);
     int port = hasPort ? Integer.parseInt(parts.group(2)) : defaultPort;
     return HostName.isValid(host) && port > 0 && port <= MAX_PORT
-        ? Optional.of(PeerSettings.address(host, port))
+        ? Optional.of(HostAndPort.join(host, port))
         : Optional.empty();
   }
 }
