@@ -3,6 +3,7 @@ package io.binnacle.kernel.operation;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.GoInteger;
+import io.binnacle.apimachinery.error.GoUnicode;
 import io.binnacle.kernel.exchange.Query;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ public final class QueryParameters {
     }
     int position = 0;
     for (int c : fieldManager.codePoints().toArray()) {
-      if (!isPrintable(c)) {
+      if (!GoUnicode.isPrint(c)) {
         errors.add(
             FieldError.invalid(
                 "fieldManager",
@@ -89,7 +90,7 @@ public final class QueryParameters {
     int size = 0;
     for (int c : userAgent.codePoints().toArray()) {
       int length = bytes(Character.toString(c));
-      if (isPrintable(c)) {
+      if (GoUnicode.isPrint(c)) {
         if (size + length > LONGEST_FIELD_MANAGER) {
           break;
         }
@@ -102,23 +103,5 @@ public final class QueryParameters {
 
   private static int bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
-  }
-
-  /// Whether Go's `unicode.IsPrint` accepts the character: letters, marks, numbers, punctuation,
-  /// symbols and the space.
-  private static boolean isPrintable(int c) {
-    return c == ' '
-        || switch (Character.getType(c)) {
-          case Character.CONTROL,
-              Character.FORMAT,
-              Character.SURROGATE,
-              Character.PRIVATE_USE,
-              Character.UNASSIGNED,
-              Character.SPACE_SEPARATOR,
-              Character.LINE_SEPARATOR,
-              Character.PARAGRAPH_SEPARATOR ->
-              false;
-          default -> true;
-        };
   }
 }

@@ -133,7 +133,7 @@ public record FieldError(Type type, String path, String body) {
                 default -> {
                   if (c < 0x20 || c == 0x7f) {
                     quoted.append(String.format("\\x%02x", c));
-                  } else if (c != ' ' && !isPrintable(c)) {
+                  } else if (!GoUnicode.isPrint(c)) {
                     quoted.append(String.format(c > 0xffff ? "\\U%08x" : "\\u%04x", c));
                   } else {
                     quoted.appendCodePoint(c);
@@ -142,23 +142,6 @@ public record FieldError(Type type, String path, String body) {
               }
             });
     return quoted.append('"').toString();
-  }
-
-  /// Returns whether Go's `unicode.IsPrint` holds: letters, marks, numbers, punctuation and
-  /// symbols.
-  private static boolean isPrintable(int c) {
-    return switch (Character.getType(c)) {
-      case Character.CONTROL,
-          Character.FORMAT,
-          Character.SURROGATE,
-          Character.PRIVATE_USE,
-          Character.UNASSIGNED,
-          Character.LINE_SEPARATOR,
-          Character.PARAGRAPH_SEPARATOR,
-          Character.SPACE_SEPARATOR ->
-          false;
-      default -> true;
-    };
   }
 
   /// Joins errors as apimachinery's `Aggregate` does: each once, several in brackets.

@@ -2,6 +2,7 @@ package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.GoUnicode;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
@@ -217,7 +218,7 @@ record DefinitionSpecRules(
       warning.reportInvalid("must not be an empty string");
     }
     text.codePoints()
-        .filter(c -> !isPrintable(c))
+        .filter(c -> !GoUnicode.isPrint(c))
         .findFirst()
         .ifPresent(
             c ->
@@ -229,21 +230,5 @@ record DefinitionSpecRules(
 
   private static int byteIndex(String text, int character) {
     return text.substring(0, text.indexOf(character)).getBytes(StandardCharsets.UTF_8).length;
-  }
-
-  /// Go's `unicode.IsPrint`: letters, marks, numbers, punctuation, symbols and the ASCII space.
-  private static boolean isPrintable(int c) {
-    return switch (Character.getType(c)) {
-      case Character.CONTROL,
-          Character.FORMAT,
-          Character.SURROGATE,
-          Character.PRIVATE_USE,
-          Character.UNASSIGNED,
-          Character.LINE_SEPARATOR,
-          Character.PARAGRAPH_SEPARATOR ->
-          false;
-      case Character.SPACE_SEPARATOR -> c == ' ';
-      default -> true;
-    };
   }
 }
