@@ -37,15 +37,7 @@ public enum ObjectNameRule {
     return switch (this) {
       case PATH_SEGMENT, CHECKED_LAST -> NameRules.pathSegmentPrefix(prefix);
       case DECLARED_SUBDOMAIN, BY_KIND_RULES -> List.of();
-      case DNS_SUBDOMAIN, DNS_LABEL, DNS_1035_LABEL -> errors(withoutTrailingDash(prefix));
+      case DNS_SUBDOMAIN, DNS_LABEL, DNS_1035_LABEL -> errors(NameRules.maskTrailingDash(prefix));
     };
-  }
-
-  /// Returns a prefix without a dash at its end, which is allowed there. Like upstream, replaces
-  /// the dash and the character before it by `a`.
-  private static String withoutTrailingDash(String prefix) {
-    return prefix.length() > 1 && prefix.endsWith("-")
-        ? prefix.substring(0, prefix.length() - 2) + "a"
-        : prefix;
   }
 }

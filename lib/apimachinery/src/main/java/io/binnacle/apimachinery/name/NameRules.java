@@ -194,4 +194,12 @@ public final class NameRules {
     }
     return text.append("regex used for validation is '").append(pattern).append("')").toString();
   }
+
+  /// Prepares the prefix of a name, which may end with a dash, for the rules of whole names. Like
+  /// upstream, replaces that dash and the character before it by `a`.
+  public static String maskTrailingDash(String prefix) {
+    return prefix.length() > 1 && prefix.endsWith("-")
+        ? prefix.substring(0, prefix.length() - 2) + "a"
+        : prefix;
+  }
 }

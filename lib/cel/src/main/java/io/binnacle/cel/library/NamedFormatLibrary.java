@@ -62,17 +62,17 @@ public final class NamedFormatLibrary {
               "dns1123LabelPrefix",
               "DNS1123LabelPrefix",
               30,
-              text -> NameRules.dnsLabel(withoutTrailingDash(text))),
+              text -> NameRules.dnsLabel(NameRules.maskTrailingDash(text))),
           format(
               "dns1123SubdomainPrefix",
               "DNS1123SubdomainPrefix",
               60,
-              text -> NameRules.dnsSubdomain(withoutTrailingDash(text))),
+              text -> NameRules.dnsSubdomain(NameRules.maskTrailingDash(text))),
           format(
               "dns1035LabelPrefix",
               "DNS1035LabelPrefix",
               30,
-              text -> NameRules.dns1035Label(withoutTrailingDash(text))),
+              text -> NameRules.dns1035Label(NameRules.maskTrailingDash(text))),
           format("labelValue", "LabelValue", 40, NameRules::labelValue),
           format("uri", "URI", 1103, NamedFormatLibrary::uri),
           format("uuid", "uuid", 70, matching("uuid", "does not match the UUID format")),
@@ -105,14 +105,6 @@ public final class NamedFormatLibrary {
   private static CelValue validate(NamedFormatValue format, CelValue text) {
     List<String> errors = format.errors.apply(text.toString());
     return errors.isEmpty() ? CelOptional.NONE : CelOptional.of(StringLibrary.listOf(errors));
-  }
-
-  /// Returns a prefix of a name without the dash at its end, which is allowed there. Like upstream,
-  /// replaces it and the character before it by `a`.
-  private static String withoutTrailingDash(String prefix) {
-    return prefix.length() > 1 && prefix.endsWith("-")
-        ? prefix.substring(0, prefix.length() - 2) + "a"
-        : prefix;
   }
 
   private static List<String> uri(String text) {
