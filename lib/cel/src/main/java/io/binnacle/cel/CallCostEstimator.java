@@ -1,6 +1,7 @@
 package io.binnacle.cel;
 
 import dev.cel.common.types.CelKind;
+import io.binnacle.cel.value.CelUint;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -141,7 +142,7 @@ record CallCostEstimator(SizeEstimates sizes) {
                   newListCost(
                       arguments.isEmpty()
                           ? 1
-                          : Range.toDouble(literalOrLargest(arguments.getFirst())),
+                          : CelUint.toDouble(literalOrLargest(arguments.getFirst())),
                       size(t)));
       case "lists_range" ->
           Optional.of(newListCost(1, Range.exactly(literalOrLargest(arguments.getFirst()))));
@@ -229,7 +230,7 @@ record CallCostEstimator(SizeEstimates sizes) {
 
   /// Divides unsigned numbers and rounds up.
   private static long quotient(long number, long divisor) {
-    double quotient = Math.ceil(Range.toDouble(number) / Range.toDouble(divisor));
+    double quotient = Math.ceil(CelUint.toDouble(number) / CelUint.toDouble(divisor));
     return quotient >= 0x1p64 ? Range.LARGEST : new BigDecimal(quotient).toBigInteger().longValue();
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.cel;
 
+import io.binnacle.cel.value.CelUint;
 import java.math.BigDecimal;
 
 /// The bounds of an estimated size or cost (`SizeEstimate` and `CostEstimate` in cel-go). They are
@@ -54,11 +55,7 @@ record Range(long min, long max) {
   }
 
   private static long scaledBy(long number, double factor) {
-    double product = Math.ceil(toDouble(number) * factor);
+    double product = Math.ceil(CelUint.toDouble(number) * factor);
     return product >= TWO_TO_THE_64 ? LARGEST : new BigDecimal(product).toBigInteger().longValue();
-  }
-
-  static double toDouble(long unsigned) {
-    return unsigned >= 0 ? unsigned : ((unsigned >>> 1) | (unsigned & 1)) * 2.0;
   }
 }

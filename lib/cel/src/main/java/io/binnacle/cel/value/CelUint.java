@@ -4,6 +4,11 @@ package io.binnacle.cel.value;
 ///
 /// @param value the 64 bits of the number
 public record CelUint(long value) implements CelValue {
+  /// Returns the double that is nearest to 64 unsigned bits.
+  public static double toDouble(long unsigned) {
+    return unsigned >= 0 ? unsigned : ((unsigned >>> 1) | (unsigned & 1)) * 2.0;
+  }
+
   @Override
   public String typeName() {
     return "uint";

@@ -38,7 +38,7 @@ public final class Conversions {
   public static CelValue toDouble(CelValue value) {
     return switch (value) {
       case CelInt(long number) -> new CelDouble(number);
-      case CelUint(long number) -> new CelDouble(Numbers.toDouble(number));
+      case CelUint(long number) -> new CelDouble(CelUint.toDouble(number));
       case CelString(String text) -> {
         OptionalDouble number = GoFloat.parse(text);
         yield number.isPresent()

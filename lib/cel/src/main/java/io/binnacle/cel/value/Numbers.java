@@ -63,15 +63,11 @@ final class Numbers {
   }
 
   private static int orderUnsigned(double number, long unsigned) {
-    return number < 0 ? -1 : order(number, toDouble(unsigned));
+    return number < 0 ? -1 : order(number, CelUint.toDouble(unsigned));
   }
 
   /// Orders numbers of which none is NaN; `-0.0` equals `0.0`.
   private static int order(double one, double other) {
     return one < other ? -1 : one > other ? 1 : 0;
-  }
-
-  static double toDouble(long unsigned) {
-    return unsigned >= 0 ? unsigned : ((unsigned >>> 1) | (unsigned & 1)) * 2.0;
   }
 }

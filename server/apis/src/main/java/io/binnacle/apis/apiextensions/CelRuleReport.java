@@ -2,6 +2,7 @@ package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.cel.SchemaTypes;
+import io.binnacle.cel.value.CelUint;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.math.BigDecimal;
@@ -99,7 +100,7 @@ final class CelRuleReport {
   }
 
   private static String exceeded(String name, long cost, long limit) {
-    double factor = toDouble(cost) / limit;
+    double factor = CelUint.toDouble(cost) / limit;
     // A factor near 1 gets more digits, so that it is not printed as 1.0.
     String excess =
         factor > 100
@@ -113,10 +114,6 @@ final class CelRuleReport {
         + excess
         + " (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where"
         + " arrays, maps, and strings are declared)";
-  }
-
-  private static double toDouble(long unsigned) {
-    return unsigned >= 0 ? unsigned : ((unsigned >>> 1) | (unsigned & 1)) * 2.0;
   }
 
   /// Returns the errors of single rules, and those of a total cost that is too high.
