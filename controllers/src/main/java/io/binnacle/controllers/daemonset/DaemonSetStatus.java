@@ -1,5 +1,6 @@
 package io.binnacle.controllers.daemonset;
 
+import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.value.ObjectValue;
@@ -26,22 +27,17 @@ record DaemonSetStatus(DaemonState state) {
             .put("numberMisscheduled", misplaced())
             .put("desiredNumberScheduled", desired)
             .put("numberReady", placed.stream().filter(Pods::isReady).count());
-    put(status, "observedGeneration", ObjectMeta.generation(state.daemonSet()));
-    put(status, "updatedNumberScheduled", placed.stream().filter(state::isUpdated).count());
-    put(status, "numberAvailable", available);
-    put(status, "numberUnavailable", desired - available);
+    FieldValues.putUnlessZero(
+        status, "observedGeneration", ObjectMeta.generation(state.daemonSet()));
+    FieldValues.putUnlessZero(
+        status, "updatedNumberScheduled", placed.stream().filter(state::isUpdated).count());
+    FieldValues.putUnlessZero(status, "numberAvailable", available);
+    FieldValues.putUnlessZero(status, "numberUnavailable", desired - available);
     if (collisions > 0 || before.has("collisionCount")) {
       status.put("collisionCount", collisions);
     }
     before.get("conditions").ifPresent(conditions -> status.put("conditions", conditions));
     return state.daemonSet().with("status", status.build());
-  }
-
-  /// Sets a number; upstream leaves out those that are 0.
-  private static void put(ObjectValue.Builder status, String field, long number) {
-    if (number != 0) {
-      status.put(field, number);
-    }
   }
 
   /// Returns the oldest pod of each node that must have one.

@@ -33,15 +33,16 @@ final class RolloutStatus {
     DeploymentSpec spec = new DeploymentSpec(deployment);
     int available = replicaSets.total("availableReplicas");
     ObjectValue.Builder status = ObjectValue.builder();
-    put(status, "observedGeneration", ObjectMeta.generation(deployment));
-    put(status, "replicas", replicaSets.total("replicas"));
-    put(
+    FieldValues.putUnlessZero(status, "observedGeneration", ObjectMeta.generation(deployment));
+    FieldValues.putUnlessZero(status, "replicas", replicaSets.total("replicas"));
+    FieldValues.putUnlessZero(
         status,
         "updatedReplicas",
         replicaSets.current().map(set -> ReplicaSets.status(set, "replicas")).orElse(0));
-    put(status, "readyReplicas", replicaSets.total("readyReplicas"));
-    put(status, "availableReplicas", available);
-    put(status, "unavailableReplicas", Math.max(0, replicaSets.totalSize() - available));
+    FieldValues.putUnlessZero(status, "readyReplicas", replicaSets.total("readyReplicas"));
+    FieldValues.putUnlessZero(status, "availableReplicas", available);
+    FieldValues.putUnlessZero(
+        status, "unavailableReplicas", Math.max(0, replicaSets.totalSize() - available));
     if (replicaSets.all().stream().allMatch(RolloutStatus::reportsTerminatingPods)) {
       status.put("terminatingReplicas", replicaSets.total("terminatingReplicas"));
     }
@@ -63,13 +64,6 @@ final class RolloutStatus {
                 "MinimumReplicasUnavailable",
                 "Deployment does not have minimum availability."),
         now);
-  }
-
-  /// Sets a number; the API leaves out those that are 0.
-  private static void put(ObjectValue.Builder status, String field, long number) {
-    if (number != 0) {
-      status.put(field, number);
-    }
   }
 
   /// Whether the number of terminating pods is known; a new ReplicaSet has none yet.

@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads fields of Kubernetes objects: numbers and `IntOrString`.
+/// Reads and sets fields of Kubernetes objects: numbers and `IntOrString`.
 public final class FieldValues {
   private static final long MAX_NUMBER = Integer.MAX_VALUE;
 
@@ -17,6 +17,13 @@ public final class FieldValues {
   /// Returns a number, or 0 if there is none, as Go does.
   public static int number(ObjectValue parent, String... path) {
     return parent.integer(path).orElse(0L).intValue();
+  }
+
+  /// Sets a number that Go's `omitempty` leaves out if it is 0.
+  public static void putUnlessZero(ObjectValue.Builder parent, String field, long number) {
+    if (number != 0) {
+      parent.put(field, number);
+    }
   }
 
   /// Returns a list of texts as a value.

@@ -32,25 +32,20 @@ record ReplicaStatus(ObjectValue owner, List<ObjectValue> active, Instant now) {
                         .orElse(ObjectValue.empty()))));
     ObjectValue.Builder status = ObjectValue.builder();
     status.put("replicas", active.size());
-    put(status, "fullyLabeledReplicas", active.stream().filter(templateLabels::selects).count());
-    put(status, "readyReplicas", active.stream().filter(Pods::isReady).count());
-    put(
+    FieldValues.putUnlessZero(
+        status, "fullyLabeledReplicas", active.stream().filter(templateLabels::selects).count());
+    FieldValues.putUnlessZero(
+        status, "readyReplicas", active.stream().filter(Pods::isReady).count());
+    FieldValues.putUnlessZero(
         status,
         "availableReplicas",
         active.stream().filter(pod -> Pods.isAvailable(pod, minReadySeconds(), now)).count());
     if (kind.isReplicaSet()) {
       status.put("terminatingReplicas", terminating);
     }
-    put(status, "observedGeneration", ObjectMeta.generation(owner));
+    FieldValues.putUnlessZero(status, "observedGeneration", ObjectMeta.generation(owner));
     owner.at("status", "conditions").ifPresent(value -> status.put("conditions", value));
     return withFailure(owner.with("status", status.build()), failure);
-  }
-
-  /// Sets a number; upstream leaves out those that are 0.
-  private static void put(ObjectValue.Builder status, String field, long number) {
-    if (number != 0) {
-      status.put(field, number);
-    }
   }
 
   private ObjectValue withFailure(ObjectValue updated, Optional<SpiException> failure) {

@@ -33,9 +33,10 @@ record StatefulSetStatus(StatefulSetSpec spec, Collection<ObjectValue> pods, Ins
             .put("observedGeneration", ObjectMeta.generation(spec.set()))
             .put("replicas", pods.size())
             .put("availableReplicas", count(this::isAvailable));
-    put(status, "readyReplicas", ready);
-    put(status, "currentReplicas", isComplete ? updated : countOf(current.name()));
-    put(status, "updatedReplicas", updated);
+    FieldValues.putUnlessZero(status, "readyReplicas", ready);
+    FieldValues.putUnlessZero(
+        status, "currentReplicas", isComplete ? updated : countOf(current.name()));
+    FieldValues.putUnlessZero(status, "updatedReplicas", updated);
     status
         .put("currentRevision", isComplete ? newest : current.name())
         .put("updateRevision", newest)
@@ -49,13 +50,6 @@ record StatefulSetStatus(StatefulSetSpec spec, Collection<ObjectValue> pods, Ins
   static ObjectValue withOneLessCurrent(ObjectValue set) {
     int remaining = FieldValues.number(set, "status", "currentReplicas") - 1;
     return set.withAt(Value.of(Math.max(0, remaining)), "status", "currentReplicas");
-  }
-
-  /// Sets a number; the API leaves out those that are 0.
-  private static void put(ObjectValue.Builder status, String field, long number) {
-    if (number != 0) {
-      status.put(field, number);
-    }
   }
 
   private long count(Predicate<ObjectValue> state) {
