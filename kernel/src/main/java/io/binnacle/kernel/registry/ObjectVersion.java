@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.JsonNameCache;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -279,7 +280,7 @@ public final class ObjectVersion implements ObjectHandle {
   /// Returns the object as JSON, between two other texts.
   public byte[] json(byte[] before, byte[] after) {
     return metadataStart == StoredJson.OTHER_LAYOUT
-        ? StoredJson.join(before, JsonWriter.write(value()), after)
+        ? ByteArrays.concat(before, JsonWriter.write(value()), after)
         : StoredJson.withVersion(before, stored.unsafeArray(), metadataStart, revision, after);
   }
 

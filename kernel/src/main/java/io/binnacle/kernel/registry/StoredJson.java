@@ -118,18 +118,4 @@ final class StoredJson {
     item[0] = '{';
     return item;
   }
-
-  static byte[] join(byte[]... parts) {
-    int length = 0;
-    for (byte[] part : parts) {
-      length += part.length;
-    }
-    byte[] whole = new byte[length];
-    int end = 0;
-    for (byte[] part : parts) {
-      System.arraycopy(part, 0, whole, end, part.length);
-      end += part.length;
-    }
-    return whole;
-  }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.rendering;
 
+import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -97,7 +98,7 @@ public final class ListRendering {
   private static byte[] leftOpen(ObjectValue object, byte[] nextMember) {
     byte[] json = JsonWriter.write(object);
     json[json.length - 1] = ',';
-    return ProtobufRendering.join(json, nextMember);
+    return ByteArrays.concat(json, nextMember);
   }
 
   /// The list in compact JSON.

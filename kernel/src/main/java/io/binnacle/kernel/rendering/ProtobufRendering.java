@@ -1,5 +1,6 @@
 package io.binnacle.kernel.rendering;
 
+import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.ProtobufWriter;
 import io.binnacle.apimachinery.schema.SchemaSet;
 import io.binnacle.apimachinery.schema.StructSchema;
@@ -50,7 +51,7 @@ public final class ProtobufRendering {
   /// The message of the `PartialObjectMetadata` of an object.
   byte[] metadata(ObjectValue object) {
     byte[] message = ProtobufWriter.message(Metadata.of(object), objectMeta);
-    return join(ProtobufWriter.fieldHead(METADATA_FIELD, message.length), message);
+    return ByteArrays.concat(ProtobufWriter.fieldHead(METADATA_FIELD, message.length), message);
   }
 
   byte[] status(ObjectValue object) {
@@ -83,7 +84,7 @@ public final class ProtobufRendering {
     int objectLength = envelopeHead.length + message.length + TAIL.length;
     byte[] head = ProtobufWriter.watchEventHead(type, objectLength);
     byte[] length = ByteBuffer.allocate(Integer.BYTES).putInt(head.length + objectLength).array();
-    return join(length, head, envelopeHead, message, TAIL);
+    return ByteArrays.concat(length, head, envelopeHead, message, TAIL);
   }
 
   /// A message in its `runtime.Unknown` envelope.
@@ -97,19 +98,5 @@ public final class ProtobufRendering {
 
   private static Response.Content response(int code, List<byte[]> chunks) {
     return new Response.Content(code, Encoding.PROTOBUF.mediaType(), List.of(), chunks);
-  }
-
-  static byte[] join(byte[]... chunks) {
-    int length = 0;
-    for (byte[] chunk : chunks) {
-      length += chunk.length;
-    }
-    byte[] joined = new byte[length];
-    int at = 0;
-    for (byte[] chunk : chunks) {
-      System.arraycopy(chunk, 0, joined, at, chunk.length);
-      at += chunk.length;
-    }
-    return joined;
   }
 }

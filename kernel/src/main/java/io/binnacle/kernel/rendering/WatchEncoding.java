@@ -1,5 +1,6 @@
 package io.binnacle.kernel.rendering;
 
+import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.ProtobufWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -33,7 +34,7 @@ public final class WatchEncoding {
   }
 
   private static byte[] frame(String type, byte[] object) {
-    return ProtobufRendering.join(start(type), object, END);
+    return ByteArrays.concat(start(type), object, END);
   }
 
   private static byte[] start(String type) {
