@@ -1,23 +1,17 @@
 package io.binnacle.cluster.maintenance;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.kernel.registry.DelegatingStore;
 import io.binnacle.spi.storage.Change;
-import io.binnacle.spi.storage.ChangeListener;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.KeyRange;
-import io.binnacle.spi.storage.ListOptions;
-import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.ReadOptions;
-import io.binnacle.spi.storage.ReadResult;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
-import io.binnacle.spi.storage.Subscription;
-import io.binnacle.spi.storage.WatchOptions;
 import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +27,7 @@ import java.util.function.LongSupplier;
 /// that are being deleted, such as namespaces, and the Leases of controllers, nodes and servers.
 ///
 /// Thread-safe.
-public final class QuotaStore implements Store {
+public final class QuotaStore implements DelegatingStore {
   /// The keys that controllers, nodes and servers write to show that they run.
   private static final List<String> PRESENCE =
       List.of(
@@ -74,6 +68,11 @@ public final class QuotaStore implements Store {
     this.quota = quota;
     this.nanoTime = nanoTime;
     this.measuredAt = nanoTime.getAsLong() - MAX_AGE_NANOS;
+  }
+
+  @Override
+  public Store delegate() {
+    return store;
   }
 
   @Override
@@ -147,32 +146,5 @@ public final class QuotaStore implements Store {
     return JsonReader.readStored(object.unsafeArray())
         .at("metadata", "deletionTimestamp")
         .isPresent();
-  }
-
-  @Override
-  public ReadResult read(Bytes key, ReadOptions options) throws StorageException {
-    return store.read(key, options);
-  }
-
-  @Override
-  public Page list(KeyRange range, ListOptions options) throws StorageException {
-    return store.list(range, options);
-  }
-
-  @Override
-  public long count(KeyRange range, ReadOptions options) throws StorageException {
-    return store.count(range, options);
-  }
-
-  @Override
-  public Subscription watch(
-      KeyRange range, long after, WatchOptions options, ChangeListener listener)
-      throws StorageException {
-    return store.watch(range, after, options, listener);
-  }
-
-  @Override
-  public long revision(Consistency consistency) throws StorageException {
-    return store.revision(consistency);
   }
 }
