@@ -1,15 +1,7 @@
 package io.binnacle.server.storage;
 
 import io.binnacle.apis.BuiltInApis;
-import io.binnacle.apis.admissionregistration.PolicyParameterCheck;
-import io.binnacle.apis.allocation.ServiceIpRange;
-import io.binnacle.apis.kind.ApiDependencies;
-import io.binnacle.apis.proxy.ProxySettings;
-import io.binnacle.apis.rbac.EscalationCheck;
-import io.binnacle.apis.review.AccessReviews;
-import io.binnacle.apis.token.TokenRequests;
 import io.binnacle.cluster.join.JoinHandler;
-import io.binnacle.cluster.join.JoinTokenWriteCheck;
 import io.binnacle.cluster.maintenance.EtcdQuota;
 import io.binnacle.cluster.maintenance.MembershipHandler;
 import io.binnacle.cluster.maintenance.ServerIdentity;
@@ -25,7 +17,6 @@ import io.binnacle.encryption.Encryption;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.engine.ResourceEngine;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthCheck;
@@ -51,8 +42,6 @@ import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
-import io.binnacle.transport.outbound.OutboundClient;
-import io.binnacle.transport.outbound.Proxy;
 import io.binnacle.transport.webhook.CertificateDefectReporter;
 import io.binnacle.transport.webhook.EndpointServiceResolver;
 import io.binnacle.transport.webhook.WebhookClient;
@@ -160,7 +149,8 @@ public final class ServerStorage implements AutoCloseable {
     }
     ObjectStore store = startObjectStore(current.storageForObjects());
     servedDefinitions = serveDefinitions(store);
-    OperationDispatcher dispatcher = dispatcher(store, components);
+    OperationDispatcher dispatcher =
+        OperationDispatcherFactory.create(server, store, components, this::quorumFailure);
     operations =
         storage.membership().isPresent()
             ? new CustomResourceGate(dispatcher, new ClusterFeatures(storage))
@@ -234,60 +224,6 @@ public final class ServerStorage implements AutoCloseable {
         });
     server.objects().readFrom(store);
     return store;
-  }
-
-  private OperationDispatcher dispatcher(ObjectStore store, RequestComponents components) {
-    ServerOptions options = server.options();
-    ResourceEngine engine =
-        ResourceEngine.of(
-            server.catalog(),
-            store,
-            DispatcherAdapters.admissionControl(
-                components.admission(),
-                new EscalationCheck(components.authorization(), server.objects()),
-                List.of(
-                    new JoinTokenWriteCheck(components.authorization())::check,
-                    new PolicyParameterCheck(
-                            components.authorization(),
-                            server.objects(),
-                            kind ->
-                                server
-                                    .catalog()
-                                    .get()
-                                    .ofKind(kind)
-                                    .map(ResourceDefinition::address))
-                        ::check)),
-            request ->
-                DispatcherAdapters.requireCreatePermission(components.authorization(), request),
-            (request, verb) ->
-                DispatcherAdapters.refusal(components.authorization(), request, verb),
-            server.clock(),
-            server.random());
-    return BuiltInApis.dispatcher(
-        new ApiDependencies(
-            engine,
-            components.ranges().stream().map(ServiceIpRange::family).toList(),
-            components.authorization()::refusal,
-            new AccessReviews(
-                components.authentication(),
-                components.authorization(),
-                options.tokens().audiences(),
-                server.clock()),
-            new TokenRequests(
-                options.tokens(),
-                components.keys().tokenSigner(),
-                server.objects(),
-                server.clock(),
-                server.random()),
-            new ProxySettings(
-                new Proxy(new OutboundClient(components.keys().outboundTls())),
-                options.kubelets().addressTypes(),
-                request ->
-                    DispatcherAdapters.connectionRefusal(components.authorization(), request),
-                server.extensions()::servesKubeletAt),
-            this::quorumFailure,
-            server.clock(),
-            server.random()));
   }
 
   /// Handles a request for objects.
