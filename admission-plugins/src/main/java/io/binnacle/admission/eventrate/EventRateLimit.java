@@ -1,5 +1,6 @@
 package io.binnacle.admission.eventrate;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -42,7 +43,7 @@ final class EventRateLimit implements ValidatingAdmission {
     if (reached.isEmpty()) {
       return Verdict.allowed();
     }
-    String reasons = reached.size() == 1 ? reached.getFirst() : reached.toString();
+    String reasons = AggregateError.message(reached);
     return new Verdict.Denied(
         Status.failure(429, "TooManyRequests", "Too many requests: " + reasons));
   }

@@ -1,6 +1,7 @@
 package io.binnacle.admission.imagepull;
 
 import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
@@ -91,8 +92,7 @@ final class AlwaysPullImages implements MutatingAdmission, ValidatingAdmission {
       return Verdict.allowed();
     }
     // Upstream returns these errors with status 500, not 403.
-    String message = errors.size() == 1 ? errors.getFirst() : errors.toString();
-    return new Verdict.Denied(Status.failure(500, "", message));
+    return new Verdict.Denied(Status.failure(500, "", AggregateError.message(errors)));
   }
 
   private static Optional<String> check(AdmissionRequest request, String field, String policy) {

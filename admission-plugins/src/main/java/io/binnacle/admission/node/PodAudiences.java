@@ -1,5 +1,6 @@
 package io.binnacle.admission.node;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -56,8 +57,7 @@ record PodAudiences(ObjectReader objects) {
         errors.add(String.valueOf(missing.getMessage()));
       }
     }
-    String joined = String.join(", ", errors);
-    return new Result(/* isUsed= */ false, errors.size() > 1 ? "[" + joined + "]" : joined);
+    return new Result(/* isUsed= */ false, AggregateError.message(errors));
   }
 
   private static boolean isProjected(ObjectValue volume, String audience) {

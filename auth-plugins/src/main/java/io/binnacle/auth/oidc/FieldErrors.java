@@ -1,5 +1,6 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.spi.SpiException;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -47,10 +48,7 @@ final class FieldErrors {
   void throwIfAny() throws SpiException {
     if (!errors.isEmpty()) {
       throw SpiException.misconfigured(
-          "invalid authentication configuration: "
-              + (errors.size() == 1
-                  ? errors.iterator().next()
-                  : "[" + String.join(", ", errors) + "]"));
+          "invalid authentication configuration: " + AggregateError.message(errors));
     }
   }
 }

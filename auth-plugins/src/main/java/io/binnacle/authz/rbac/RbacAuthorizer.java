@@ -1,5 +1,6 @@
 package io.binnacle.authz.rbac;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.apimachinery.rbac.PolicyRule;
 import io.binnacle.authz.cache.AuthorizerWatches;
 import io.binnacle.spi.BootstrapObjects;
@@ -90,7 +91,9 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
               request.user(), namespace, binding -> allow(binding, request, errors));
     }
     return allowed.orElseGet(
-        () -> new Decision.NoOpinion(errors.isEmpty() ? "" : "RBAC: " + aggregate(errors)));
+        () ->
+            new Decision.NoOpinion(
+                errors.isEmpty() ? "" : "RBAC: " + AggregateError.message(errors)));
   }
 
   private Optional<Decision> allow(RoleBinding binding, AccessRequest request, Set<String> errors) {
@@ -108,12 +111,6 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
       }
     }
     return Optional.empty();
-  }
-
-  /// Joins several errors as Go's `Aggregate` does.
-  private static String aggregate(Set<String> errors) {
-    String joined = String.join(", ", errors);
-    return errors.size() > 1 ? "[" + joined + "]" : joined;
   }
 
   /// Returns the rules of the role that a binding refers to. If the role does not exist, adds an
@@ -152,7 +149,7 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
         }
       }
     }
-    return new RuleSet(resources, paths, errors.isEmpty(), aggregate(errors));
+    return new RuleSet(resources, paths, errors.isEmpty(), AggregateError.message(errors));
   }
 
   @Override

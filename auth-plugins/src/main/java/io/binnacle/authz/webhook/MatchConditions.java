@@ -1,5 +1,6 @@
 package io.binnacle.authz.webhook;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;
@@ -116,8 +117,7 @@ record MatchConditions(List<Expression> expressions) {
       }
     }
     if (!errors.isEmpty()) {
-      String joined = String.join(", ", errors);
-      throw SpiException.misconfigured(errors.size() > 1 ? "[" + joined + "]" : joined);
+      throw SpiException.misconfigured(AggregateError.message(errors));
     }
     return true;
   }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.statefulset;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
@@ -50,9 +51,7 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer info
 
   /// Combines error messages as Kubernetes does.
   private static Optional<String> combine(List<String> messages) {
-    return messages.size() > 1
-        ? Optional.of("[" + String.join(", ", messages) + "]")
-        : messages.stream().findFirst();
+    return messages.isEmpty() ? Optional.empty() : Optional.of(AggregateError.message(messages));
   }
 
   /// Creates the missing claims of a pod, which may not exist yet itself. A claim that is rejected

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.access;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -14,7 +15,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -84,15 +84,10 @@ public final class AuthorizationChain implements Authorizer {
   public Decision decide(AccessRequest request) {
     Evaluation evaluation = evaluate(request);
     if (!evaluation.errors().isEmpty() && !(evaluation.decision() instanceof Decision.Allow)) {
-      throw new ApiException(Status.failure(500, "InternalError", joined(evaluation.errors())));
+      throw new ApiException(
+          Status.failure(500, "InternalError", AggregateError.message(evaluation.errors())));
     }
     return evaluation.decision();
-  }
-
-  /// Joins several errors as Go's `Aggregate` does.
-  public static String joined(Collection<String> errors) {
-    String text = String.join(", ", errors);
-    return errors.size() > 1 ? "[" + text + "]" : text;
   }
 
   /// A decision, with the errors of authorizers that could not evaluate the request.
@@ -181,7 +176,7 @@ public final class AuthorizationChain implements Authorizer {
         reasons.add(String.valueOf(e.getMessage()));
       }
     }
-    return new RuleSet(resources, paths, complete, joined(reasons));
+    return new RuleSet(resources, paths, complete, AggregateError.message(reasons));
   }
 
   /// A 403 in kube-apiserver's words.

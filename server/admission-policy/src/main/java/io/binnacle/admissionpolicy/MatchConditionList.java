@@ -1,5 +1,6 @@
 package io.binnacle.admissionpolicy;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.cel.AdmissionVariables;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelError;
@@ -63,8 +64,7 @@ record MatchConditionList(List<CompiledExpression> conditions) {
 
   private static void throwIfAny(Set<String> errors) throws PolicyFailure {
     if (!errors.isEmpty()) {
-      throw new PolicyFailure(
-          errors.size() == 1 ? errors.iterator().next() : "[" + String.join(", ", errors) + "]");
+      throw new PolicyFailure(AggregateError.message(errors));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.customresources;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.customresources.DefinitionConditions.Condition;
 import io.binnacle.spi.value.ListValue;
@@ -9,7 +10,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Decides which names of a CustomResourceDefinition are accepted: those that no other definition
 /// of its group has, as upstream's `NamingConditionController`. Pure.
@@ -73,12 +73,7 @@ record AcceptedNames(ObjectValue names, Condition condition) {
     if (conflicts.isEmpty()) {
       names = withMember(names, requested, SHORT_NAMES);
     } else {
-      condition =
-          conflict(
-              SHORT_NAMES,
-              conflicts.size() == 1
-                  ? conflicts.getFirst()
-                  : conflicts.stream().collect(Collectors.joining(", ", "[", "]")));
+      condition = conflict(SHORT_NAMES, AggregateError.message(conflicts));
     }
     for (String member : List.of("kind", "listKind")) {
       String name = requested.text(member).orElse("");

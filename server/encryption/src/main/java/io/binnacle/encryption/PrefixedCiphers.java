@@ -1,5 +1,6 @@
 package io.binnacle.encryption;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.encryption.EncryptionMetrics.Direction;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
@@ -85,9 +86,6 @@ final class PrefixedCiphers implements ValueCipher {
       metrics.countFailure(context.resource(), Direction.FROM_STORAGE, "unknown", unknown);
       throw unknown;
     }
-    throw new EncryptionException(
-        failures.size() == 1
-            ? failures.iterator().next()
-            : "[" + String.join(", ", failures) + "]");
+    throw new EncryptionException(AggregateError.message(failures));
   }
 }

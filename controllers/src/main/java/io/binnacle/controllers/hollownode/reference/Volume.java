@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.reference;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
 import io.binnacle.controllers.hollownode.reference.Reference.Use;
 import io.binnacle.spi.value.ObjectValue;
@@ -63,11 +64,9 @@ public final class Volume {
               .anyMatch(container -> needs(container, volume));
       Set<String> errors = isNeeded ? new Volume(pod, volume, objects).errors : Set.of();
       if (!errors.isEmpty()) {
-        String all = String.join(", ", errors);
         messages.add(
             "MountVolume.SetUp failed for volume \"%s\" : %s"
-                .formatted(
-                    volume.text("name").orElse(""), errors.size() == 1 ? all : "[" + all + "]"));
+                .formatted(volume.text("name").orElse(""), AggregateError.message(errors)));
       }
     }
     return messages;

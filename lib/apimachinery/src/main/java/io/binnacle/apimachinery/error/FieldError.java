@@ -146,8 +146,7 @@ public record FieldError(Type type, String path, String body) {
 
   /// Joins errors as apimachinery's `Aggregate` does: each once, several in brackets.
   public static String aggregate(List<FieldError> errors) {
-    List<String> messages = errors.stream().map(FieldError::toString).distinct().toList();
-    return messages.size() == 1 ? messages.getFirst() : "[" + String.join(", ", messages) + "]";
+    return AggregateError.message(errors.stream().map(FieldError::toString).distinct().toList());
   }
 
   public Status.Cause toCause() {

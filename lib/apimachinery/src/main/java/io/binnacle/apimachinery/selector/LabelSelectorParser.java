@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.selector;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /// Parses label selectors with apimachinery's grammar and error messages. Confined to one thread.
 final class LabelSelectorParser {
@@ -198,10 +198,7 @@ final class LabelSelectorParser {
       index++;
     }
     if (!errors.isEmpty()) {
-      throw invalidRequirement(
-          errors.size() == 1
-              ? errors.getFirst()
-              : errors.stream().collect(Collectors.joining(", ", "[", "]")));
+      throw invalidRequirement(AggregateError.message(errors));
     }
     return new LabelRequirement(key, operator, List.copyOf(values));
   }

@@ -46,12 +46,7 @@ public final class DefinitionAssessment {
     if (errors.isEmpty()) {
       return Optional.empty();
     }
-    List<String> messages = errors.stream().map(FieldError::toString).distinct().toList();
-    return Optional.of(
-        new Finding(
-            /* holds= */ true,
-            "Violations",
-            messages.size() == 1 ? messages.getFirst() : "[" + String.join(", ", messages) + "]"));
+    return Optional.of(new Finding(/* holds= */ true, "Violations", FieldError.aggregate(errors)));
   }
 
   /// Returns whether a group of Kubernetes itself has been approved; empty for other groups.

@@ -1,5 +1,6 @@
 package io.binnacle.apis.review;
 
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.Times;
@@ -221,7 +222,7 @@ public final class AccessReviews {
     }
     List<String> errors = new ArrayList<>();
     if (!evaluation.errors().isEmpty()) {
-      errors.add(AuthorizationChain.joined(evaluation.errors()));
+      errors.add(AggregateError.message(evaluation.errors()));
     }
     review
         .object("spec", "resourceAttributes")
