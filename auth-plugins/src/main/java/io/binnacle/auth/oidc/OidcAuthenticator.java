@@ -1,5 +1,6 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.auth.Jwt;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
@@ -44,7 +45,9 @@ final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
   OidcAuthenticator(OidcConfiguration configuration, PluginContext context) {
     this.configuration = configuration;
     this.context = context;
-    this.configurationMetrics = new ConfigurationMetrics(context);
+    this.configurationMetrics =
+        new ConfigurationMetrics(
+            context.kubernetesMeters(), context.clock(), "authentication", context.serverId());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.metrics;
 
+import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;

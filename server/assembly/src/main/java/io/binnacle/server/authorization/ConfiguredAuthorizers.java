@@ -1,5 +1,6 @@
 package io.binnacle.server.authorization;
 
+import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.metrics.AuthorizationMetrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -90,18 +91,19 @@ public final class ConfiguredAuthorizers {
   /// @throws SpiException naming the file and what is wrong, in kube-apiserver's words
   public List<Authorizer> load() throws SpiException {
     boolean isReload = !started.isEmpty();
+    ConfigurationMetrics fileMetrics = metrics.configuration();
     try {
       byte[] content = ObjectFile.readBytes(file);
       List<Authorizer> authorizers =
           start(AuthorizationConfiguration.of(ObjectFile.parse(file.toString(), content)));
-      metrics.configuration().setConfiguration(content);
+      fileMetrics.setConfiguration(content);
       if (isReload) {
-        metrics.configuration().countReload(/* success= */ true);
+        fileMetrics.countReload(/* success= */ true);
       }
       return authorizers;
     } catch (SpiException e) {
       if (isReload) {
-        metrics.configuration().countReload(/* success= */ false);
+        fileMetrics.countReload(/* success= */ false);
       }
       throw e.getMessage() != null && e.getMessage().startsWith(file.toString())
           ? e

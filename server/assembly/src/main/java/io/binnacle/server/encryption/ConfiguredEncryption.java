@@ -1,5 +1,6 @@
 package io.binnacle.server.encryption;
 
+import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.encryption.Encryption;
@@ -10,7 +11,6 @@ import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.encryption.StorageResources;
 import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.metrics.ConfigurationMetrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.resource.ResourceDefinition;

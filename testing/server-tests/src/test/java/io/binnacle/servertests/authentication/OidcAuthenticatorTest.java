@@ -11,6 +11,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.auth.oidc.OidcConfiguration;
 import io.binnacle.auth.oidc.OidcPlugin;
 import io.binnacle.kernel.metrics.Metrics;
@@ -164,6 +165,19 @@ class OidcAuthenticatorTest {
   private static UserInfo user(AuthenticationResult result) {
     assertThat(result).isInstanceOf(AuthenticationResult.Authenticated.class);
     return ((AuthenticationResult.Authenticated) result).user();
+  }
+
+  @Test
+  void reportsTheHashOfItsConfigurationFile() throws Exception {
+    start();
+
+    String hash = Sha256.hex(Files.readAllBytes(directory.resolve("authentication.yaml")));
+    assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8).lines())
+        .filteredOn(
+            line -> line.startsWith("apiserver_authentication_config_controller_last_config_info"))
+        .singleElement()
+        .asString()
+        .contains("hash=\"sha256:" + hash);
   }
 
   @Test

@@ -53,6 +53,11 @@ record TestContext(Clock clock, Metrics metrics) implements PluginContext {
   }
 
   @Override
+  public Meters kubernetesMeters() {
+    return metrics.kubernetesMeters();
+  }
+
+  @Override
   public ObjectReader objects() {
     throw new UnsupportedOperationException();
   }

@@ -1,4 +1,4 @@
-package io.binnacle.kernel.metrics;
+package io.binnacle.apimachinery.metrics;
 
 import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.Meters;
