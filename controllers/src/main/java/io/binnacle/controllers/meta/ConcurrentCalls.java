@@ -4,11 +4,11 @@ import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 
 /// Makes API calls in parallel, so that the store writes their changes to disk together. Each
 /// method returns when all its calls have ended.
@@ -76,8 +76,9 @@ public final class ConcurrentCalls {
     return new SpiException(ErrorKind.INTERNAL, "DEFECT", defect.toString(), defect);
   }
 
-  /// Makes a call for each item as [#slowStart(int, Call)] does: a few at first, then more and
-  /// more, until one fails.
+  /// Makes a call for each item: first for one, then for two, then for four and so on, until one
+  /// fails. A call that always fails, for example because a quota is exhausted, is then not made
+  /// hundreds of times.
   public static <T> Outcome slowStart(List<T> items, Call<T> call) throws InterruptedException {
     int done = 0;
     int succeeded = 0;
@@ -93,21 +94,8 @@ public final class ConcurrentCalls {
     return new Outcome(succeeded, Optional.empty());
   }
 
-  /// Makes the same call several times: first once, then twice, then four times and so on, until
-  /// one fails. A call that always fails, for example because a quota is exhausted, is then not
-  /// made hundreds of times.
+  /// Makes a call several times, as [#slowStart(List, Call)] does.
   public static Outcome slowStart(int count, Call<Integer> call) throws InterruptedException {
-    int succeeded = 0;
-    int batch = 1;
-    while (succeeded < count) {
-      int size = Math.min(batch, count - succeeded);
-      Outcome outcome = forEach(Collections.nCopies(size, succeeded), call);
-      succeeded += outcome.succeeded();
-      if (outcome.failure().isPresent()) {
-        return new Outcome(succeeded, outcome.failure());
-      }
-      batch *= 2;
-    }
-    return new Outcome(succeeded, Optional.empty());
+    return slowStart(IntStream.range(0, count).boxed().toList(), call);
   }
 }
