@@ -51,6 +51,13 @@ public final class ApiClient implements AutoCloseable {
     return of(Kubeconfig.readMerged(kubeconfigs));
   }
 
+  /// As [#of(Path)], for the kubeconfig in a data directory, which may belong to another user.
+  ///
+  /// @throws SpiException also if its credentials come from a program or another file
+  public static ApiClient ofGenerated(Path kubeconfig) throws SpiException {
+    return of(Kubeconfig.readGenerated(kubeconfig));
+  }
+
   /// A client without credentials.
   ///
   /// @param server the URL

@@ -35,6 +35,23 @@ record Kubeconfig(
     return of(KubeconfigFiles.read(file));
   }
 
+  /// Reads a file that a server wrote. Whoever can write to its directory must not be able to have
+  /// this process run a program, or send one of its files to a server.
+  ///
+  /// @throws SpiException naming the file and what is wrong with it
+  static Kubeconfig readGenerated(Path file) throws SpiException {
+    KubeconfigFiles files = KubeconfigFiles.read(file);
+    KubeconfigEntry user = user(files);
+    for (String field : List.of("exec", "tokenFile", "client-certificate", "client-key")) {
+      if (user.content().has(field)) {
+        throw user.error(
+            field
+                + " is set, which a server never writes; if you trust the file, use --kubeconfig");
+      }
+    }
+    return of(files);
+  }
+
   /// Reads several files as one.
   ///
   /// @throws SpiException naming the file and what is wrong with it
@@ -57,7 +74,7 @@ record Kubeconfig(
   private static Kubeconfig of(KubeconfigFiles files) throws SpiException {
     KubeconfigEntry context = files.currentContext();
     KubeconfigEntry cluster = files.find("clusters", "cluster", context.text("cluster").orElse(""));
-    KubeconfigEntry user = files.find("users", "user", context.text("user").orElse(""));
+    KubeconfigEntry user = user(files);
     String server = server(cluster);
     Optional<InetSocketAddress> proxy = proxy(cluster);
     Optional<String> authority = cluster.data("certificate-authority");
@@ -76,6 +93,10 @@ record Kubeconfig(
         authority,
         RequestCredentials.of(user, pluginCredentials.token()),
         context.text("namespace").orElse(DEFAULT_NAMESPACE));
+  }
+
+  private static KubeconfigEntry user(KubeconfigFiles files) throws SpiException {
+    return files.find("users", "user", files.currentContext().text("user").orElse(""));
   }
 
   private static String server(KubeconfigEntry cluster) throws SpiException {

@@ -31,7 +31,7 @@ public final class TargetServer {
     }
     Path ownKubeconfig = adminKubeconfig(configuration);
     if (Files.exists(ownKubeconfig)) {
-      return ApiClient.of(ownKubeconfig);
+      return ApiClient.ofGenerated(ownKubeconfig);
     }
     List<Path> kubeconfigsFromVariable = kubeconfigsInVariable(environment);
     if (kubeconfigsFromVariable.isEmpty()) {
