@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /// Passes the requests of one browser on to the API server, with the user's credentials.
 /// Thread-safe.
@@ -40,6 +41,10 @@ final class UiProxy implements AutoCloseable {
 
   /// Pods can return any content through the API server. It must not run with the user's rights.
   private static final String SANDBOX = "sandbox; default-src 'none'; frame-ancestors 'none'";
+
+  private static final Pattern OWN_FILE = Pattern.compile(PAGE + "(/[a-z/-]+\\.(js|css))?");
+  private static final String JSON = "application/json";
+  private static final String TEXT = "text/plain; charset=utf-8";
 
   private final ApiClient client;
   private final HttpServer server;
@@ -116,14 +121,23 @@ final class UiProxy implements AutoCloseable {
       respond(exchange, 502, String.valueOf(e.getMessage()));
       return;
     }
-    for (String name :
-        path.equals(PAGE) ? List.of("Content-Type", POLICY) : List.of("Content-Type")) {
-      response
-          .headers()
-          .firstValue(name)
-          .ifPresent(value -> exchange.getResponseHeaders().set(name, value));
+    String type = response.headers().firstValue("Content-Type").orElse(TEXT);
+    exchange.getResponseHeaders().set("Content-Type", contentType(path, type));
+    if (path.equals(PAGE)) {
+      exchange
+          .getResponseHeaders()
+          .set(POLICY, response.headers().firstValue(POLICY).orElse(SANDBOX));
     }
     stream(response, exchange);
+  }
+
+  /// A Pod's HTML could leak the secret path prefix as a referrer, even in a sandbox, and its
+  /// scripts would count as the dashboard's own.
+  static String contentType(String path, String fromServer) {
+    if (OWN_FILE.matcher(path).matches()) {
+      return fromServer;
+    }
+    return fromServer.startsWith(JSON) ? JSON : TEXT;
   }
 
   private void stream(HttpResponse<InputStream> response, HttpExchange exchange)
@@ -150,7 +164,7 @@ final class UiProxy implements AutoCloseable {
 
   private static void respond(HttpExchange exchange, int status, String text) throws IOException {
     byte[] body = (text + "\n").getBytes(StandardCharsets.UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+    exchange.getResponseHeaders().set("Content-Type", TEXT);
     exchange.sendResponseHeaders(status, body.length);
     exchange.getResponseBody().write(body);
   }
