@@ -1,8 +1,8 @@
 package io.binnacle.cli.envtest;
 
-import java.io.BufferedReader;
+import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -23,6 +23,10 @@ final class HealthPort implements AutoCloseable {
   static final String STORE_PATH = "/binnacle/store";
 
   private static final int TIMEOUT_MILLIS = 10_000;
+
+  /// Every local user can connect, and all control planes share the heap.
+  static final int MAX_MESSAGE_BYTES = 8 << 10;
+
   private static final String HTTP2_PREFACE = "PRI * HTTP/2.0";
 
   private final List<ServerSocket> serverSockets;
@@ -68,7 +72,8 @@ final class HealthPort implements AutoCloseable {
               + etcd.getAuthority()
               + "\r\nConnection: close\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-      String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      String response =
+          new String(socket.getInputStream().readNBytes(MAX_MESSAGE_BYTES), StandardCharsets.UTF_8);
       return response.startsWith("HTTP/1.1 200 ")
           ? Optional.of(response.substring(response.indexOf("\r\n\r\n") + 4))
           : Optional.empty();
@@ -97,15 +102,9 @@ final class HealthPort implements AutoCloseable {
   private void answer(Socket client) {
     try (client) {
       client.setSoTimeout(TIMEOUT_MILLIS);
-      BufferedReader request =
-          new BufferedReader(
-              new InputStreamReader(client.getInputStream(), StandardCharsets.ISO_8859_1));
-      String requestLine = request.readLine();
-      if (requestLine == null) {
+      String requestLine = readHead(client).lines().findFirst().orElse("");
+      if (requestLine.isEmpty()) {
         return;
-      }
-      for (String line = request.readLine(); line != null && !line.isEmpty(); ) {
-        line = request.readLine();
       }
       if (requestLine.equals(HTTP2_PREFACE)) {
         System.err.println(
@@ -117,6 +116,22 @@ final class HealthPort implements AutoCloseable {
     } catch (IOException gone) {
       // The client has closed the connection.
     }
+  }
+
+  /// Reads up to the first empty line; returns nothing if the head is too long.
+  private static String readHead(Socket client) throws IOException {
+    InputStream in = new BufferedInputStream(client.getInputStream());
+    StringBuilder head = new StringBuilder();
+    for (int i = 0; i < MAX_MESSAGE_BYTES; i++) {
+      int next = in.read();
+      if (next < 0 || (next == '\n' && !head.isEmpty() && head.charAt(head.length() - 1) == '\n')) {
+        return head.toString();
+      }
+      if (next != '\r') {
+        head.append((char) next);
+      }
+    }
+    return "";
   }
 
   private String response(String requestLine) {
