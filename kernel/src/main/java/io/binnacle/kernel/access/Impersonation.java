@@ -53,12 +53,7 @@ public final class Impersonation {
   /// @param audit is told the user to act as
   /// @throws ApiException 403 when the requester may not impersonate that user
   public UserInfo impersonate(AccessRequest request, Headers headers, AuditTrail audit) {
-    UserInfo target =
-        new UserInfo(
-            headers.first(USER).orElse(""),
-            headers.first(UID).orElse(""),
-            headers.all(GROUP),
-            extra(headers));
+    UserInfo target = target(headers);
     if (target.name().isEmpty()) {
       if (!target.groups().isEmpty() || !target.uid().isEmpty() || !target.extra().isEmpty()) {
         throw ApiErrors.badRequest(
@@ -89,6 +84,25 @@ public final class Impersonation {
     metrics.recordImpersonation("", /* isAllowed= */ false, since(started));
     RequestTrace.spent(Latency.IMPERSONATION, started);
     throw refusal.orElseThrow();
+  }
+
+  /// As [#impersonate], for doing more as the user than the request says. A constrained
+  /// impersonation does not allow that.
+  public UserInfo impersonateUnconstrained(AccessRequest request, Headers headers) {
+    UserInfo target = target(headers);
+    ImpersonationMode mode = ImpersonationMode.LEGACY;
+    return target.name().isEmpty()
+        ? request.user()
+        : mode.impersonate(
+            new ImpersonationPermissions(authorization, metrics, mode.label()), request, target);
+  }
+
+  private static UserInfo target(Headers headers) {
+    return new UserInfo(
+        headers.first(USER).orElse(""),
+        headers.first(UID).orElse(""),
+        headers.all(GROUP),
+        extra(headers));
   }
 
   /// Returns all modes, first the one that last allowed the requester to impersonate: as upstream,

@@ -4,6 +4,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.model.UserInfo;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Handles requests for paths that are not resources, such as `/metrics`. Thread-safe.
 @FunctionalInterface
@@ -16,8 +17,10 @@ public interface PathHandler {
   /// @throws io.binnacle.apimachinery.error.ApiException when the request fails
   Optional<Response> answer(RawRequest request);
 
-  /// As [#answer(RawRequest)], for handlers whose response depends on the authorized user.
-  default Optional<Response> answer(RawRequest request, UserInfo user) {
+  /// As [#answer(RawRequest)], for handlers that read objects as the user.
+  ///
+  /// @param user throws a 403 if the requester may impersonate the user only for this path
+  default Optional<Response> answer(RawRequest request, Supplier<UserInfo> user) {
     return answer(request);
   }
 }

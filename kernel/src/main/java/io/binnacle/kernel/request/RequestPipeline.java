@@ -257,7 +257,8 @@ public final class RequestPipeline {
     tracer.begin(request.raw().headers(), isTrusted, RequestTrace.current());
     RawRequest withoutCredentials = authentication.withoutCredentials(request.raw());
     AuthenticatedRequest authenticated =
-        new AuthenticatedRequest(new ResolvedRequest(withoutCredentials, request.info()), user);
+        new AuthenticatedRequest(
+            new ResolvedRequest(withoutCredentials, request.info()), user, user);
     AuthenticatedRequest impersonated;
     try {
       impersonated = impersonate(authenticated, notes.audit());
@@ -335,10 +336,13 @@ public final class RequestPipeline {
         .orElseGet(() -> dispatch(authorized, notes));
   }
 
-  private static Optional<Response> answerOf(
-      List<PathHandler> handlers, AuthorizedRequest request) {
-    for (PathHandler handler : handlers) {
-      Optional<Response> answer = handler.answer(request.raw(), request.user());
+  private Optional<Response> answerOf(AuthorizedRequest request) {
+    Supplier<UserInfo> user =
+        () ->
+            impersonation.impersonateUnconstrained(
+                accessOf(request.requester(), request.info()), request.raw().headers());
+    for (PathHandler handler : paths) {
+      Optional<Response> answer = handler.answer(request.raw(), user);
       if (answer.isPresent()) {
         return answer;
       }
@@ -378,7 +382,7 @@ public final class RequestPipeline {
       RequestTrace.spent(Latency.AUTHORIZATION, started);
       RequestTrace.completed("authorization");
     }
-    return new AuthorizedRequest(request.resolved(), request.user());
+    return new AuthorizedRequest(request.resolved(), request.user(), request.requester());
   }
 
   private static AccessRequest accessOf(UserInfo user, RequestInfo info) {
@@ -418,7 +422,7 @@ public final class RequestPipeline {
       case ResourceInfo info when !hasExactPrefix(request.raw(), info) ->
           ErrorResponses.pageNotFound();
       case ResourceInfo info -> operations.dispatch(operationRequest(request, info, notes));
-      case PathInfo path -> answerOf(paths, request).orElseGet(ErrorResponses::pageNotFound);
+      case PathInfo path -> answerOf(request).orElseGet(ErrorResponses::pageNotFound);
     };
   }
 

@@ -11,9 +11,12 @@ sealed interface RequestStage {
   record ResolvedRequest(RawRequest raw, RequestInfo info) implements RequestStage {}
 
   /// A request with its user: the authenticated one, or after impersonation the impersonated one.
-  record AuthenticatedRequest(ResolvedRequest resolved, UserInfo user) implements RequestStage {
+  ///
+  /// @param requester the authenticated user
+  record AuthenticatedRequest(ResolvedRequest resolved, UserInfo user, UserInfo requester)
+      implements RequestStage {
     AuthenticatedRequest withUser(UserInfo newUser) {
-      return new AuthenticatedRequest(resolved, newUser);
+      return new AuthenticatedRequest(resolved, newUser, requester);
     }
 
     RawRequest raw() {
@@ -26,7 +29,8 @@ sealed interface RequestStage {
   }
 
   /// A request that its user is authorized to make.
-  record AuthorizedRequest(ResolvedRequest resolved, UserInfo user) implements RequestStage {
+  record AuthorizedRequest(ResolvedRequest resolved, UserInfo user, UserInfo requester)
+      implements RequestStage {
     RawRequest raw() {
       return resolved.raw();
     }

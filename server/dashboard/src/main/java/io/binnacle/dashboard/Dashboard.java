@@ -69,7 +69,7 @@ public final class Dashboard {
     return Route.get(
         API + name,
         call -> {
-          UserObjects objects = objectsOf(call.user().orElseThrow(ApiErrors::unauthorized));
+          UserObjects objects = objectsOf(call.user().get());
           ObjectValue result = view.apply(objects, call.request().query());
           objects.annotateAuditEvent();
           return Response.json(result);

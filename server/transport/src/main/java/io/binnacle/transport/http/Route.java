@@ -6,7 +6,7 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageException;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.function.Supplier;
 
 /// An endpoint of Binnacle's own: a method, a path pattern and a handler. See [Router].
 ///
@@ -25,8 +25,8 @@ public record Route(String method, String pattern, Handler handler) {
 
   /// A request with the values of its pattern's parameters.
   ///
-  /// @param user empty unless the request pipeline calls the router directly
-  public record Call(RawRequest request, Map<String, String> parameters, Optional<UserInfo> user) {
+  /// @param user throws an `ApiException` if the handler may not act as a user
+  public record Call(RawRequest request, Map<String, String> parameters, Supplier<UserInfo> user) {
     public String parameter(String name) {
       return Objects.requireNonNull(parameters.get(name), name);
     }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Routes requests with Javalin's router, without a servlet container. The request pipeline calls
 /// it after authorization, for network and in-process requests alike. A path that has routes only
@@ -82,15 +83,15 @@ public final class Router implements PathHandler {
 
   @Override
   public Optional<Response> answer(RawRequest request) {
-    return route(request, Optional.empty());
+    return answer(
+        request,
+        () -> {
+          throw ApiErrors.unauthorized();
+        });
   }
 
   @Override
-  public Optional<Response> answer(RawRequest request, UserInfo user) {
-    return route(request, Optional.of(user));
-  }
-
-  private Optional<Response> route(RawRequest request, Optional<UserInfo> user) {
+  public Optional<Response> answer(RawRequest request, Supplier<UserInfo> user) {
     Registry known = registry.get();
     String path = escape(request.path());
     Optional<ParsedEndpoint> match =
@@ -104,7 +105,7 @@ public final class Router implements PathHandler {
   }
 
   private static Response handle(
-      ParsedEndpoint match, String path, RawRequest request, Optional<UserInfo> user) {
+      ParsedEndpoint match, String path, RawRequest request, Supplier<UserInfo> user) {
     Map<String, String> parameters = new HashMap<>(match.extractPathParams(path));
     parameters.replaceAll((_, value) -> unescape(value));
     Target target = Objects.requireNonNull(match.endpoint.metadata(Target.class));
