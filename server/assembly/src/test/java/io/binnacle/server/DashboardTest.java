@@ -77,6 +77,13 @@ class DashboardTest {
     assertThat(node.get("/binnacle/ui/other").code()).isEqualTo(404);
   }
 
+  /// Some versions of Preact also render `{"constructor": null, "type": "a"}` as an element.
+  @Test
+  void preactRendersOnlyItsOwnElements() {
+    assertThat(node.get("/binnacle/ui/lib/preact.js").text())
+        .containsPattern("if\\(void 0!==\\w+\\.constructor\\)return null");
+  }
+
   private static void found(String path) {
     assertThat(node.get(path).code()).as(path).isEqualTo(200);
   }

@@ -34,16 +34,17 @@ export function ObjectPage({kinds, kind, object, tab, query}) {
   const health = current?.health;
   const version = current?.object.metadata.resourceVersion;
   const events = kinds.get('events');
+  const tabs = Object.entries(TABS).filter(([id]) => id !== 'logs' || kind.id === 'pods');
 
   function content() {
+    // A link can name any tab, and the fields of another kind can have any shape.
+    if (!tabs.some(([id]) => id === tab)) return html`<${Empty}>This tab does not exist.<//>`;
     if (tab === 'events') return html`<${Events} kind=${events} object=${object} />`;
     if (tab === 'history') return html`<${HistoryTimeline} subject=${subject} version=${version} query=${query} />`;
     if (tab === 'chain') return html`<${Chain} subject=${subject} version=${version} query=${query} />`;
     if (isMissing) return null;
     return whenLoaded(details, (data) => {
       switch (tab) {
-        case 'summary':
-          return html`<${Summary} kinds=${kinds} kind=${kind} details=${data} /><${Events} kind=${events} object=${object} />`;
         case 'yaml':
           return html`<${Yaml} text=${data.yaml} />`;
         case 'logs':
@@ -51,7 +52,7 @@ export function ObjectPage({kinds, kind, object, tab, query}) {
         case 'graph':
           return html`<${Graph} subject=${subject} />`;
         default:
-          return html`<${Empty}>This tab does not exist.<//>`;
+          return html`<${Summary} kinds=${kinds} kind=${kind} details=${data} /><${Events} kind=${events} object=${object} />`;
       }
     });
   }
@@ -68,9 +69,7 @@ export function ObjectPage({kinds, kind, object, tab, query}) {
     ${health?.message && html`<p class="notice ${health.level}">${health.message}</p>`}
     ${isMissing && html`<p class="notice">This ${kind.kind} does not exist. If it was deleted recently, its history is still available.</p>`}
     <nav class="tabs" aria-label="Object">
-      ${Object.entries(TABS)
-        .filter(([id]) => id !== 'logs' || kind.id === 'pods')
-        .map(([id, title]) => html`<a href=${objectHref(object, id)} aria-current=${id === tab ? 'page' : null}>${title}</a>`)}
+      ${tabs.map(([id, title]) => html`<a href=${objectHref(object, id)} aria-current=${id === tab ? 'page' : null}>${title}</a>`)}
     </nav>
     ${content()}`;
 }

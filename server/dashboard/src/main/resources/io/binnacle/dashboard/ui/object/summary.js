@@ -1,7 +1,7 @@
 // The main facts of an object, its containers and its conditions.
 
 import {findKind} from '../core/discovery.js';
-import {age} from '../core/format.js';
+import {age, textOf} from '../core/format.js';
 import {html} from '../core/html.js';
 import {useNow} from '../core/poll.js';
 import {href} from '../core/route.js';
@@ -74,10 +74,10 @@ function containers({spec, status}) {
 /** @param {any[]} all @param {number} now */
 function conditions(all, now) {
   const rows = all.filter(Boolean).map(({type, status, reason, message, lastTransitionTime}) => {
-    const isGood = status === (NEGATIVE_CONDITION.test(type) ? 'False' : 'True');
     // A custom resource can have any value here.
-    const [name, value, why, text] = [type, status, reason, message].map((each) => String(each ?? ''));
-    return [name, html`<${Badge} level=${isGood ? 'ok' : 'warning'}>${value}<//>`, why, age(lastTransitionTime, now), text];
+    const [name, value, why, text, since] = [type, status, reason, message, lastTransitionTime].map(textOf);
+    const isGood = value === (NEGATIVE_CONDITION.test(name) ? 'False' : 'True');
+    return [name, html`<${Badge} level=${isGood ? 'ok' : 'warning'}>${value}<//>`, why, age(since, now), text];
   });
   return html`<${Panel} title="Conditions"><${Table} columns=${['Type', 'Status', 'Reason', 'Since', '~Message']} rows=${rows} empty="No conditions" /><//>`;
 }

@@ -3,7 +3,7 @@
 import {html} from '../core/html.js';
 
 /** Only for coloring: a line in a block of text that looks like a key is colored too. */
-const KEY = /^([ -]*)([\w./-]+:)( .*|)$/;
+const KEY = /^( *(?:- )*)([\w./-]+:)( .*|)$/;
 const MAX_COLORED_LINES = 5000;
 
 /** @param {string} line */

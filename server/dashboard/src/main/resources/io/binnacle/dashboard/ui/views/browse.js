@@ -2,7 +2,7 @@
 
 import {useEffect, useMemo, useRef, useState} from 'preact/hooks';
 import {pluralName} from '../core/discovery.js';
-import {age, whole} from '../core/format.js';
+import {age, textOf, whole} from '../core/format.js';
 import {html} from '../core/html.js';
 import {useLiveTable} from '../core/live-table.js';
 import {useNow} from '../core/poll.js';
@@ -29,12 +29,9 @@ const STATUS_LEVELS = [
 
 /** @param {string} status @param {Row} row */
 function levelOf(status, {cells}) {
-  const hasUnreadyContainers = cells.some((cell) => /^(\d+)\/(?!\1$)\d+$/.test(String(cell)));
+  const hasUnreadyContainers = cells.some((cell) => /^(\d+)\/(?!\1$)\d+$/.test(textOf(cell)));
   return status === 'Running' && hasUnreadyContainers ? 'warning' : STATUS_LEVELS.find(([pattern]) => pattern.test(status))?.[1];
 }
-
-/** @param {unknown} cell */
-const textOf = (cell) => (cell === null ? '' : typeof cell === 'object' ? JSON.stringify(cell) : String(cell));
 
 /** A filter in the URL, which changes when typing pauses. @param {{name: string, value: string, label: string, hint: string, shortcut?: string}} props */
 function Filter({name, value, label, hint, shortcut}) {
