@@ -29,17 +29,27 @@ public final class YamlWriter {
   /// Whether a literal has just ended with a line break other than a newline.
   private boolean hasEndedLine;
 
-  private YamlWriter() {}
+  private final int maxLength;
+
+  private YamlWriter(int maxLength) {
+    this.maxLength = maxLength;
+  }
 
   public static byte[] write(Value value) {
     return text(value).getBytes(StandardCharsets.UTF_8);
   }
 
   public static String text(Value value) {
-    YamlWriter writer = new YamlWriter();
+    return prefix(value, Integer.MAX_VALUE);
+  }
+
+  /// Returns the first characters of [#text]. Indentation can make the whole text a thousand times
+  /// as long as the value's JSON.
+  public static String prefix(Value value, int maxLength) {
+    YamlWriter writer = new YamlWriter(maxLength);
     writer.writeValue(value, 0, Position.LINE_START);
     writer.beginLine(0);
-    return writer.out.toString();
+    return writer.out.substring(0, Math.min(maxLength, writer.out.length()));
   }
 
   /// The position where a value begins.
@@ -98,7 +108,13 @@ public final class YamlWriter {
       out.append('\n');
     }
     hasEndedLine = false;
-    out.repeat(' ', indent);
+    writeIndent(indent);
+  }
+
+  private void writeIndent(int indent) {
+    if (out.length() < maxLength) {
+      out.repeat(' ', indent);
+    }
   }
 
   private void writeMapping(ObjectValue object, int indent, Position position) {
@@ -179,7 +195,7 @@ public final class YamlWriter {
       int next = i + Character.charCount(c);
       boolean breaks = YamlScalarAnalysis.isBreak(c) && quotes != Quotes.DOUBLE;
       if (afterBreak && !breaks) {
-        out.repeat(' ', indent);
+        writeIndent(indent);
         column = indent;
       }
       boolean spaceFollows = next < length && text.charAt(next) == ' ';
@@ -249,7 +265,7 @@ public final class YamlWriter {
     for (int i = 0; i < length; i++) {
       char c = text.charAt(i);
       if (afterBreak && !YamlScalarAnalysis.isBreak(c)) {
-        out.repeat(' ', indent);
+        writeIndent(indent);
       }
       afterBreak = YamlScalarAnalysis.isBreak(c);
       // The last newline is left out: the caller begins the next line.

@@ -160,4 +160,13 @@ class YamlWriterTest {
     assertThat(YamlWriter.text(object)).isEqualTo("a: |\n  x\n  y\u2028b: z\n");
     assertThat(YamlReader.parse(YamlWriter.write(object)).value()).isEqualTo(object);
   }
+
+  @Test
+  void aPrefixIsTheStartOfTheWholeText() {
+    ObjectValue value = read("{\"a\": {\"b\": [{\"c\": \"d\\ne\", \"f\": 1}]}}");
+    String whole = YamlWriter.text(value);
+    for (int length = 0; length <= whole.length(); length++) {
+      assertThat(YamlWriter.prefix(value, length)).isEqualTo(whole.substring(0, length));
+    }
+  }
 }

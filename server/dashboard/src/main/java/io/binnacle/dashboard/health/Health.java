@@ -9,8 +9,16 @@ import java.util.Locale;
 /// @param message the explanation; may be empty
 /// @param restarts the container restarts of a Pod
 public record Health(Level level, String reason, String message, long restarts) {
+  private static final int MAX_REASON_LENGTH = 100;
+  private static final int MAX_MESSAGE_LENGTH = 2000;
+
   /// For objects that have no status, such as ConfigMaps.
   static final Health NO_STATUS = ok("");
+
+  public Health {
+    reason = Excerpt.of(reason, MAX_REASON_LENGTH);
+    message = Excerpt.of(message, MAX_MESSAGE_LENGTH);
+  }
 
   /// From best to worst.
   public enum Level {

@@ -116,7 +116,7 @@ public final class ChangeChain {
     if (!isTruncated) {
       depths.put(object.get().uid(), depth.get());
       steps.add(new Step(revision, event, object.get(), depth.get()));
-      bytes += entry.get().value().length();
+      bytes += RetainedChanges.bytesOf(event);
     }
     return !isTruncated;
   }

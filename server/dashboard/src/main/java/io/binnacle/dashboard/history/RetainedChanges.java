@@ -2,6 +2,7 @@ package io.binnacle.dashboard.history;
 
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.registry.UnreadableValue;
+import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.ChangeListener;
 import io.binnacle.spi.storage.Deadline;
@@ -26,7 +27,7 @@ public final class RetainedChanges {
   private final StorageBackend storage;
   private final RevisionTimes times;
 
-  /// Receives the changes in order, on a thread of the store, so it must not block.
+  /// Receives the changes in order, on the thread of a subscription.
   @FunctionalInterface
   interface Reader {
     /// @return false to stop
@@ -83,6 +84,7 @@ public final class RetainedChanges {
     private final Reader reader;
     private final CountDownLatch done = new CountDownLatch(1);
     private volatile @Nullable StorageException failure;
+    private int events;
 
     Replay(long last, Reader reader) {
       this.last = last;
@@ -110,6 +112,7 @@ public final class RetainedChanges {
     public void changed(ChangeBatch batch) {
       try {
         for (Event event : batch.events()) {
+          CooperativeYield.giveWayAt(events++);
           if (done.getCount() > 0
               && batch.revision() <= last
               && isReadable(event)
@@ -141,8 +144,16 @@ public final class RetainedChanges {
     return event instanceof Event.Put put ? Optional.of(put.entry()) : Optional.empty();
   }
 
+  /// Returns the size of the values before and after a change.
+  static long bytesOf(Event event) {
+    return entries(event).mapToLong(entry -> entry.value().length()).sum();
+  }
+
+  private static Stream<Entry> entries(Event event) {
+    return Stream.concat(event.previous().stream(), entryAfter(event).stream());
+  }
+
   private static boolean isReadable(Event event) {
-    return Stream.concat(event.previous().stream(), entryAfter(event).stream())
-        .allMatch(entry -> UnreadableValue.reasonOf(entry.value()).isEmpty());
+    return entries(event).allMatch(entry -> UnreadableValue.reasonOf(entry.value()).isEmpty());
   }
 }

@@ -2,12 +2,14 @@ package io.binnacle.dashboard.history;
 
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +18,9 @@ import java.util.Optional;
 /// @param before empty for a creation
 /// @param after empty for a deletion
 record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue> after) {
+
+  /// After this many bytes of a revision's diff, the other changes are only counted.
+  private static final int MAX_DIFF_BYTES = 64 << 10;
 
   /// How much of a diff is returned.
   ///
@@ -36,15 +41,18 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
   /// @param received when this server received the revision, if that is known
   ObjectValue toJson(Optional<Instant> received, Detail detail) {
     ObjectValue old = before.orElse(ObjectValue.empty());
-    List<FieldChange> changes =
-        after.map(current -> changes(old, current, detail)).orElse(List.of());
+    ObjectDiff diff =
+        after
+            .map(current -> diff(old, current, detail))
+            .orElseGet(() -> ObjectDiff.between(ObjectValue.empty(), ObjectValue.empty()));
+    List<FieldChange> changes = diff.firstChanges();
     Optional<ObjectValue> author =
         after.flatMap(current -> ChangeAuthor.find(old, current, changes));
     ObjectValue.Builder json =
         ObjectValue.builder()
             .put("revision", number)
             .put("type", before.isEmpty() ? "created" : after.isEmpty() ? "deleted" : "modified")
-            .put("isStatusUpdate", isStatusUpdate(author, changes));
+            .put("isStatusUpdate", isStatusUpdate(author, diff));
     received
         .map(Instant::toString)
         .or(() -> author.flatMap(entry -> entry.text("time")))
@@ -57,19 +65,28 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
           .put("operation", "Create")
           .put("subresource", "binding");
     }
-    List<Value> shown =
-        changes.stream()
-            .limit(detail.changes())
-            .<Value>map(change -> change.toJson(detail.valueLength()))
-            .toList();
+    List<Value> shown = shown(changes, detail);
     return json.put("changes", new ListValue(shown))
-        .put("omittedChanges", changes.size() - shown.size())
+        .put("omittedChanges", diff.count() - shown.size())
         .build();
   }
 
-  private static List<FieldChange> changes(ObjectValue old, ObjectValue current, Detail detail) {
+  private static List<Value> shown(List<FieldChange> changes, Detail detail) {
+    List<Value> shown = new ArrayList<>();
+    int bytes = 0;
+    for (FieldChange change : changes) {
+      if (shown.size() == detail.changes() || bytes > MAX_DIFF_BYTES) {
+        break;
+      }
+      shown.add(change.toJson(detail.valueLength()));
+      bytes += JsonWriter.write(shown.getLast()).length;
+    }
+    return shown;
+  }
+
+  private static ObjectDiff diff(ObjectValue old, ObjectValue current, Detail detail) {
     boolean hides = detail.hidesSecretValues();
-    return FieldChange.between(
+    return ObjectDiff.between(
         withoutBookkeeping(hides ? SecretValues.hide(old) : old),
         withoutBookkeeping(hides ? SecretValues.hide(current, old) : current));
   }
@@ -79,12 +96,11 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
   }
 
   /// Whether it reports the effect of an earlier change.
-  private boolean isStatusUpdate(Optional<ObjectValue> author, List<FieldChange> changes) {
+  private boolean isStatusUpdate(Optional<ObjectValue> author, ObjectDiff diff) {
     return before.isPresent()
         && after.isPresent()
         && (author.filter(entry -> entry.hasTextAt("status", "subresource")).isPresent()
-            || changes.stream()
-                .allMatch(change -> change.path().getFirst().name().equals("status")));
+            || diff.isOnlyStatus());
   }
 
   /// Only a binding can give an existing Pod its node.

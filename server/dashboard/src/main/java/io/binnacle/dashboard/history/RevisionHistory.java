@@ -4,6 +4,7 @@ import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Event;
@@ -24,14 +25,11 @@ import java.util.stream.Stream;
 public final class RevisionHistory {
   static final int MAX_REVISIONS = 200;
   private static final long MAX_BYTES = 16 << 20;
-  private static final int MAX_CHANGES = 200;
   private static final int MAX_VALUE_LENGTH = 10_000;
 
   private record Change(long revision, Event event) {
     long bytes() {
-      return Stream.concat(event.previous().stream(), RetainedChanges.entryAfter(event).stream())
-          .mapToLong(entry -> entry.value().length())
-          .sum();
+      return RetainedChanges.bytesOf(event);
     }
   }
 
@@ -56,13 +54,14 @@ public final class RevisionHistory {
     long compacted = changes.read(range, 0, last, deadline, history::add);
     Revision.Detail detail =
         new Revision.Detail(
-            MAX_CHANGES,
+            ObjectDiff.MAX_CHANGES,
             MAX_VALUE_LENGTH,
             SecretValues.isSecret(definition.address()) && !showsSecretValues);
-    List<Value> revisions =
-        history.served(resource.storageConversion()).stream()
-            .<Value>map(revision -> revision.toJson(changes.timeOf(revision.number()), detail))
-            .toList();
+    List<Value> revisions = new ArrayList<>();
+    for (Revision revision : history.served(resource.storageConversion())) {
+      CooperativeYield.giveWay();
+      revisions.add(revision.toJson(changes.timeOf(revision.number()), detail));
+    }
     return ObjectValue.builder()
         .put("revisions", new ListValue(revisions))
         .put("horizon", changes.horizon(Math.max(compacted, history.lastDropped)))

@@ -2,6 +2,7 @@ package io.binnacle.dashboard.objects;
 
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.dashboard.health.Category;
+import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.dashboard.health.ObjectStatus;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -9,12 +10,15 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What the overview and the owner graph need of one version of an object.
 ///
+/// @param owners each UID once
 /// @param node the node of a Pod; empty for other objects
 public record ObjectSummary(
     ResourceDefinition resource,
@@ -31,6 +35,9 @@ public record ObjectSummary(
                   ObjectStatus.FIELDS.stream())
               .toArray(String[]::new));
 
+  /// Validation does not limit the fields of owner references.
+  private static final int MAX_OWNER_FIELD_LENGTH = 512;
+
   /// An owner reference.
   public record Owner(GroupVersionKind kind, String name, String uid) {}
 
@@ -42,17 +49,24 @@ public record ObjectSummary(
         resource,
         key,
         object.text("metadata", "uid").orElse(""),
-        object.objects("metadata", "ownerReferences").stream().map(ObjectSummary::owner).toList(),
+        owners(object),
         Category.of(name) == Category.PODS ? object.text("spec", "nodeName") : Optional.empty(),
         ObjectStatus.of(name, object));
   }
 
-  private static Owner owner(ObjectValue reference) {
-    return new Owner(
-        GroupVersionKind.of(
-            reference.text("apiVersion").orElse(""), reference.text("kind").orElse("")),
-        reference.text("name").orElse(""),
-        reference.text("uid").orElse(""));
+  private static List<Owner> owners(ObjectValue object) {
+    Map<String, Owner> byUid = new LinkedHashMap<>();
+    for (ObjectValue reference : object.objects("metadata", "ownerReferences")) {
+      GroupVersionKind kind =
+          GroupVersionKind.of(field(reference, "apiVersion"), field(reference, "kind"));
+      String uid = field(reference, "uid");
+      byUid.putIfAbsent(uid, new Owner(kind, field(reference, "name"), uid));
+    }
+    return List.copyOf(byUid.values());
+  }
+
+  private static String field(ObjectValue reference, String name) {
+    return Excerpt.of(reference.text(name).orElse(""), MAX_OWNER_FIELD_LENGTH);
   }
 
   /// Returns what a link to the object needs, and its health.

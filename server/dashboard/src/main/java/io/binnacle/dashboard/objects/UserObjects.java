@@ -98,6 +98,8 @@ public final class UserObjects {
       throw ApiErrors.badRequest(resource.address().qualifiedResource() + " have no namespace");
     }
     GroupVersionResource address = resource.address();
+    // The API authorizes a request for a Namespace as one in that namespace.
+    boolean isNamespace = address.qualifiedResource().equals("namespaces");
     return new AccessRequest.ResourceAccess(
         user,
         verb,
@@ -105,7 +107,7 @@ public final class UserObjects {
         address.version(),
         address.resource(),
         /* subresource= */ "",
-        key.namespace(),
+        isNamespace ? key.name() : key.namespace(),
         key.name());
   }
 

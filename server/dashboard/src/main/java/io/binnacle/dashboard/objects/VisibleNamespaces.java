@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
@@ -25,7 +26,9 @@ public final class VisibleNamespaces {
     boolean mayList = objects.may("list", namespaces, ObjectStore.ALL_NAMESPACES);
     Deadline deadline = Deadline.after(SEARCH_TIME);
     List<String> names = new ArrayList<>();
+    int position = 0;
     for (ObjectVersion namespace : objects.uncheckedNamespaces()) {
+      CooperativeYield.giveWayAt(position++);
       String name = namespace.key().name();
       if (mayList || (!deadline.passed() && objects.may("list", pods, name))) {
         names.add(name);

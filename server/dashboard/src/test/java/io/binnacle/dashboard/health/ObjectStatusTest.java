@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,5 +53,20 @@ class ObjectStatusTest {
     assertThat(ObjectStatus.of(resource, whole).at(NOW))
         .isEqualTo(new Health(level, reason, message, 0))
         .isEqualTo(ObjectStatus.of(resource, part).at(NOW));
+  }
+
+  @Test
+  void longTextIsCut() {
+    String object =
+        """
+        {"status": {"conditions": [{"type": "Ready", "reason": "%1$s", "message": "%1$s"}]}}
+        """
+            .formatted("x".repeat(100_000));
+    Health health =
+        ObjectStatus.of(
+                "dbs.example.com", JsonReader.readStored(object.getBytes(StandardCharsets.UTF_8)))
+            .at(NOW);
+    assertThat(health.reason()).hasSize(101).endsWith("x…");
+    assertThat(health.message()).hasSize(2001);
   }
 }

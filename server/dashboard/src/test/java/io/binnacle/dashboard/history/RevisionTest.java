@@ -2,8 +2,11 @@ package io.binnacle.dashboard.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.spi.value.ObjectValue;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -60,6 +63,20 @@ class RevisionTest {
         change("{}", "{'a': 'abcdef', 'b': 1}", new Revision.Detail(1, 3, false));
     assertThat(text(revision)).isEqualTo("a > _ > abc…");
     assertThat(revision.integer("omittedChanges")).contains(1L);
+  }
+
+  /// Each item has a path of 500 steps, and an indentation of 1,000 spaces in the whole YAML.
+  @ParameterizedTest
+  @CsvSource({"'1', false", "'1, 1', false", "'1', true"})
+  void deepNestingDoesNotMultiplyTheCost(String changedItem, boolean isAdded) {
+    String nested = "{'a':".repeat(500) + "[%s]" + "}".repeat(500);
+    String before = isAdded ? "{}" : nested.formatted("0,".repeat(50_000) + "0");
+    String after = nested.formatted((changedItem + ",").repeat(50_000) + "1");
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long allocated = threads.getCurrentThreadAllocatedBytes();
+    ObjectValue revision = change(before, after, new Revision.Detail(200, 10_000, false));
+    assertThat(threads.getCurrentThreadAllocatedBytes() - allocated).isLessThan(50 << 20);
+    assertThat(JsonWriter.write(revision).length).isLessThan(100_000);
   }
 
   @Test

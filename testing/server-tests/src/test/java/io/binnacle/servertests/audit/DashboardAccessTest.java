@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,8 @@ class DashboardAccessTest {
     "viewer, /binnacle/controllers, 403",
     "viewer, /binnacle/plugins, 403",
     "getter, /binnacle/ui/api/graph?resource=deployments.apps&namespace=team&name=app, 200",
+    "getter, /binnacle/ui/api/graph?resource=namespaces&name=team, 200",
+    "getter, /binnacle/ui/api/graph?resource=namespaces&name=private, 403",
     "getter, /binnacle/ui/api/chain?resource=deployments.apps&namespace=team&name=app, 403",
     "viewer, /binnacle/ui/api/graph?resource=deployments.apps&namespace=private&name=app, 403",
     "viewer, /binnacle/ui/api/graph?resource=deployments.apps&namespace=private&name=none, 403",
@@ -148,6 +152,69 @@ class DashboardAccessTest {
     assertThat(body("viewer", API + "chain" + query))
         .contains("of-node")
         .doesNotContain("private-map");
+  }
+
+  @Test
+  void oneObjectCannotInflateTheResponses() throws Exception {
+    String owners =
+        IntStream.range(0, 500)
+            .mapToObj(
+                i -> "{'apiVersion': 'v1', 'kind': 'K', 'name': 'n%d', 'uid': 'u'}".formatted(i))
+            .collect(Collectors.joining(","));
+    create(
+        TEAM + "configmaps",
+        """
+        {'metadata': {'name': 'inflated', 'ownerReferences':
+          [%s, {'apiVersion': 'v1', 'kind': '%2$s', 'name': '%2$s', 'uid': '%2$s'}]}}
+        """
+            .formatted(owners, "x".repeat(20_000)));
+    assertThat(body(ADMIN, API + "graph?resource=configmaps&namespace=team&name=inflated"))
+        .hasSizeLessThan(5000);
+
+    String revisions = "/apis/apps/v1/namespaces/team/controllerrevisions";
+    String data = "{'a':".repeat(100) + "[" + "0,".repeat(50_000) + "0]" + "}".repeat(100);
+    create(revisions, "{'metadata': {'name': 'deep'}, 'revision': 1, 'data': %s}".formatted(data));
+    assertThat(body(ADMIN, revisions + "/deep?binnacleView=details").length()).isLessThan(300_000);
+  }
+
+  @Test
+  void aConstrainedImpersonationOfPathsReadsNoObjects() throws Exception {
+    String rbac = "/apis/rbac.authorization.k8s.io/v1/";
+    create(
+        rbac + "clusterroles",
+        """
+        {'metadata': {'name': 'deputy'}, 'rules': [
+          {'apiGroups': ['authentication.k8s.io'], 'resources': ['users'],
+           'verbs': ['impersonate:user-info']},
+          {'nonResourceURLs': ['*'], 'verbs': ['impersonate-on:user-info:get']}]}
+        """);
+    create(
+        rbac + "clusterrolebindings",
+        """
+        {'metadata': {'name': 'deputy'}, 'roleRef': {'kind': 'ClusterRole', 'name': 'deputy'},
+         'subjects': [{'kind': 'ServiceAccount', 'namespace': 'team', 'name': 'deputy'}]}
+        """);
+    create(TEAM + "serviceaccounts", "{'metadata': {'name': 'deputy'}}");
+    String issued =
+        server
+            .send(
+                "POST",
+                TEAM + "serviceaccounts/deputy/token",
+                "{}",
+                "Authorization",
+                "Bearer " + ADMIN,
+                "Content-Type",
+                "application/json")
+            .body();
+    String token =
+        JsonReader.readStored(issued.getBytes(StandardCharsets.UTF_8))
+            .text("status", "token")
+            .orElseThrow();
+    String[] headers = {"Authorization", "Bearer " + token, "Impersonate-User", "viewer"};
+    String chain = API + "chain?resource=deployments.apps&namespace=team&name=app";
+    assertThat(server.send("GET", "/binnacle/ui", "", headers).statusCode()).isEqualTo(200);
+    assertThat(server.send("GET", chain, "", headers).body())
+        .contains("Forbidden", "cannot impersonate resource");
   }
 
   private static String uid(String path) throws Exception {
