@@ -14,7 +14,8 @@ enum Area {
   PARAMETERS,
   PATHS,
   HEADERS,
-  OPTIONS;
+  OPTIONS,
+  DASHBOARD;
 
   /// How many may ask at a time. What only reads is spread over many, since some of its requests
   /// wait for a revision that does not come.

@@ -7,11 +7,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.jimfs.Jimfs;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.apimachinery.crypto.IssuedCertificateCheck;
 import io.binnacle.apimachinery.crypto.KeyPairCheck;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
+import io.binnacle.cli.client.KubeconfigEditor;
+import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.ConfigurationFile;
 import io.binnacle.encryption.EncryptionConfiguration;
@@ -74,6 +77,7 @@ final class FileParsers {
             input -> EncryptionConfiguration.of(object(input), Optional.empty())),
         Parser.ofDocument("tracing-file", input -> TracingConfiguration.of(object(input))),
         Parser.ofDocument("kubeconfig", FileParsers::kubeconfig),
+        Parser.ofDocument("kubeconfig-merge", FileParsers::kubeconfigMerge),
         Parser.ofBytes("token-file", Parser.seeds("token-file"), FileParsers::tokenFile),
         Parser.ofDocument("abac-file", FileParsers::abacFile),
         Parser.ofDocument(
@@ -133,6 +137,20 @@ final class FileParsers {
     } finally {
       WebhookUsers.read(file);
     }
+  }
+
+  /// A context that was added is found again and removed. The file is also the source of the added
+  /// entries.
+  private static Object kubeconfigMerge(byte[] input) throws Throwable {
+    Path file = file(input);
+    ManagedKubeconfigContext context = new ManagedKubeconfigContext("binnacle-a", "/a");
+    ObjectValue before = KubeconfigEditor.read(file);
+    context.requireNameIsFree(file, before);
+    ObjectValue added = context.select(context.addTo(before, file));
+    ObjectValue written =
+        (ObjectValue) Parser.surely(() -> KubeconfigEditor.read(file(YamlWriter.write(added))));
+    Parser.same(context.contextsIn(added), () -> context.contextsIn(written));
+    return Parser.same(List.of(), () -> context.contextsIn(context.removeFrom(written, List.of())));
   }
 
   private static Object tokenFile(byte[] input) throws Throwable {

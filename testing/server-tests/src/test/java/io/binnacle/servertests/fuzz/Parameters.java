@@ -47,6 +47,9 @@ final class Parameters {
               "export",
               "ignoreStoreReadErrorWithClusterBreakingPotential",
               "shardSelector",
+              "binnacleView",
+              "binnacleNameContains",
+              "showSecrets",
               "unknown",
               "");
       query.computeIfAbsent(name, _ -> new ArrayList<>()).add(value(name));
@@ -62,6 +65,7 @@ final class Parameters {
       case "dryRun" -> choices.of("All", "", "all", "None");
       case "fieldManager" -> choices.of("m", "m".repeat(129), "\u0001", "kubectl");
       case "fieldValidation" -> choices.of("Strict", "Warn", "Ignore", "strict");
+      case "binnacleView" -> choices.of("details", "history", "");
       case "labelSelector" -> labels();
       case "fieldSelector" -> fields();
       case "continue" -> token("");

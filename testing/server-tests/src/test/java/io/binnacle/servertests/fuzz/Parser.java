@@ -55,6 +55,7 @@ record Parser(
               FileParsers.all(),
               EncryptionParsers.all(),
               StoreParsers.all(),
+              DashboardParsers.all(),
               BackupParsers.all(),
               NodeParsers.all(),
               GatewayParsers.all())

@@ -75,6 +75,7 @@ final class Requests {
         yield any();
       }
       case OPTIONS -> options();
+      case DASHBOARD -> choices.flip() ? objectView() : dashboardRoute();
     };
   }
 
@@ -232,6 +233,33 @@ final class Requests {
         method, whole ? collection(seed.resource()) : item(seed.resource(), seed.object()));
   }
 
+  /// The writes give the objects a history.
+  private RawRequest objectView() {
+    if (choices.onceIn(3)) {
+      return patch(Area.MERGE_PATCH);
+    }
+    parameter("binnacleView", choices.of("details", "history"));
+    parameter("showSecrets", choices.of("true", "false"));
+    Seed seed = seed();
+    return choices.onceIn(4) ? any() : request("GET", item(seed.resource(), seed.object()));
+  }
+
+  private RawRequest dashboardRoute() {
+    Seed seed = seed();
+    ResourceDefinition resource = seed.resource();
+    parameter("resource", resource.address().qualifiedResource());
+    parameter("namespace", resource.namespaced() ? NAMESPACE : "");
+    parameter("name", seed.object().text("metadata", "name").orElse(""));
+    parameter("from", choices.of("0", "-1", "300", "9223372036854775807"));
+    String route =
+        choices.of("api/namespaces", "api/problems", "api/graph", "api/chain", "page.js");
+    return request("GET", "/binnacle/ui/" + (choices.onceIn(10) ? values.text() : route));
+  }
+
+  private void parameter(String name, String usual) {
+    query.put(name, List.of(choices.onceIn(8) ? values.text() : usual));
+  }
+
   private RawRequest paths() {
     List<String> parts = new ArrayList<>();
     for (int i = choices.onceIn(200) ? choices.below(5000) : choices.below(9); i >= 0; i--) {
@@ -282,6 +310,7 @@ final class Requests {
                   "deployments",
                   "api;a=b",
                   "binnacle",
+                  "ui",
                   "members",
                   "verify",
                   "backup",

@@ -248,6 +248,16 @@ encryption-file:
 tracing-file:
 - "{apiVersion: apiserver.config.k8s.io/v1, kind: TracingConfiguration, endpoint: 'localhost:4317', samplingRatePerMillion: 100}"
 - "{apiVersion: apiserver.config.k8s.io/v1beta1, kind: TracingConfiguration, endpoint: 'unix:///missing/socket'}"
+object-revision:
+- |
+  {"before": {"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [{"name": "a", "args": ["b"]}, {"name": "c"}]}},
+   "after": {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z", "finalizers": ["a/b"],
+      "managedFields": [{"manager": "m", "time": "2026-01-01T00:00:00Z", "fieldsV1": {"f:spec": {"f:nodeName": {}}}}]},
+    "spec": {"nodeName": "n", "replicas": 1, "containers": [{"name": "c"}, {"name": "a", "args": ["d"]}]},
+    "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "False", "reason": "r", "message": "m"}],
+      "containerStatuses": [{"name": "a", "restartCount": 1, "state": {"waiting": {"reason": "w", "message": "m"}},
+        "lastState": {"terminated": {"exitCode": 1, "finishedAt": "2026-01-01T00:00:00Z"}}}]}}}
+- '{"secret": true, "before": {"data": {"a": "YQ=="}}, "after": {"metadata": {"annotations": {"a.b/c": "{}"}}, "data": {"a": "Yg=="}}}'
 kubeconfig:
 - |
   current-context: a
@@ -259,6 +269,14 @@ kubeconfig:
   contexts: [{name: a, context: {cluster: c, user: u}}]
   clusters: [{name: c, cluster: {server: "https://a.example", certificate-authority: input}}]
   users: [{name: u, user: {tokenFile: input, client-certificate-data: YQ==, client-key: input}}, {name: v, user: {username: a, password: b}}]
+kubeconfig-merge:
+- |
+  current-context: a
+  contexts: [{name: a, context: {cluster: c, user: u}}]
+  clusters: [{name: c, cluster: {server: "https://a.example"}}]
+  users:
+  - {name: u, user: {token: t}}
+  - {name: binnacle-a, user: {extensions: [{name: binnacle.io/local-cluster, extension: {directory: /a}}]}}
 token-file: ["token,user,uid\r\n# a,b,c\na, b ,c,\"d, \"\"e\"\"\"\nf,g  h,i\n"]
 abac-file:
 - '{"apiVersion":"abac.authorization.kubernetes.io/v1beta1","kind":"Policy","spec":{"user":"*","readonly":true,"resource":"pods","nonResourcePath":"/a*"}}'
