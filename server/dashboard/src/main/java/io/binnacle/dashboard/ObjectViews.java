@@ -2,7 +2,6 @@ package io.binnacle.dashboard;
 
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
@@ -44,7 +43,6 @@ record ObjectViews(
     implements OperationDispatcher {
   private static final String PARAMETER = "binnacleView";
   private static final int NOT_FOUND = 404;
-  private static final int MAX_YAML_LENGTH = 4 << 20;
 
   @Override
   public Response dispatch(OperationRequest request) {
@@ -87,16 +85,10 @@ record ObjectViews(
     return Response.json(
             ObjectValue.builder()
                 .put("object", shown)
-                .put("yaml", yaml(shown))
+                .put("yaml", YamlWriter.text(shown))
                 .put("health", health.toJson())
                 .build())
         .withAuditObject(content.auditObject());
-  }
-
-  /// Falls back on JSON, which is YAML too, if deep nesting makes the text too long.
-  private static String yaml(ObjectValue object) {
-    String yaml = YamlWriter.prefix(object, MAX_YAML_LENGTH);
-    return yaml.length() < MAX_YAML_LENGTH ? yaml : JsonWriter.text(object);
   }
 
   private Response history(OperationRequest request) {

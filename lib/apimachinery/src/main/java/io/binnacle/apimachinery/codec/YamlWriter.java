@@ -20,6 +20,8 @@ public final class YamlWriter {
   private static final int INDENT = 2;
 
   private static final int MAX_WIDTH = 80;
+  private static final int LONG_TEXT = 4 << 20;
+  private static final long MAX_GROWTH = 10;
 
   /// Longer keys are written after `? ` on a line of their own.
   private static final int MAX_SIMPLE_KEY_BYTES = 128;
@@ -39,12 +41,20 @@ public final class YamlWriter {
     return text(value).getBytes(StandardCharsets.UTF_8);
   }
 
+  /// Returns JSON, which is YAML too, if the block style would be long and many times its size.
+  /// Indentation can turn a megabyte of deeply nested JSON into a gigabyte.
   public static String text(Value value) {
-    return prefix(value, Integer.MAX_VALUE);
+    String yaml = prefix(value, LONG_TEXT);
+    if (yaml.length() < LONG_TEXT) {
+      return yaml;
+    }
+    String json = JsonWriter.text(value);
+    int limit = Math.clamp(MAX_GROWTH * json.length(), LONG_TEXT, Integer.MAX_VALUE);
+    yaml = prefix(value, limit);
+    return yaml.length() < limit ? yaml : json + "\n";
   }
 
-  /// Returns the first characters of [#text]. Indentation can make the whole text a thousand times
-  /// as long as the value's JSON.
+  /// Returns the first characters of the value in block style.
   public static String prefix(Value value, int maxLength) {
     YamlWriter writer = new YamlWriter(maxLength);
     writer.writeValue(value, 0, Position.LINE_START);

@@ -169,4 +169,12 @@ class YamlWriterTest {
       assertThat(YamlWriter.prefix(value, length)).isEqualTo(whole.substring(0, length));
     }
   }
+
+  @Test
+  void onlyATextThatIndentationInflatesIsWrittenAsJson() {
+    String deep = "{\"a\":".repeat(100) + "[" + "0,".repeat(50_000) + "0]" + "}".repeat(100);
+    assertThat(YamlWriter.text(read(deep))).isEqualTo(deep + "\n");
+    String large = "x".repeat(5 << 20);
+    assertThat(YamlWriter.text(ObjectValue.of("a", Value.of(large)))).startsWith("a: x");
+  }
 }
