@@ -134,7 +134,10 @@ final class HistoryReader implements ChangeListener {
 
   @Override
   public void ended(Optional<StorageException> cause) {
-    failure = cause.orElse(null);
-    done.countDown();
+    // The subscription may also end after the last revision has been read.
+    if (done.getCount() > 0) {
+      failure = cause.orElse(null);
+      done.countDown();
+    }
   }
 }
