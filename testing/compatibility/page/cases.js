@@ -73,7 +73,7 @@ export const cases = {
     await page.getByRole('heading', {name: 'item-0771'}).waitFor();
   },
 
-  async 'custom resources have their columns and health'({page, api}) {
+  async 'custom resources have their columns and health, whatever their shape'({page, api, open}) {
     const version = {
       name: 'v1',
       served: true,
@@ -98,6 +98,16 @@ export const cases = {
     await page.getByLabel('Find a kind').fill('datab');
     await link(page, 'Databases').click();
     await row(page, 'orders').getByText('postgres').waitFor();
+
+    const forged = {constructor: null, type: 'img', props: {src: 'x'}};
+    await api.patch('/apis/example.com/v1/namespaces/shop/databases/orders', {
+      spec: {containers: [{name: forged}]},
+      status: {conditions: [{type: {toString: 1}, message: forged}]},
+    });
+    await open('object/databases.example.com/shop/orders');
+    await row(page, '{"toString":1}').waitFor();
+    await open('object/databases.example.com/shop/orders/logs');
+    await page.getByText('This tab does not exist').waitFor();
   },
 
   async 'the graph leads from a Deployment to its nodes'({page, open, screenshot}) {
