@@ -3,8 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.testing.Checkout;
-import io.binnacle.testing.ProcessResult;
+import io.binnacle.testing.Polling;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
@@ -13,22 +12,22 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.yaml.snakeyaml.Yaml;
 
-/// The procedures of `docs/operations/upgrades.md`, between the last release and the built jar. The
+/// The procedures of `docs/operations/upgrades.md`, between earlier releases and the built jar. The
 /// load is `go/clientgo/steady`.
 @Tag(Tier.LONG)
 @Tag(Suite.OPERATIONS)
 class UpgradeIT {
-  private static final String LAST_RELEASE = "4c0e6aa";
-  private static final String OLD_VERSION = "first-release";
   private static final int RATE = 200;
   private static final Pattern STEP =
       Pattern.compile(
@@ -50,81 +49,96 @@ class UpgradeIT {
       {"apiVersion": "example.com/v1", "kind": "Boat", "metadata": {"name": "dinghy"}}
       """;
 
-  private static Path oldJar = Path.of("");
-  private static Path newJar = Path.of("");
+  private final Path newJar = JarServer.jar();
 
   @TempDir Path folder;
 
-  @BeforeAll
-  static void findJars() throws Exception {
-    Path root = Checkout.root();
-    List<String> command = List.of("sh", "testing/build-tools/release-jar", LAST_RELEASE);
-    ProcessResult built = ProcessResult.of(command, root, Map.of(), "", Duration.ofMinutes(30));
-    assertThat(built.status()).as(built.err()).isZero();
-    oldJar = Path.of(built.out().strip());
-    newJar = JarServer.jar();
+  @ParameterizedTest
+  @EnumSource
+  void clientsOfABalancerOfRequestsNoticeNothing(EarlierRelease release) throws Exception {
+    upgradeAndGoBack(release, "http");
   }
 
-  @Test
-  void clientsOfABalancerOfRequestsNoticeNothing() throws Exception {
-    upgradeAndGoBack("http");
+  @ParameterizedTest
+  @EnumSource
+  void clientsOfABalancerOfConnectionsNoticeOnlyStopsOfTheFirstRelease(EarlierRelease release)
+      throws Exception {
+    upgradeAndGoBack(release, "tcp");
   }
 
-  @Test
-  void clientsOfABalancerOfConnectionsNoticeOnlyStopsOfTheFirstRelease() throws Exception {
-    upgradeAndGoBack("tcp");
-  }
-
-  private void upgradeAndGoBack(String balancer) throws Exception {
-    try (UpgradedNode a = UpgradedNode.member(folder, "a", "--init");
-        UpgradedNode b = UpgradedNode.member(folder, "b");
-        UpgradedNode c = UpgradedNode.member(folder, "c")) {
+  private void upgradeAndGoBack(EarlierRelease release, String balancer) throws Exception {
+    Path oldJar = release.jar();
+    String oldVersion = release.reportedVersion();
+    // The first release runs no controllers, and reports only its own version.
+    boolean isFirst = release == EarlierRelease.V0_1_0;
+    String[] flags = isFirst ? new String[0] : new String[] {UpgradedWorkloads.HOLLOW_NODES};
+    try (UpgradedNode a = UpgradedNode.member(folder, "a", flags);
+        UpgradedNode b = UpgradedNode.member(folder, "b", flags);
+        UpgradedNode c = UpgradedNode.member(folder, "c", flags)) {
+      a.addFlags("--init");
       a.start(oldJar);
       for (UpgradedNode node : List.of(b, c)) {
         node.joinBy(a);
         node.start(oldJar);
       }
-      try (Load load = new Load(balancer, a, b, c)) {
+      Optional<UpgradedWorkloads> workloads =
+          isFirst ? Optional.empty() : Optional.of(new UpgradedWorkloads(a));
+      try (Load load = new Load(release, balancer, a, b, c)) {
         load.restart(b, newJar);
-        assertThat(versions(b))
-            .containsEntry("a", OLD_VERSION)
-            .containsEntry("c", OLD_VERSION)
-            .hasEntrySatisfying("b", version -> assertThat(version).isNotEqualTo(OLD_VERSION));
+        assertThat(versions(b, 3))
+            .containsEntry("a", oldVersion)
+            .containsEntry("c", oldVersion)
+            .hasEntrySatisfying("b", version -> assertThat(version).isNotEqualTo(oldVersion));
         load.moveLeader(b);
         load.restart(a, newJar);
         load.restart(c, newJar);
-        assertThat(versions(c)).hasSize(3).doesNotContainValue(OLD_VERSION);
+        assertThat(versions(c, 3)).doesNotContainValue(oldVersion);
+        if (workloads.isPresent()) {
+          workloads.get().assertNotRolled(c);
+        }
 
         // The old jar shall start from a snapshot that the new one wrote.
         c.takeSnapshot();
         load.restart(c, oldJar);
-        assertThat(versions(b)).containsEntry("c", OLD_VERSION);
+        assertThat(versions(b, 3)).containsEntry("c", oldVersion);
         load.restart(a, oldJar);
         load.moveLeader(a);
         load.restart(b, oldJar);
-        assertThat(versions(b)).containsExactly(Map.entry("b", OLD_VERSION));
+        assertThat(versions(b, isFirst ? 1 : 3))
+            .allSatisfy((_, version) -> assertThat(version).isEqualTo(oldVersion));
+        if (workloads.isPresent()) {
+          workloads.get().assertNotRolled(b);
+        }
         load.finish();
       }
     }
   }
 
-  /// Returns the versions that `status` of the new jar knows, by member.
-  private static Map<String, String> versions(UpgradedNode node) throws Exception {
+  /// Returns the versions that `status` of the new jar shows, by member, once it knows that many.
+  /// It leaves out the version of a member that takes more than a second to respond.
+  private Map<String, String> versions(UpgradedNode node, int count) throws Exception {
     Map<String, String> versions = new LinkedHashMap<>();
-    for (Object item : (List<?>) status(node).getOrDefault("members", List.of())) {
-      if (item instanceof Map<?, ?> member && member.get("version") instanceof String version) {
-        versions.put(String.valueOf(member.get("name")), version);
-      }
-    }
+    Polling.eventually(
+        Duration.ofMinutes(2),
+        () -> {
+          versions.clear();
+          for (Object item : (List<?>) status(node).getOrDefault("members", List.of())) {
+            if (item instanceof Map<?, ?> member && member.get("version") instanceof String known) {
+              versions.put(String.valueOf(member.get("name")), known);
+            }
+          }
+          return versions.size() == count;
+        });
     return versions;
   }
 
-  private static Map<String, Object> status(UpgradedNode node) throws Exception {
+  private Map<String, Object> status(UpgradedNode node) throws Exception {
     return new Yaml().load(node.run(newJar, "status", "-o", "json"));
   }
 
   /// The clients and their balancer, and the steps of the procedure that concern them.
   private final class Load implements AutoCloseable {
+    private final EarlierRelease release;
     private final boolean balancesRequests;
     private final Background program;
 
@@ -133,8 +147,14 @@ class UpgradeIT {
 
     private int steps = 1;
 
-    Load(String balancer, UpgradedNode first, UpgradedNode second, UpgradedNode third)
+    Load(
+        EarlierRelease release,
+        String balancer,
+        UpgradedNode first,
+        UpgradedNode second,
+        UpgradedNode third)
         throws Exception {
+      this.release = release;
       balancesRequests = balancer.equals("http");
       program =
           Background.start(
@@ -170,10 +190,9 @@ class UpgradeIT {
     void restart(UpgradedNode node, Path jar) throws Exception {
       String step = node.name() + (jar.equals(newJar) ? " to the new jar" : " back to the old jar");
       begin(step);
-      boolean isOld = node.jar().equals(oldJar);
       if (balancesRequests) {
         order("drain " + node.address());
-      } else if (isOld) {
+      } else if (release == EarlierRelease.V0_1_0 && !node.jar().equals(newJar)) {
         cuttingSteps.add(step);
       }
       node.stop();
@@ -211,6 +230,7 @@ class UpgradeIT {
   /// The old member is a learner, so that the leader can restart without it.
   @Test
   void featuresWaitUntilAllMembersKnowThem() throws Exception {
+    Path oldJar = EarlierRelease.V0_1_0.jar();
     try (UpgradedNode a = UpgradedNode.member(folder, "a", "--init");
         UpgradedNode b = UpgradedNode.member(folder, "b", "--learner");
         UpgradedNode c = UpgradedNode.member(folder, "c")) {
@@ -219,7 +239,7 @@ class UpgradeIT {
       b.start(oldJar);
       String refusal =
           " cannot be used until all members support it; upgrade b (first-release) first";
-      succeeded(a.kubectl(DEFINITION, "create", "-f", "-"));
+      a.kubectlOutput(DEFINITION, "create", "-f", "-");
       assertThat(a.kubectl(BOAT, "create", "--raw", BOATS, "-f", "-").err())
           .contains("the feature custom-resources" + refusal);
       a.stop();
@@ -232,7 +252,7 @@ class UpgradeIT {
 
       b.stop();
       b.start(newJar);
-      succeeded(a.kubectl(BOAT, "create", "--raw", BOATS, "-f", "-"));
+      a.kubectlOutput(BOAT, "create", "--raw", BOATS, "-f", "-");
       a.stop();
       a.start(newJar, "--encrypt-secrets");
       assertThat(status(a))
@@ -244,8 +264,10 @@ class UpgradeIT {
     }
   }
 
-  @Test
-  void anOldMemberCatchesUpByTheSnapshotOfANewLeader() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void anOldMemberCatchesUpByTheSnapshotOfANewLeader(EarlierRelease release) throws Exception {
+    Path oldJar = release.jar();
     try (UpgradedNode a = UpgradedNode.member(folder, "a", "--init");
         UpgradedNode b = UpgradedNode.member(folder, "b", "--learner")) {
       a.start(newJar);
@@ -253,13 +275,13 @@ class UpgradeIT {
       b.start(oldJar);
       b.stop();
       // More than a file of the log takes. Those before the second-newest snapshot are removed.
-      succeeded(a.kubectl(largeConfigMaps("first", 10), "create", "-f", "-"));
+      a.kubectlOutput(largeConfigMaps("first", 10), "create", "-f", "-");
       a.takeSnapshot();
-      succeeded(a.kubectl(largeConfigMaps("last", 1), "create", "-f", "-"));
+      a.kubectlOutput(largeConfigMaps("last", 1), "create", "-f", "-");
       String snapshot = a.takeSnapshot();
       b.start(oldJar);
       assertThat(b.snapshots()).contains(snapshot);
-      assertThat(succeeded(b.kubectl("", "get", "configmaps", "-o", "name")))
+      assertThat(b.kubectlOutput("", "get", "configmaps", "-o", "name"))
           .contains("configmap/first-0", "configmap/first-9", "configmap/last-0");
     }
   }
@@ -277,26 +299,23 @@ class UpgradeIT {
     return objects.toString();
   }
 
-  @Test
-  void aSingleNodeGoesBackWithAllThatWasWritten() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void aSingleNodeGoesBackWithAllThatWasWritten(EarlierRelease release) throws Exception {
+    Path oldJar = release.jar();
     try (UpgradedNode node = new UpgradedNode(folder, "single", "dev", "--store=h2")) {
       node.start(oldJar);
-      succeeded(node.kubectl("", "create", "configmap", "by-old"));
+      node.kubectlOutput("", "create", "configmap", "by-old");
       node.stop();
       node.start(newJar);
-      succeeded(node.kubectl(largeConfigMaps("by-new", 1), "create", "-f", "-"));
+      node.kubectlOutput(largeConfigMaps("by-new", 1), "create", "-f", "-");
       node.run(newJar, "defragment");
-      succeeded(node.kubectl("", "create", "secret", "generic", "by-new", "--from-literal=a=b"));
+      node.kubectlOutput("", "create", "secret", "generic", "by-new", "--from-literal=a=b");
       node.stop();
       node.start(oldJar);
-      succeeded(node.kubectl("", "create", "configmap", "by-old-again"));
-      assertThat(succeeded(node.kubectl("", "get", "configmaps,secrets", "-o", "name")))
+      node.kubectlOutput("", "create", "configmap", "by-old-again");
+      assertThat(node.kubectlOutput("", "get", "configmaps,secrets", "-o", "name"))
           .containsSubsequence("/by-new-0", "/by-old", "/by-old-again", "secret/by-new");
     }
-  }
-
-  private static String succeeded(ProcessResult command) {
-    assertThat(command.status()).as(command.err()).isZero();
-    return command.out();
   }
 }

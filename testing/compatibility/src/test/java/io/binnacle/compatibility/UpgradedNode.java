@@ -41,14 +41,18 @@ final class UpgradedNode implements AutoCloseable {
     UpgradedNode node =
         new UpgradedNode(
             folder, name, "server", "--name=" + name, "--peer-port=" + ReservedPorts.next());
-    node.commandLine.addAll(List.of(flags));
+    node.addFlags(flags);
     return node;
+  }
+
+  /// Adds flags for all later starts.
+  void addFlags(String... flags) {
+    commandLine.addAll(List.of(flags));
   }
 
   void joinBy(UpgradedNode member) throws Exception {
     String[] token = member.run(member.jar(), "member", "token").strip().split(" ", -1);
-    commandLine.addAll(
-        List.of("--join=" + member.address(), "--token=" + token[0], "--ca-hash=" + token[1]));
+    addFlags("--join=" + member.address(), "--token=" + token[0], "--ca-hash=" + token[1]);
   }
 
   String name() {
@@ -121,6 +125,13 @@ final class UpgradedNode implements AutoCloseable {
                 "--cache-dir=" + Files.createTempDirectory(home, "cache")));
     command.addAll(List.of(words));
     return ProcessResult.of(command, home, Map.of(), input, WITHIN);
+  }
+
+  /// Runs kubectl against this node, and returns its output. It must succeed.
+  String kubectlOutput(String input, String... words) throws Exception {
+    ProcessResult ended = kubectl(input, words);
+    assertThat(ended.status()).as(ended.err()).isZero();
+    return ended.out();
   }
 
   /// Makes the store write a snapshot, and returns the name of its file.
