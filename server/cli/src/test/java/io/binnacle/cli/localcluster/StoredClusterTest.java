@@ -77,7 +77,8 @@ class StoredClusterTest {
   void aServerThatIsStillRunningIsFound() throws Exception {
     String token = "0b0e8a52-6f0d-4b53-9c56-3f1f4c1f7a10";
     Process server =
-        new ProcessBuilder("sh", "-c", "read line", "-Dbinnacle.cluster.token=" + token).start();
+        new ProcessBuilder("/bin/sh", "-c", "read line", "-Dbinnacle.cluster.token=" + token)
+            .start();
     try {
       Files.writeString(
           cluster.directory().resolve("server.pid"), server.pid() + " " + token + "\n");

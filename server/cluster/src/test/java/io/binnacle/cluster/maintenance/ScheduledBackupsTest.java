@@ -7,6 +7,7 @@ import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -168,7 +170,9 @@ class ScheduledBackupsTest {
             foreign.get(2));
   }
 
+  /// The default tier has no `mkfifo`.
   @Test
+  @Tag(Tier.FULL)
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void neitherAnImpossibleDateNorANamedPipeStopsTheSchedule() throws Exception {
     ScheduledBackups backups = backups(1);
