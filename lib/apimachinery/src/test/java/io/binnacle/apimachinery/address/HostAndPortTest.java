@@ -1,4 +1,4 @@
-package io.binnacle.cli.command.server;
+package io.binnacle.apimachinery.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PeerAddressesTest {
+class HostAndPortTest {
   @ParameterizedTest
   @CsvSource({
     "10.0.0.1, 10.0.0.1:2380",
@@ -18,13 +18,25 @@ class PeerAddressesTest {
     "[fd00::1]:7, [fd00::1]:7"
   })
   void thePortIsOptional(String text, String address) {
-    assertThat(PeerAddresses.parse(text, 2380)).contains(address);
+    assertThat(HostAndPort.parse(text, 2380).map(HostAndPort::text)).contains(address);
   }
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", ":7", "a:", "a:0", "a:65536", "a:99999999999", "https://a:7", "a b", "[]:7"})
+      strings = {
+        "",
+        ":7",
+        "a:",
+        "a:0",
+        "a:65536",
+        "a:99999999999",
+        "https://a:7",
+        "a b",
+        "[]:7",
+        "0.0.0.0",
+        "[::]:7"
+      })
   void otherTextsAreNoAddresses(String text) {
-    assertThat(PeerAddresses.parse(text, 2380)).isEmpty();
+    assertThat(HostAndPort.parse(text, 2380)).isEmpty();
   }
 }
