@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The README's command `./run`.
+/// The README's command `./run`, and the command with which the quick starts build the jar.
 class RunScriptIT {
   private static final String NO_JDK =
       "Binnacle needs a JDK 25: install one from https://adoptium.net or your package manager, and"
@@ -65,6 +65,23 @@ class RunScriptIT {
             line ->
                 assertThat(line).isEqualTo("needs formatting: spi/src/main/java/Unformatted.java"));
     assertThat(ended.err()).containsPattern("\\[\\d+/\\d+] kernel\n");
+  }
+
+  @Test
+  @Tag(Tier.LONG)
+  @Tag(Suite.DOCS)
+  void theQuickStartsBuildTheJarWithoutRunningTests() throws Exception {
+    ProcessResult ended =
+        shell(
+            UNPACK
+                + """
+                $(grep '^mvn ' docs/getting-started/local-cluster.md) -Dmaven.install.skip >&2
+                find . -name '*-reports' -o -path ./distribution/target/binnacle.jar
+                """,
+            Map.of());
+
+    assertThat(ended.status()).as(ended.err()).isZero();
+    assertThat(ended.out().lines()).containsExactly("./distribution/target/binnacle.jar");
   }
 
   @Test
