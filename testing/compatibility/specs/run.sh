@@ -87,7 +87,7 @@ case $server in
     # Specs take the kubelet's usual port for granted.
     echo "controllers: {hollow-nodes: {address: $ADDRESS, port: 10250}}" > binnacle.yaml
     start_binnacle --controllers "$CONTROLLERS" --nodes $NODES
-    kubectl create --filename "$here/endless-pods.yaml"
+    kubectl create --filename "$here/container-times.yaml"
     ;;
   binnacle-kubemark)
     echo '{}' > binnacle.yaml
