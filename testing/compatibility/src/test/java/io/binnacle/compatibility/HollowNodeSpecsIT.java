@@ -27,6 +27,9 @@ class HollowNodeSpecsIT {
   /// No spec begins after an hour.
   private static final Duration STAGE_ENDS_WITHIN = Duration.ofMinutes(70);
 
+  /// Longer than during the recording: a CronJob's spec waits up to a minute for its first Job.
+  private static final String SPEC_TIMEOUT = "3m";
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
 
@@ -37,7 +40,8 @@ class HollowNodeSpecsIT {
     Path passing = specs().resolve("passing.txt");
     List<GoProgram> nodes = server().equals("binnacle") ? List.of() : List.of(GoProgram.KUBEMARK);
 
-    Map<String, String> states = run(nodes, "-specs", passing.toString());
+    Map<String, String> states =
+        run(nodes, "-specs", passing.toString(), "-spec-timeout", SPEC_TIMEOUT);
 
     assertThat(Files.readAllLines(passing))
         .as("specs that did not pass; see %s, and the logs in %s", results().directory(), folder)
