@@ -12,6 +12,7 @@ var divergences = []func(outcome) bool{
 	isZoneOfEphemeralVolume,
 	isVictimAmongUnstartedPods,
 	isLateDependentOfForegroundDeletion,
+	isRetentionPolicyNotApplied,
 }
 
 func isDocumented(first outcome) bool {
@@ -25,7 +26,10 @@ func isRecreateAfterRelabeling(first outcome) bool {
 		reference.has("Deployment", func(o object) bool {
 			return get[string](o, "spec", "strategy", "type") == "Recreate" && get[any](o, "status", "replicas") == nil
 		}) &&
-		reference.has("Pod", func(o object) bool { return len(get[[]any](o, "metadata", "ownerReferences")) == 0 })
+		reference.has("Pod", func(o object) bool {
+			// A terminating pod keeps its owner.
+			return len(get[[]any](o, "metadata", "ownerReferences")) == 0 || get[string](o, "metadata", "labels", "app") != "web"
+		})
 }
 
 // isZoneOfEphemeralVolume: kube-scheduler ignores the zone label of an ephemeral volume's PersistentVolume.
@@ -71,4 +75,20 @@ func isLateDependentOfForegroundDeletion(first outcome) bool {
 	return first.cause["do"] == "own" && slices.ContainsFunc(first.reference().ofKind(kind), func(o canonicalObject) bool {
 		return o.alias == name && slices.Contains(get[[]any](o.actual, "metadata", "finalizers"), any("foregroundDeletion"))
 	})
+}
+
+// isRetentionPolicyNotApplied: a StatefulSet is deleted before Kubernetes has applied its PVC retention policy.
+func isRetentionPolicyNotApplied(first outcome) bool {
+	d := first.differences[0]
+	if first.cause["do"] != "delete" || first.cause["kind"] != "StatefulSet" || d.kind != "PersistentVolumeClaim" {
+		return false
+	}
+	before := first.references[len(first.references)-2]
+	deletesClaims := before.has("StatefulSet", func(o object) bool {
+		return get[string](o, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted") == "Delete"
+	})
+	ownsClaim := before.has(d.kind, func(o object) bool {
+		return get[string](o, "metadata", "name") == d.name && len(get[[]any](o, "metadata", "ownerReferences")) > 0
+	})
+	return deletesClaims != ownsClaim
 }

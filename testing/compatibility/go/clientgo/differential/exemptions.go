@@ -15,8 +15,8 @@ var exemptions = []*regexp.Regexp{
 	regexp.MustCompile(`Binnacle has nothing, Kubernetes has Warning .*the object has been modified`),
 	// The volume binder notices pods on a timer.
 	regexp.MustCompile(`^PersistentVolumeClaim \S+ Event WaitForPodScheduled:`),
-	// It also looks at the requested volume of an unbound claim on a timer, and so can miss its deletion.
-	regexp.MustCompile(`^PersistentVolumeClaim \S+ Event VolumeMismatch: .*marked for deletion.* Kubernetes has nothing`),
+	// It also looks at the requested volume of an unbound claim on a timer, and so can miss a state that does not last.
+	regexp.MustCompile(`^PersistentVolumeClaim \S+ Event VolumeMismatch: .* Kubernetes has nothing`),
 	// Kubernetes loses the field when it updates a mirrored slice.
 	regexp.MustCompile(`^EndpointSlice \S+ .metadata.generateName: .* Kubernetes has nothing`),
 	// Binnacle also refreshes these annotations on a ReplicaSet that keeps its size.
@@ -27,17 +27,18 @@ var exemptions = []*regexp.Regexp{
 	regexp.MustCompile(`^Pod \S+ Event MultiplePodDisruptionBudgets:`),
 }
 
+var retentionPolicy = regexp.MustCompile(
+	`^(PersistentVolumeClaim data-web-\d+ .metadata.ownerReferences|StatefulSet web Event SuccessfulUpdate)`)
+
 // conditionalExemptions apply only while Kubernetes has an object of a kind in a certain state.
 var conditionalExemptions = []struct {
 	difference *regexp.Regexp
 	kind       string
 	state      func(text string) bool
 }{
-	// Kubernetes applies the PVC retention policy of a StatefulSet only to ready pods.
-	{
-		regexp.MustCompile(`^(PersistentVolumeClaim data-web-\d+ .metadata.ownerReferences|StatefulSet web Event SuccessfulUpdate)`),
-		"Pod", func(text string) bool { return !strings.Contains(text, `"ready":true`) },
-	},
+	// Kubernetes applies the PVC retention policy of a StatefulSet only to available pods.
+	{retentionPolicy, "Pod", func(text string) bool { return !strings.Contains(text, `"ready":true`) }},
+	{retentionPolicy, "StatefulSet", func(text string) bool { return strings.Contains(text, `"minReadySeconds"`) }},
 	// Binnacle does not recreate the revisions of a StatefulSet during its deletion.
 	{
 		regexp.MustCompile(`^(StatefulSet web .status|ControllerRevision )`),

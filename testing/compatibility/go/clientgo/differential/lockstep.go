@@ -79,10 +79,7 @@ func (p *pair) run(s scenario) outcome {
 		for j := range min(len(ours), len(theirs)) {
 			var ourStatus, theirStatus int
 			both(func() { ourStatus = ours[j]() }, func() { theirStatus = theirs[j]() })
-			found := p.settle(subject, reference, quiet)
-			if len(found) > 0 && reference.resync() {
-				found = p.settle(subject, reference, quiet)
-			}
+			found := p.settleWithResync(subject, reference, quiet)
 			// Whether a deletion returns 200 or 202 depends on how soon a controller removes a finalizer.
 			if ourStatus/100 != theirStatus/100 {
 				found = append(found, difference{current.Kind, current.Name, "response", fmt.Sprint(ourStatus), fmt.Sprint(theirStatus)})
@@ -94,6 +91,21 @@ func (p *pair) run(s scenario) outcome {
 		}
 	}
 	return outcome{references: references}
+}
+
+// settleWithResync returns the differences that remain after a resync of Kubernetes. Binnacle resyncs only if the
+// first resync has caused all of them, as when it restores Endpoints that a step has overwritten.
+func (p *pair) settleWithResync(subject, reference *sandbox, quiet time.Duration) []difference {
+	before := p.settle(subject, reference, quiet)
+	if len(before) == 0 || !reference.resync() {
+		return before
+	}
+	after := p.settle(subject, reference, quiet)
+	if len(after) == 0 || slices.ContainsFunc(after, outcome{differences: before}.concerns) {
+		return after
+	}
+	subject.resync()
+	return p.settle(subject, reference, quiet)
 }
 
 // settle waits until both sandboxes are quiet and equal, or until it is clear that they stay different.

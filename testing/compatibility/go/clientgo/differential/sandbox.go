@@ -74,7 +74,7 @@ func (b *sandbox) path(r reference) string {
 }
 
 // resync makes the controllers look at their objects again, and reports whether there are any. Kubernetes misses some
-// changes until then, such as a deleted node in the status of a DaemonSet. Binnacle gets no such help.
+// changes until then, such as a deleted node in the status of a DaemonSet.
 func (b *sandbox) resync() bool {
 	touched := false
 	for _, o := range b.snapshot().objects {

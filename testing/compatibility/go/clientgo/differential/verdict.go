@@ -28,7 +28,7 @@ func (p *pair) judge(s scenario) (verdict, outcome) {
 		return same, first
 	}
 	last := len(first.references) - 1
-	if isDaemonSetTie(first) {
+	if isDaemonSetTie(first) || isRaceWithForegroundFinalizer(first) {
 		return kubernetesVaries, first
 	}
 	if isDocumented(first) {
@@ -60,6 +60,29 @@ func isDaemonSetTie(first outcome) bool {
 	withoutPlacement := func(o canonicalObject) string { return placement.ReplaceAllString(o.text, "") }
 	ours, theirs := subtract(first.subject.objects, reference.objects, withoutPlacement)
 	return len(reference.ofKind("DaemonSet")) > 0 && len(ours)+len(theirs) == 0 && first.differences[0].kind == "Pod"
+}
+
+// isRaceWithForegroundFinalizer reports whether one cluster has kept a dependent that does not block its owner. Both
+// garbage collectors remove the owner's foregroundDeletion finalizer while they check such a dependent. If the finalizer
+// goes first and another one holds the owner, the dependent stays. Repetitions seldom reveal this race.
+func isRaceWithForegroundFinalizer(first outcome) bool {
+	d, keeper := first.differences[0], first.subject
+	if d.subject == absent {
+		keeper = first.reference()
+	}
+	if get[string](first.cause, "with", "propagationPolicy") != "Foreground" || d.path != "object" {
+		return false
+	}
+	isHeld := func(reference any) bool {
+		return reference.(object)["blockOwnerDeletion"] != true && slices.ContainsFunc(keeper.objects, func(o canonicalObject) bool {
+			return get[any](o.actual, "metadata", "uid") == reference.(object)["uid"] &&
+				get[string](o.actual, "metadata", "deletionTimestamp") != "" &&
+				!slices.Contains(get[[]any](o.actual, "metadata", "finalizers"), any("foregroundDeletion"))
+		})
+	}
+	return slices.ContainsFunc(keeper.ofKind(d.kind), func(o canonicalObject) bool {
+		return o.alias == d.name && slices.ContainsFunc(get[[]any](o.actual, "metadata", "ownerReferences"), isHeld)
+	})
 }
 
 // runAll runs a few scenarios at a time, and reports which of them show the difference.
