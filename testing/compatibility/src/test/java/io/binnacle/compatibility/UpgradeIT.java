@@ -279,6 +279,9 @@ class UpgradeIT {
       a.takeSnapshot();
       a.kubectlOutput(largeConfigMaps("last", 1), "create", "-f", "-");
       String snapshot = a.takeSnapshot();
+      // The log is purged when the next entry is applied.
+      a.kubectlOutput("", "create", "configmap", "next");
+      a.awaitPurgeOfFirstLogFile();
       b.start(oldJar);
       assertThat(b.snapshots()).contains(snapshot);
       assertThat(b.kubectlOutput("", "get", "configmaps", "-o", "name"))

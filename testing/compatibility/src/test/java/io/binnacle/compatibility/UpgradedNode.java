@@ -142,16 +142,26 @@ final class UpgradedNode implements AutoCloseable {
     return snapshots().getLast();
   }
 
+  void awaitPurgeOfFirstLogFile() throws Exception {
+    server
+        .orElseThrow()
+        .await("a purge of the log", () -> raftFiles("current", "log_0-.*").isEmpty());
+  }
+
   /// Returns the names of the store's snapshots, which are their places in the log, oldest first.
   List<String> snapshots() throws IOException {
+    return raftFiles("sm", "snapshot-.*\\.mapdb");
+  }
+
+  private List<String> raftFiles(String directory, String namePattern) throws IOException {
     Path group;
     try (Stream<Path> groups = Files.list(data().resolve("store/log"))) {
       group = groups.findFirst().orElseThrow();
     }
-    try (Stream<Path> files = Files.list(group.resolve("sm"))) {
+    try (Stream<Path> files = Files.list(group.resolve(directory))) {
       return files
           .map(file -> file.getFileName().toString())
-          .filter(file -> file.matches("snapshot-.*\\.mapdb"))
+          .filter(file -> file.matches(namePattern))
           .sorted()
           .toList();
     }
