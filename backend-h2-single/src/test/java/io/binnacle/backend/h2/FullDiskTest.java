@@ -1,6 +1,7 @@
 package io.binnacle.backend.h2;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.SpiException;
@@ -13,6 +14,7 @@ import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.FULL)
 class FullDiskTest {
   private static final int VALUE_BYTES = 20 << 10;
+  private static final int DISK_BYTES = 40 << 20;
+  private static final int KEYS_BEFORE_BALLAST = 100;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir private Path directory = Path.of("unset");
@@ -40,7 +44,7 @@ class FullDiskTest {
   @BeforeEach
   void mount() throws Exception {
     Files.createDirectories(disk());
-    assertThat(run("mount", "-t", "tmpfs", "-o", "size=40m", "tmpfs", disk().toString()))
+    assertThat(run("mount", "-t", "tmpfs", "-o", "size=" + DISK_BYTES, "tmpfs", disk().toString()))
         .as("mounting a small disk, which needs root")
         .isTrue();
   }
@@ -79,8 +83,16 @@ class FullDiskTest {
   }
 
   /// Returns the number of the first key that was refused.
-  private int fill(H2Backend store) {
+  private int fill(H2Backend store) throws IOException {
     int i = 0;
+    while (i < KEYS_BEFORE_BALLAST) {
+      assertThat(tryPut(store, i++)).isTrue();
+    }
+    // The journal's file has its space already, so the tables run out first. Otherwise they could
+    // keep up until the journal has no room for another file, and never fail.
+    try (OutputStream ballast = Files.newOutputStream(disk().resolve("ballast"))) {
+      assertThatIOException().isThrownBy(() -> ballast.write(new byte[DISK_BYTES]));
+    }
     while (tryPut(store, i)) {
       i++;
     }
