@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/watch"
 	clientfeatures "k8s.io/client-go/features"
 	"k8s.io/client-go/informers"
@@ -85,7 +86,16 @@ func initialStates(ctx context.Context, e environment, streaming bool) (result e
 	defer stop()
 	factory.WaitForCacheSync(ctx.Done())
 	for _, name := range []string{"a", "b", "c"} {
-		if _, there, err := kept.GetStore().GetByKey(e.namespace + "/" + name); err != nil || !there {
+		isThere := func(context.Context) (bool, error) {
+			_, there, err := kept.GetStore().GetByKey(e.namespace + "/" + name)
+			return there, err
+		}
+		if !streaming {
+			// The list has the resourceVersion 0, so it may lack the latest objects. The watch brings them.
+			if err := wait.PollUntilContextCancel(ctx, 10*time.Millisecond, true, isThere); err != nil {
+				return fmt.Errorf("%s has not arrived: %w", name, err)
+			}
+		} else if there, err := isThere(ctx); err != nil || !there {
 			return fmt.Errorf("%s is not in the initial state: %v", name, err)
 		}
 	}
