@@ -73,7 +73,7 @@ func isGoneAtOnce(pod canonicalObject, d difference) bool {
 func isLateDependentOfForegroundDeletion(first outcome) bool {
 	kind, name := get[string](first.cause, "with", "owner", "kind"), get[string](first.cause, "with", "owner", "name")
 	return first.cause["do"] == "own" && slices.ContainsFunc(first.reference().ofKind(kind), func(o canonicalObject) bool {
-		return o.alias == name && slices.Contains(get[[]any](o.actual, "metadata", "finalizers"), any("foregroundDeletion"))
+		return o.alias == name && o.waitsForDependents()
 	})
 }
 

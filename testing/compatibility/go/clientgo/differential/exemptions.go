@@ -38,7 +38,7 @@ var conditionalExemptions = []struct {
 }{
 	// Kubernetes applies the PVC retention policy of a StatefulSet only to available pods.
 	{retentionPolicy, "Pod", func(text string) bool { return !strings.Contains(text, `"ready":true`) }},
-	{retentionPolicy, "StatefulSet", func(text string) bool { return strings.Contains(text, `"minReadySeconds"`) }},
+	{retentionPolicy, "StatefulSet", isWithinMinReadySeconds},
 	// Binnacle does not recreate the revisions of a StatefulSet during its deletion.
 	{
 		regexp.MustCompile(`^(StatefulSet web .status|ControllerRevision )`),
@@ -54,6 +54,11 @@ var conditionalExemptions = []struct {
 		regexp.MustCompile(`^PodDisruptionBudget \S+ .status\S*(Healthy|expectedPods|observedGeneration):`),
 		"PodDisruptionBudget", func(text string) bool { return strings.Contains(text, `"SyncFailed"`) },
 	},
+}
+
+func isWithinMinReadySeconds(text string) bool {
+	status := get[object](fromJSON(text), "status")
+	return get[float64](status, "availableReplicas") < get[float64](status, "readyReplicas")
 }
 
 // wording is removed from the messages of Events: the prefix of an aggregated Event, and the selector in UnmanagedPods,

@@ -23,6 +23,10 @@ type canonicalObject struct {
 	text   string
 }
 
+func (o canonicalObject) waitsForDependents() bool {
+	return slices.Contains(get[[]any](o.actual, "metadata", "finalizers"), any("foregroundDeletion"))
+}
+
 func (b *sandbox) snapshot() snapshot {
 	b.lock.Lock()
 	defer b.lock.Unlock()

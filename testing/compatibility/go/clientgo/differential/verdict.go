@@ -76,8 +76,7 @@ func isRaceWithForegroundFinalizer(first outcome) bool {
 	isHeld := func(reference any) bool {
 		return reference.(object)["blockOwnerDeletion"] != true && slices.ContainsFunc(keeper.objects, func(o canonicalObject) bool {
 			return get[any](o.actual, "metadata", "uid") == reference.(object)["uid"] &&
-				get[string](o.actual, "metadata", "deletionTimestamp") != "" &&
-				!slices.Contains(get[[]any](o.actual, "metadata", "finalizers"), any("foregroundDeletion"))
+				get[string](o.actual, "metadata", "deletionTimestamp") != "" && !o.waitsForDependents()
 		})
 	}
 	return slices.ContainsFunc(keeper.ofKind(d.kind), func(o canonicalObject) bool {

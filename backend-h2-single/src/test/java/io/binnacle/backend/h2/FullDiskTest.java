@@ -1,5 +1,6 @@
 package io.binnacle.backend.h2;
 
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -17,13 +18,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +34,6 @@ class FullDiskTest {
   private static final int VALUE_BYTES = 20 << 10;
   private static final int DISK_BYTES = 40 << 20;
   private static final int KEYS_BEFORE_BALLAST = 100;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir private Path directory = Path.of("unset");
   private final Map<Integer, Long> acknowledged = new TreeMap<>();
@@ -58,12 +55,11 @@ class FullDiskTest {
   void theTablesComeBackWithoutARestart() throws Exception {
     H2Backend store = open();
     int next = fill(store);
-    await(() -> !store.health().equals(StorageHealth.serving()));
+    eventually(() -> !store.health().equals(StorageHealth.serving()));
     assertThat(store.health().message()).containsIgnoringCase("space");
 
     assertThat(run("mount", "-o", "remount,size=400m", disk().toString())).isTrue();
-    await(() -> tryPut(store, next) && store.health().equals(StorageHealth.serving()));
-    assertThat(store.health()).isEqualTo(StorageHealth.serving());
+    eventually(() -> tryPut(store, next) && store.health().equals(StorageHealth.serving()));
     store.maintenance().defragment();
     assertAllThere(store);
     store.close();
@@ -111,13 +107,6 @@ class FullDiskTest {
     } catch (StorageException e) {
       assertThat(e.reason()).isEqualTo(StorageException.Code.NO_SPACE);
       return false;
-    }
-  }
-
-  private static void await(BooleanSupplier condition) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean() && System.nanoTime() < end) {
-      LockSupport.parkNanos(20_000_000);
     }
   }
 
