@@ -1,6 +1,8 @@
 package main
 
 import (
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -13,6 +15,8 @@ var divergences = []func(outcome) bool{
 	isVictimAmongUnstartedPods,
 	isLateDependentOfForegroundDeletion,
 	isRetentionPolicyNotApplied,
+	isScaleUpDuringTermination,
+	isAdoptedPodScheduledMeanwhile,
 }
 
 func isDocumented(first outcome) bool {
@@ -83,7 +87,7 @@ func isRetentionPolicyNotApplied(first outcome) bool {
 	if first.cause["do"] != "delete" || first.cause["kind"] != "StatefulSet" || d.kind != "PersistentVolumeClaim" {
 		return false
 	}
-	before := first.references[len(first.references)-2]
+	before := first.previous()
 	deletesClaims := before.has("StatefulSet", func(o object) bool {
 		return get[string](o, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted") == "Delete"
 	})
@@ -91,4 +95,53 @@ func isRetentionPolicyNotApplied(first outcome) bool {
 		return get[string](o, "metadata", "name") == d.name && len(get[[]any](o, "metadata", "ownerReferences")) > 0
 	})
 	return deletesClaims != ownsClaim
+}
+
+// isScaleUpDuringTermination: a StatefulSet needs an ordinal again whose pod is still terminating. Kubernetes leaves
+// that pod as the owner of the claim, and deletes the claim with it.
+func isScaleUpDuringTermination(first outcome) bool {
+	return first.reference().has("StatefulSet", func(set object) bool {
+		start := int(get[float64](set, "spec", "ordinals", "start"))
+		for i := range int(get[float64](set, "spec", "replicas")) {
+			claim := difference{kind: "PersistentVolumeClaim", name: fmt.Sprintf("data-web-%d", start+i)}
+			if first.concerns(claim) && first.previous().has(claim.kind, func(o object) bool {
+				return get[string](o, "metadata", "name") == claim.name && isOwnedByPod(o)
+			}) {
+				return true
+			}
+		}
+		return false
+	})
+}
+
+func isOwnedByPod(o object) bool {
+	return slices.ContainsFunc(get[[]any](o, "metadata", "ownerReferences"), func(reference any) bool {
+		return reference.(object)["kind"] == "Pod"
+	})
+}
+
+// isAdoptedPodScheduledMeanwhile: a new pod is one too many for the controller that adopts it, and the deletion races
+// with the scheduler. Each cluster loses a pod that has not started, but not the same one or not in the same way.
+func isAdoptedPodScheduledMeanwhile(first outcome) bool {
+	pod := difference{kind: "Pod", name: get[string](first.cause, "with", "metadata", "name")}
+	if first.cause["do"] != "create" || first.cause["kind"] != pod.kind || !first.concerns(pod) {
+		return false
+	}
+	isAdopted := func(o object) bool {
+		return get[string](o, "metadata", "name") == pod.name && len(get[[]any](o, "metadata", "ownerReferences")) > 0
+	}
+	phases := activePhases(first.previous())
+	return (first.subject.has(pod.kind, isAdopted) || first.reference().has(pod.kind, isAdopted)) &&
+		maps.Equal(phases, activePhases(first.subject)) && maps.Equal(phases, activePhases(first.reference()))
+}
+
+// activePhases counts the pods that are not being deleted, by phase.
+func activePhases(s snapshot) map[string]int {
+	counts := map[string]int{}
+	for _, pod := range s.ofKind("Pod") {
+		if get[string](pod.actual, "metadata", "deletionTimestamp") == "" {
+			counts[get[string](pod.actual, "status", "phase")]++
+		}
+	}
+	return counts
 }

@@ -50,6 +50,14 @@ func (o outcome) reference() snapshot {
 	return o.references[len(o.references)-1]
 }
 
+// previous returns the state of the Kubernetes cluster before the action that caused the difference.
+func (o outcome) previous() snapshot {
+	if len(o.references) < 2 {
+		return snapshot{}
+	}
+	return o.references[len(o.references)-2]
+}
+
 // concerns reports whether another difference is about the same object as one of the outcome's.
 func (o outcome) concerns(other difference) bool {
 	return slices.ContainsFunc(o.differences, func(d difference) bool { return d.kind == other.kind && d.name == other.name })
