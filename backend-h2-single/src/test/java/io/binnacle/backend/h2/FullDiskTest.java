@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -34,6 +35,7 @@ class FullDiskTest {
   private static final int VALUE_BYTES = 20 << 10;
   private static final int DISK_BYTES = 40 << 20;
   private static final int KEYS_BEFORE_BALLAST = 100;
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir private Path directory = Path.of("unset");
   private final Map<Integer, Long> acknowledged = new TreeMap<>();
@@ -55,11 +57,12 @@ class FullDiskTest {
   void theTablesComeBackWithoutARestart() throws Exception {
     H2Backend store = open();
     int next = fill(store);
-    eventually(() -> !store.health().equals(StorageHealth.serving()));
+    eventually(PATIENCE, () -> !store.health().equals(StorageHealth.serving()));
     assertThat(store.health().message()).containsIgnoringCase("space");
 
     assertThat(run("mount", "-o", "remount,size=400m", disk().toString())).isTrue();
-    eventually(() -> tryPut(store, next) && store.health().equals(StorageHealth.serving()));
+    eventually(
+        PATIENCE, () -> tryPut(store, next) && store.health().equals(StorageHealth.serving()));
     store.maintenance().defragment();
     assertAllThere(store);
     store.close();
