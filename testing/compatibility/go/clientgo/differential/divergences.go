@@ -91,9 +91,7 @@ func isRetentionPolicyNotApplied(first outcome) bool {
 	deletesClaims := before.has("StatefulSet", func(o object) bool {
 		return get[string](o, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted") == "Delete"
 	})
-	ownsClaim := before.has(d.kind, func(o object) bool {
-		return get[string](o, "metadata", "name") == d.name && len(get[[]any](o, "metadata", "ownerReferences")) > 0
-	})
+	ownsClaim := len(before.ownerKinds(d.kind, d.name)) > 0
 	return deletesClaims != ownsClaim
 }
 
@@ -104,19 +102,11 @@ func isScaleUpDuringTermination(first outcome) bool {
 		start := int(get[float64](set, "spec", "ordinals", "start"))
 		for i := range int(get[float64](set, "spec", "replicas")) {
 			claim := difference{kind: "PersistentVolumeClaim", name: fmt.Sprintf("data-web-%d", start+i)}
-			if first.concerns(claim) && first.previous().has(claim.kind, func(o object) bool {
-				return get[string](o, "metadata", "name") == claim.name && isOwnedByPod(o)
-			}) {
+			if first.concerns(claim) && slices.Contains(first.previous().ownerKinds(claim.kind, claim.name), "Pod") {
 				return true
 			}
 		}
 		return false
-	})
-}
-
-func isOwnedByPod(o object) bool {
-	return slices.ContainsFunc(get[[]any](o, "metadata", "ownerReferences"), func(reference any) bool {
-		return reference.(object)["kind"] == "Pod"
 	})
 }
 
@@ -127,11 +117,9 @@ func isAdoptedPodScheduledMeanwhile(first outcome) bool {
 	if first.cause["do"] != "create" || first.cause["kind"] != pod.kind || !first.concerns(pod) {
 		return false
 	}
-	isAdopted := func(o object) bool {
-		return get[string](o, "metadata", "name") == pod.name && len(get[[]any](o, "metadata", "ownerReferences")) > 0
-	}
+	isAdoptedIn := func(s snapshot) bool { return len(s.ownerKinds(pod.kind, pod.name)) > 0 }
 	phases := activePhases(first.previous())
-	return (first.subject.has(pod.kind, isAdopted) || first.reference().has(pod.kind, isAdopted)) &&
+	return (isAdoptedIn(first.subject) || isAdoptedIn(first.reference())) &&
 		maps.Equal(phases, activePhases(first.subject)) && maps.Equal(phases, activePhases(first.reference()))
 }
 
@@ -139,7 +127,7 @@ func isAdoptedPodScheduledMeanwhile(first outcome) bool {
 func activePhases(s snapshot) map[string]int {
 	counts := map[string]int{}
 	for _, pod := range s.ofKind("Pod") {
-		if get[string](pod.actual, "metadata", "deletionTimestamp") == "" {
+		if !pod.isBeingDeleted() {
 			counts[get[string](pod.actual, "status", "phase")]++
 		}
 	}

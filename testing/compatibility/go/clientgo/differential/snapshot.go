@@ -23,6 +23,10 @@ type canonicalObject struct {
 	text   string
 }
 
+func (o canonicalObject) isBeingDeleted() bool {
+	return get[string](o.actual, "metadata", "deletionTimestamp") != ""
+}
+
 func (o canonicalObject) waitsForDependents() bool {
 	return slices.Contains(get[[]any](o.actual, "metadata", "finalizers"), any("foregroundDeletion"))
 }
@@ -57,6 +61,19 @@ func (s snapshot) ofKind(kindName string) []canonicalObject {
 
 func (s snapshot) has(kindName string, matches func(object) bool) bool {
 	return slices.ContainsFunc(s.ofKind(kindName), func(o canonicalObject) bool { return matches(o.actual) })
+}
+
+// ownerKinds returns the kinds of an object's owners, or none if the object does not exist.
+func (s snapshot) ownerKinds(kindName, name string) []string {
+	var found []string
+	for _, o := range s.ofKind(kindName) {
+		if o.name == name {
+			for _, owner := range get[[]any](o.actual, "metadata", "ownerReferences") {
+				found = append(found, get[string](owner.(object), "kind"))
+			}
+		}
+	}
+	return found
 }
 
 func eventOf(o object) event {

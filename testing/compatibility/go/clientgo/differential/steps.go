@@ -61,7 +61,7 @@ func onOneOf(candidates []canonicalObject, s step, act func(canonicalObject) int
 }
 
 func patch(b *sandbox, s step, target canonicalObject) int {
-	if target.kind == "PersistentVolume" && get[string](target.actual, "metadata", "deletionTimestamp") != "" {
+	if target.kind == "PersistentVolume" && target.isBeingDeleted() {
 		// If it lost its claimRef, Kubernetes would delete it before its periodic pass could bind it again.
 		return http.StatusOK
 	}

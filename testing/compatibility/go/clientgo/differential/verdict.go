@@ -76,7 +76,7 @@ func isRaceWithForegroundFinalizer(first outcome) bool {
 	isHeld := func(reference any) bool {
 		return reference.(object)["blockOwnerDeletion"] != true && slices.ContainsFunc(keeper.objects, func(o canonicalObject) bool {
 			return get[any](o.actual, "metadata", "uid") == reference.(object)["uid"] &&
-				get[string](o.actual, "metadata", "deletionTimestamp") != "" && !o.waitsForDependents()
+				o.isBeingDeleted() && !o.waitsForDependents()
 		})
 	}
 	return slices.ContainsFunc(keeper.ofKind(d.kind), func(o canonicalObject) bool {
