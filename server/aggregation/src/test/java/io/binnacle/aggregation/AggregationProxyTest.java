@@ -224,7 +224,7 @@ class AggregationProxyTest {
     Response response = send(API + "/toys", Optional.empty());
     assertThat(response.status()).isEqualTo(503);
     assertThat(text(response)).isEqualTo("service unavailable\n");
-    assertThat(server.connections).hasValue(0);
+    assertThat(server.connections()).isEqualTo(0);
   }
 
   @ParameterizedTest

@@ -2,8 +2,7 @@ package io.binnacle.cli.envtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.binnacle.testing.ReservedPorts;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -13,10 +12,7 @@ import org.junit.jupiter.api.Test;
 class HealthPortTest {
   @Test
   void aRequestThatIsTooLongIsDropped() throws Exception {
-    URI url;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-      url = URI.create("http://127.0.0.1:" + free.getLocalPort());
-    }
+    URI url = URI.create("http://127.0.0.1:" + ReservedPorts.next());
     try (HealthPort port = HealthPort.open(List.of(url), HealthPort.STORE_PATH, "name");
         Socket client = new Socket(url.getHost(), url.getPort())) {
       port.start();

@@ -113,7 +113,7 @@ class PersistentProxyTest {
       assertThat(send("GET", "")).isEqualTo("ok");
       leaving.forEach(Runnable::run);
     }
-    assertThat(server.connections).hasValue(1);
+    assertThat(server.connections()).isEqualTo(1);
   }
 
   /// The server may close the connection just then, and nobody would know whether it was done.
@@ -121,9 +121,9 @@ class PersistentProxyTest {
   void aWriteGetsAConnectionOfItsOwnWhichServesLaterReads() throws Exception {
     send("GET", "");
     assertThat(send("POST", "new")).isEqualTo("ok");
-    assertThat(server.connections).hasValue(2);
+    assertThat(server.connections()).isEqualTo(2);
     send("GET", "");
-    assertThat(server.connections).hasValue(2);
+    assertThat(server.connections()).isEqualTo(2);
     assertThat(server.received).extracting(Received::body).containsExactly("", "new", "");
   }
 
@@ -163,9 +163,9 @@ class PersistentProxyTest {
     send("GET", "");
     Duration timeout = Duration.ofSeconds(10);
     assertThat(proxy.probe("/x", List.of(), there(), 100, timeout).status()).isEqualTo(200);
-    assertThat(server.connections).hasValue(2);
+    assertThat(server.connections()).isEqualTo(2);
     proxy.get("/x", List.of(), there(), 100, timeout);
-    assertThat(server.connections).hasValue(2);
+    assertThat(server.connections()).isEqualTo(2);
   }
 
   @Test
@@ -184,7 +184,7 @@ class PersistentProxyTest {
             List.of(),
             InetSocketAddress.createUnresolved("localhost", server.port()),
             Optional.empty()));
-    assertThat(server.connections).hasValue(2);
+    assertThat(server.connections()).isEqualTo(2);
   }
 
   @Test

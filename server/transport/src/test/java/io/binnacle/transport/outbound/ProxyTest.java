@@ -13,6 +13,7 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.testing.ReservedPorts;
 import io.binnacle.transport.tls.OutboundTls;
 import io.binnacle.transport.tls.TestBackendTls;
 import java.io.ByteArrayInputStream;
@@ -467,8 +468,8 @@ class ProxyTest {
 
   @Test
   void failuresHaveGosWords() throws Exception {
-    Destination nobody = there();
-    backend.close();
+    Destination nobody =
+        new Destination(false, "127.0.0.1", ReservedPorts.next(), OutboundTls.Backend.WORKLOAD);
     String refused = "dial tcp " + nobody.authority() + ": connect: connection refused";
     assertThatThrownBy(() -> proxy.forward(get(Map.of()), nobody, "/x"))
         .hasMessage("error trying to reach service: " + refused);

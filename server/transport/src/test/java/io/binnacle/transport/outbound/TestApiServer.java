@@ -6,9 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -17,12 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
-import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 
 /// A server of an aggregated API on 127.0.0.1, which wants to see a certificate and answers
@@ -31,11 +24,7 @@ public final class TestApiServer implements AutoCloseable {
   /// The requests that were received, in their order.
   public final Queue<Received> received = new ConcurrentLinkedQueue<>();
 
-  /// How many connections there were.
-  public final AtomicInteger connections = new AtomicInteger();
-
-  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-  private final SSLServerSocket server;
+  private final TestListener listener;
   private final String caBundle;
   private volatile Handler handler;
 
@@ -98,12 +87,12 @@ public final class TestApiServer implements AutoCloseable {
     }
   }
 
-  private TestApiServer(SSLServerSocket server, String caBundle, Handler handler) {
-    this.server = server;
-    this.caBundle = caBundle;
+  private TestApiServer(TestServerTls tls, Handler handler) throws Exception {
+    this.caBundle = tls.caBundle();
     this.handler = handler;
-    server.setNeedClientAuth(true);
-    Thread.ofVirtual().start(this::accept);
+    this.listener =
+        new TestListener(
+            tls.context().getServerSocketFactory(), client -> serve((SSLSocket) client));
   }
 
   /// @param name the name in its certificate
@@ -112,17 +101,16 @@ public final class TestApiServer implements AutoCloseable {
   }
 
   public static TestApiServer start(TestServerTls tls, Handler handler) throws Exception {
-    return new TestApiServer(
-        (SSLServerSocket)
-            tls.context()
-                .getServerSocketFactory()
-                .createServerSocket(0, 50, InetAddress.getLoopbackAddress()),
-        tls.caBundle(),
-        handler);
+    return new TestApiServer(tls, handler);
   }
 
   public int port() {
-    return server.getLocalPort();
+    return listener.port();
+  }
+
+  /// How many connections there were.
+  public int connections() {
+    return listener.connections();
   }
 
   /// The certificate by which clients recognize the server, as an APIService has it.
@@ -135,38 +123,15 @@ public final class TestApiServer implements AutoCloseable {
     handler = other;
   }
 
-  private void accept() {
-    while (!server.isClosed()) {
-      try {
-        SSLSocket client = (SSLSocket) server.accept();
-        connections.incrementAndGet();
-        open.add(client);
-        Thread.ofVirtual().start(() -> serve(client));
-      } catch (IOException closed) {
-        return;
-      }
-    }
-  }
-
-  private void serve(SSLSocket client) {
-    try (client) {
-      Connection connection =
-          new Connection(
-              new BufferedInputStream(client.getInputStream()), client.getOutputStream());
-      boolean stays = true;
-      while (stays) {
-        Received request = read(client, connection.in());
-        if (server.isClosed()) {
-          // This connection was accepted while the others were closed.
-          return;
-        }
-        received.add(request);
-        stays = handler.answer(request, connection);
-      }
-    } catch (IOException | IllegalStateException gone) {
-      // The client has left, or refused the certificate.
-    } finally {
-      open.remove(client);
+  private void serve(SSLSocket client) throws IOException {
+    client.setNeedClientAuth(true);
+    Connection connection =
+        new Connection(new BufferedInputStream(client.getInputStream()), client.getOutputStream());
+    boolean stays = true;
+    while (stays) {
+      Received request = read(client, connection.in());
+      received.add(request);
+      stays = handler.answer(request, connection);
     }
   }
 
@@ -197,19 +162,12 @@ public final class TestApiServer implements AutoCloseable {
   }
 
   /// Hangs up on all clients.
-  public void hangUp() {
-    for (Socket client : open) {
-      try {
-        client.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
+  public void hangUp() throws IOException {
+    listener.hangUp();
   }
 
   @Override
   public void close() throws IOException {
-    server.close();
-    hangUp();
+    listener.close();
   }
 }

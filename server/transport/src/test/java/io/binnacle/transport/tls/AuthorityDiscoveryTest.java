@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.testing.ReservedPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -143,10 +143,7 @@ class AuthorityDiscoveryTest {
 
   @Test
   void whereNobodyListensIsTold() throws Exception {
-    int port;
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = taken.getLocalPort();
-    }
+    int port = ReservedPorts.next();
     assertThatThrownBy(
             () -> AuthorityDiscovery.fetchAuthority(HOST, port, hash(authority), PATIENCE))
         .hasMessageStartingWith("--join: cannot connect to https://" + HOST + ":" + port + ": ");

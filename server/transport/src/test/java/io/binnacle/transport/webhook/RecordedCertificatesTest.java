@@ -160,7 +160,7 @@ class RecordedCertificatesTest {
         assertThat(client.get("https://" + server.address(), "", TIMEOUT).body().utf8())
             .isEqualTo("[]");
       }
-      assertThat(server.connections).as("one more than the calls").hasValue(3);
+      assertThat(server.connections()).as("one more than the calls").isEqualTo(3);
     }
   }
 

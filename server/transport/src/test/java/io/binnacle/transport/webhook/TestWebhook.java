@@ -2,26 +2,22 @@ package io.binnacle.transport.webhook;
 
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.transport.outbound.TestListener;
 import io.binnacle.transport.tls.TestServerTls;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLSocket;
 
 /// A webhook on 127.0.0.1 that answers whatever a test has it answer.
@@ -44,17 +40,15 @@ public final class TestWebhook implements AutoCloseable {
   }
 
   public final Queue<Received> received = new ConcurrentLinkedQueue<>();
-  final AtomicInteger connections = new AtomicInteger();
-  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-  private final ServerSocket server;
+  private final TestListener listener;
   private final String caBundle;
   private final Handler handler;
 
-  private TestWebhook(ServerSocket server, String caBundle, Handler handler) {
-    this.server = server;
+  private TestWebhook(ServerSocketFactory sockets, String caBundle, Handler handler)
+      throws IOException {
     this.caBundle = caBundle;
     this.handler = handler;
-    Thread.ofVirtual().start(this::accept);
+    this.listener = new TestListener(sockets, this::serve);
   }
 
   /// TLS with a good certificate, made once.
@@ -70,18 +64,12 @@ public final class TestWebhook implements AutoCloseable {
   }
 
   public static TestWebhook start(TestServerTls tls, Handler handler) throws Exception {
-    return new TestWebhook(
-        tls.context()
-            .getServerSocketFactory()
-            .createServerSocket(0, 8, InetAddress.getLoopbackAddress()),
-        tls.caBundle(),
-        handler);
+    return new TestWebhook(tls.context().getServerSocketFactory(), tls.caBundle(), handler);
   }
 
   /// Starts a server without TLS, which understands no request that begins with TLS.
   public static TestWebhook startPlain(Handler handler) throws Exception {
-    return new TestWebhook(
-        new ServerSocket(0, 8, InetAddress.getLoopbackAddress()), tls().caBundle(), handler);
+    return new TestWebhook(ServerSocketFactory.getDefault(), tls().caBundle(), handler);
   }
 
   static Handler answering(int status, String headers, String body) {
@@ -105,7 +93,12 @@ public final class TestWebhook implements AutoCloseable {
   }
 
   int port() {
-    return server.getLocalPort();
+    return listener.port();
+  }
+
+  /// How many connections there were.
+  int connections() {
+    return listener.connections();
   }
 
   /// The `clientConfig` that leads here.
@@ -114,42 +107,19 @@ public final class TestWebhook implements AutoCloseable {
         .with("caBundle", Value.of(caBundle));
   }
 
-  private void accept() {
-    while (!server.isClosed()) {
-      try {
-        Socket client = server.accept();
-        connections.incrementAndGet();
-        open.add(client);
-        Thread.ofVirtual().start(() -> serve(client));
-      } catch (IOException closed) {
-        return;
-      }
+  private void serve(Socket client) throws IOException {
+    InputStream in = new BufferedInputStream(client.getInputStream());
+    in.mark(1);
+    if (!(client instanceof SSLSocket) && in.read() == TLS_HANDSHAKE) {
+      write(client, 400, "Connection: close\r\n", "not HTTP");
+      return;
     }
-  }
-
-  private void serve(Socket client) {
-    try (client) {
-      InputStream in = new BufferedInputStream(client.getInputStream());
-      in.mark(1);
-      if (!(client instanceof SSLSocket) && in.read() == TLS_HANDSHAKE) {
-        write(client, 400, "Connection: close\r\n", "not HTTP");
-        return;
-      }
-      in.reset();
-      boolean stays = true;
-      while (stays) {
-        Received request = read(in);
-        if (server.isClosed()) {
-          // This connection was accepted while the others were closed.
-          return;
-        }
-        received.add(request);
-        stays = handler.answer(request, client);
-      }
-    } catch (IOException | IllegalStateException gone) {
-      // The client has left, or refused the certificate.
-    } finally {
-      open.remove(client);
+    in.reset();
+    boolean stays = true;
+    while (stays) {
+      Received request = read(in);
+      received.add(request);
+      stays = handler.answer(request, client);
     }
   }
 
@@ -169,19 +139,12 @@ public final class TestWebhook implements AutoCloseable {
   }
 
   /// Hangs up on all clients.
-  void hangUp() {
-    for (Socket client : open) {
-      try {
-        client.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
+  void hangUp() throws IOException {
+    listener.hangUp();
   }
 
   @Override
   public void close() throws IOException {
-    server.close();
-    hangUp();
+    listener.close();
   }
 }

@@ -65,7 +65,7 @@ class WebhookClientTest {
       for (int i = 0; i < 3; i++) {
         assertThat(call(webhook.clientConfig())).isEqualTo(REVIEW);
       }
-      assertThat(webhook.connections).hasValue(1);
+      assertThat(webhook.connections()).isEqualTo(1);
       assertThat(webhook.received.element().head())
           .isEqualTo(
               String.join(
@@ -87,7 +87,7 @@ class WebhookClientTest {
       assertThat(call(webhook.clientConfig())).isEqualTo(REVIEW);
       webhook.hangUp();
       assertThat(call(webhook.clientConfig())).isEqualTo(REVIEW);
-      assertThat(webhook.connections).hasValue(2);
+      assertThat(webhook.connections()).isEqualTo(2);
     }
   }
 
@@ -244,7 +244,7 @@ class WebhookClientTest {
       assertThatThrownBy(() -> call(webhook.clientConfig()))
           .hasMessage(
               "the server responded with the status code 307 but did not return more information");
-      assertThat(other.connections).hasValue(0);
+      assertThat(other.connections()).isEqualTo(0);
     }
   }
 
