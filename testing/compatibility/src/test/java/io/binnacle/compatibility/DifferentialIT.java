@@ -78,6 +78,15 @@ class DifferentialIT {
     }
   }
 
+  @Test
+  void onlyKnownDifferencesAreExplained() throws Exception {
+    List<String> command = List.of(GoProgram.DIFFERENTIAL_TESTS.path().toString());
+    ProcessResult result = ProcessResult.of(command, folder, Map.of(), "", ENDS_WITHIN);
+
+    assertThat(result.status()).as("%s%s", result.out(), result.err()).isZero();
+    assertThat(result.out()).isEqualTo("PASS\n");
+  }
+
   private Served subject() throws Exception {
     Path configuration =
         Files.writeString(

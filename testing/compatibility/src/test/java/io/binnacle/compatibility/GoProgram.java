@@ -122,6 +122,9 @@ public final class GoProgram {
   static final GoProgram DIFFERENTIAL =
       new GoProgram("differential", "clientgo", "./differential", "k8s.io/client-go");
 
+  static final GoProgram DIFFERENTIAL_TESTS =
+      ofTests("differential.test", "clientgo", "./differential");
+
   /// End-to-end specs of the Kubernetes project.
   static final GoProgram SPECS = ofTests("e2e.test", "e2e", ".");
 
