@@ -15,6 +15,7 @@ var divergences = []func(outcome) bool{
 	isVictimAmongUnstartedPods,
 	isLateDependentOfForegroundDeletion,
 	isRetentionPolicyNotApplied,
+	isRetentionPolicyHeldByTermination,
 	isScaleUpDuringTermination,
 	isAdoptedPodScheduledMeanwhile,
 }
@@ -95,19 +96,49 @@ func isRetentionPolicyNotApplied(first outcome) bool {
 	return deletesClaims != ownsClaim
 }
 
+// isRetentionPolicyHeldByTermination: Kubernetes changes no claim of an ordered StatefulSet from the first terminating
+// pod on that the set still needs.
+func isRetentionPolicyHeldByTermination(first outcome) bool {
+	if slices.ContainsFunc(first.differences, func(d difference) bool { return !retentionPolicy.MatchString(d.String()) }) {
+		return false
+	}
+	isTerminating := func(name string) bool {
+		return slices.ContainsFunc(first.reference().ofKind("Pod"), func(pod canonicalObject) bool {
+			return pod.name == name && pod.isBeingDeleted()
+		})
+	}
+	claimDiffers := func(pod string) bool { return first.concerns(claimOf(pod)) }
+	return first.reference().has("StatefulSet", func(set object) bool {
+		pods := neededPods(set)
+		held := slices.IndexFunc(pods, isTerminating)
+		return get[string](set, "spec", "podManagementPolicy") == "OrderedReady" &&
+			held >= 0 && !slices.ContainsFunc(pods[:held], claimDiffers)
+	})
+}
+
 // isScaleUpDuringTermination: a StatefulSet needs an ordinal again whose pod is still terminating. Kubernetes leaves
 // that pod as the owner of the claim, and deletes the claim with it.
 func isScaleUpDuringTermination(first outcome) bool {
 	return first.reference().has("StatefulSet", func(set object) bool {
-		start := int(get[float64](set, "spec", "ordinals", "start"))
-		for i := range int(get[float64](set, "spec", "replicas")) {
-			claim := difference{kind: "PersistentVolumeClaim", name: fmt.Sprintf("data-web-%d", start+i)}
-			if first.concerns(claim) && slices.Contains(first.previous().ownerKinds(claim.kind, claim.name), "Pod") {
-				return true
-			}
-		}
-		return false
+		return slices.ContainsFunc(neededPods(set), func(pod string) bool {
+			claim := claimOf(pod)
+			return first.concerns(claim) && slices.Contains(first.previous().ownerKinds(claim.kind, claim.name), "Pod")
+		})
 	})
+}
+
+// neededPods returns the names of the pods that the StatefulSet of the grammar should have.
+func neededPods(set object) []string {
+	var names []string
+	start := int(get[float64](set, "spec", "ordinals", "start"))
+	for i := range int(get[float64](set, "spec", "replicas")) {
+		names = append(names, fmt.Sprintf("web-%d", start+i))
+	}
+	return names
+}
+
+func claimOf(pod string) difference {
+	return difference{kind: "PersistentVolumeClaim", name: "data-" + pod}
 }
 
 // isAdoptedPodScheduledMeanwhile: a new pod is one too many for the controller that adopts it, and the deletion races

@@ -173,6 +173,27 @@ func TestRetentionPolicyNotApplied(t *testing.T) {
 	})
 }
 
+func TestRetentionPolicyHeldByTermination(t *testing.T) {
+	const terminating = `{kind: Pod, metadata: {name: web-1, deletionTimestamp: now}}`
+	set := func(policy string, replicas int) string {
+		return fmt.Sprintf(`{kind: StatefulSet, spec: {podManagementPolicy: %s, replicas: %d}}`, policy, replicas)
+	}
+	checkRecognizer(t, isRetentionPolicyHeldByTermination, func() outcome {
+		return outcome{
+			differences: []difference{{"PersistentVolumeClaim", "data-web-1", ".metadata.ownerReferences", "[{}]", absent}},
+			references:  []snapshot{state(set("OrderedReady", 2), terminating)},
+		}
+	}, nearMisses{
+		"the pod is scaled down": func(o *outcome) { o.references[0] = state(set("OrderedReady", 1), terminating) },
+		"the set is parallel":    func(o *outcome) { o.references[0] = state(set("Parallel", 2), terminating) },
+		"the pod stays": func(o *outcome) {
+			o.references[0] = state(set("OrderedReady", 2), `{kind: Pod, metadata: {name: web-1}}`)
+		},
+		"the claim of an earlier pod differs": func(o *outcome) { o.differences[0].name = "data-web-0" },
+		"a pod differs too":                   func(o *outcome) { o.differences = append(o.differences, about("Pod", "web-1")...) },
+	})
+}
+
 func TestScaleUpDuringTermination(t *testing.T) {
 	set := func(replicas int) string { return fmt.Sprintf(`{kind: StatefulSet, spec: {replicas: %d}}`, replicas) }
 	checkRecognizer(t, isScaleUpDuringTermination, func() outcome {
