@@ -49,6 +49,13 @@ var conditionalExemptions = []struct {
 		regexp.MustCompile(`^PriorityClass \S+ Event OwnerRefInvalidNamespace: Binnacle has nothing`),
 		"PriorityClass", func(text string) bool { return strings.Contains(text, `"deletionTimestamp"`) },
 	},
+	// The DaemonSet controller races with the taint manager to delete the pod, and the deletion raises the generation.
+	{
+		regexp.MustCompile(`^Pod \S+ .status.conditions\[DisruptionTarget].observedGeneration: Binnacle has false,`),
+		"Pod", func(text string) bool {
+			return strings.Contains(text, `"DeletionByTaintManager"`) && strings.Contains(text, `"kind":"DaemonSet"`)
+		},
+	},
 	// After a failed sync, a budget keeps these fields from whichever moment the last successful sync saw.
 	{
 		regexp.MustCompile(`^PodDisruptionBudget \S+ .status\S*(Healthy|expectedPods|observedGeneration):`),

@@ -228,3 +228,19 @@ func TestAdoptedPodScheduledMeanwhile(t *testing.T) {
 		},
 	})
 }
+
+func TestRaceWithTaintManager(t *testing.T) {
+	pod := func(owner, reason string) snapshot {
+		return state(fmt.Sprintf(`{kind: Pod, metadata: {ownerReferences: [{kind: %s}]}, status: {conditions: [{reason: %s}]}}`, owner, reason))
+	}
+	checkRecognizer(t, func(o outcome) bool { return isExempt(o.differences[0], o.reference()) }, func() outcome {
+		return outcome{
+			differences: []difference{{"Pod", "web-*", ".status.conditions[DisruptionTarget].observedGeneration", "false", "true"}},
+			references:  []snapshot{pod("DaemonSet", "DeletionByTaintManager")},
+		}
+	}, nearMisses{
+		"no DaemonSet deletes the pod": func(o *outcome) { o.references[0] = pod("ReplicaSet", "DeletionByTaintManager") },
+		"the pod is preempted":         func(o *outcome) { o.references[0] = pod("DaemonSet", "PreemptionByScheduler") },
+		"Binnacle omits the field":     func(o *outcome) { o.differences[0].subject = absent },
+	})
+}
