@@ -56,7 +56,8 @@ record PersistentVolume(ObjectValue object) {
   }
 
   /// Returns the volume whose `claimRef` refers to the claim, or else the smallest one that the
-  /// claim can have on a node.
+  /// claim can have on a node. Unlike the volume binder, kube-scheduler looks for both only in the
+  /// StorageClass of the claim.
   ///
   /// @param excluded the names of the volumes that are chosen for other claims of the pod
   static Optional<PersistentVolume> match(
@@ -81,6 +82,7 @@ record PersistentVolume(ObjectValue object) {
 
   private boolean suits(ObjectValue claim) {
     return (!object.object("spec").orElse(ObjectValue.empty()).has("claimRef") || isBoundTo(claim))
+        && VolumeObjects.className(object).equals(VolumeObjects.className(claim))
         && capacity().compareTo(requestedSize(claim)) >= 0
         && field("volumeMode", "Filesystem").equals(field(claim, "volumeMode", "Filesystem"))
         && field("volumeAttributesClassName", "")
@@ -101,7 +103,6 @@ record PersistentVolume(ObjectValue object) {
     Set<String> modes = new HashSet<>(object.texts("spec", "accessModes"));
     return object.hasTextAt("Available", "status", "phase")
         && (selector.isEmpty() || LabelSelector.of(selector).selects(object))
-        && VolumeObjects.className(object).equals(VolumeObjects.className(claim))
         && modes.containsAll(claim.texts("spec", "accessModes"));
   }
 

@@ -163,6 +163,20 @@ class VolumePluginsTest {
         .containsExactly(OTHER_NODE, NO_VOLUME);
   }
 
+  @ParameterizedTest
+  @CsvSource({"late, true", "other, false", "'', false"})
+  void takesAPreboundVolumeOnlyFromTheClassOfTheClaim(String storageClass, boolean fits) {
+    addUnbound("provisioner: kubernetes.io/no-provisioner");
+    add(
+        volumes,
+        "pv",
+        "",
+        "spec: {storageClassName: '%s', claimRef: {name: unbound, namespace: ''}}"
+            .formatted(storageClass));
+    assertThat(reasons(new VolumeBinding(objects), pod(claim("unbound")), node("")))
+        .isEqualTo(fits ? List.of() : List.of(NO_VOLUME));
+  }
+
   @Test
   void provisionsNowhereForAnEmptyTopologyTerm() {
     addUnbound("provisioner: example.com, allowedTopologies: [{}]");
