@@ -13,6 +13,7 @@ var divergences = []func(outcome) bool{
 	isRecreateAfterRelabeling,
 	isZoneOfEphemeralVolume,
 	isVictimAmongUnstartedPods,
+	isTieWithTerminatingVictim,
 	isLateDependentOfForegroundDeletion,
 	isRetentionPolicyNotApplied,
 	isRetentionPolicyHeldByTermination,
@@ -67,6 +68,27 @@ func isVictimAmongUnstartedPods(first outcome) bool {
 		}
 	}
 	return len(ours) > 0 && len(theirs) > 0 && slices.Max(ours) == slices.Max(theirs)
+}
+
+// isTieWithTerminatingVictim: the same tie, but one scheduler has chosen a pod that was terminating already, which
+// leaves no trace on that pod.
+func isTieWithTerminatingVictim(first outcome) bool {
+	name := first.differences[0].name
+	isPreempted := func(d difference) bool { return strings.HasSuffix(d.path, "[DisruptionTarget]") }
+	isElsewhere := func(d difference) bool { return d.kind != "Pod" || d.name != name }
+	if !slices.ContainsFunc(first.differences, isPreempted) || slices.ContainsFunc(first.differences, isElsewhere) {
+		return false
+	}
+	unstarted := slices.DeleteFunc(first.previous().ofKind("Pod"), func(pod canonicalObject) bool {
+		return get[any](pod.actual, "status", "startTime") != nil
+	})
+	victim := slices.IndexFunc(unstarted, func(pod canonicalObject) bool { return pod.alias == name })
+	return victim >= 0 && slices.ContainsFunc(unstarted, func(pod canonicalObject) bool {
+		hasSame := func(field string) bool {
+			return get[any](pod.actual, "spec", field) == get[any](unstarted[victim].actual, "spec", field)
+		}
+		return pod.alias != name && pod.isBeingDeleted() && hasSame("nodeName") && hasSame("priority")
+	})
 }
 
 // isGoneAtOnce reports whether Binnacle has deleted a pod without a grace period, which leaves no condition behind.

@@ -142,6 +142,27 @@ func TestVictimAmongUnstartedPods(t *testing.T) {
 	})
 }
 
+func TestTieWithTerminatingVictim(t *testing.T) {
+	const victim = `{kind: Pod, metadata: {name: a}, spec: {nodeName: x, priority: 1}}`
+	besideVictim := func(node string, priority int, status string) snapshot {
+		return state(victim, fmt.Sprintf(
+			`{kind: Pod, metadata: {name: b, deletionTimestamp: now}, spec: {nodeName: %s, priority: %d}, status: {%s}}`,
+			node, priority, status))
+	}
+	checkRecognizer(t, isTieWithTerminatingVictim, func() outcome {
+		return outcome{
+			differences: []difference{{"Pod", "a", ".status.conditions[DisruptionTarget]", "{}", absent}},
+			references:  []snapshot{besideVictim("x", 1, ""), besideVictim("x", 1, "")},
+		}
+	}, nearMisses{
+		"no pod was terminating":    func(o *outcome) { o.references[0] = state(victim) },
+		"it is on another node":     func(o *outcome) { o.references[0] = besideVictim("z", 1, "") },
+		"it has another priority":   func(o *outcome) { o.references[0] = besideVictim("x", 0, "") },
+		"it has started":            func(o *outcome) { o.references[0] = besideVictim("x", 1, "startTime: now") },
+		"the preemptor differs too": func(o *outcome) { o.differences = append(o.differences, about("Pod", "c")...) },
+	})
+}
+
 func TestLateDependentOfForegroundDeletion(t *testing.T) {
 	owner := func(finalizer string) snapshot {
 		return state(fmt.Sprintf(`{kind: ConfigMap, metadata: {name: a, deletionTimestamp: now, finalizers: [%s]}}`, finalizer))
