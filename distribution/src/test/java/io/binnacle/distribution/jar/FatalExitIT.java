@@ -2,11 +2,17 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Tier;
+import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +41,22 @@ class FatalExitIT {
     } finally {
       run("umount", "--lazy", disk);
     }
+  }
+
+  @Test
+  void nothingIsLoggedAfterTheCause() throws Exception {
+    List<String> jar = JarServer.command();
+    URI tests = LateLogger.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+    String classPath = jar.getLast() + File.pathSeparator + Path.of(tests);
+    List<String> command =
+        List.of(jar.getFirst(), "-cp", classPath, LateLogger.class.getName(), "no-such-command");
+
+    ProcessResult result = ProcessResult.of(command, folder, Map.of(), "", Duration.ofMinutes(1));
+
+    assertThat(result.err()).containsOnlyOnce(LateLogger.MESSAGE);
+    assertThat(result.err().lines().toList().getLast())
+        .startsWith("binnacle: ")
+        .contains("no-such-command");
   }
 
   private static void fillDisk(JarProcess server) throws Exception {

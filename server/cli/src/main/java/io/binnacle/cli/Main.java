@@ -50,7 +50,8 @@ public final class Main {
             });
     int status = ExitStatus.FAILURE;
     try {
-      status = commands.run(arguments);
+      // The cause of a failure is the last line, even if a thread has outlived the server.
+      status = commands.run(ErrorStreamLogging::end, arguments);
     } catch (RuntimeException | Error e) {
       // The launcher would wrap the exception.
       errorHandler.uncaughtException(Thread.currentThread(), e);

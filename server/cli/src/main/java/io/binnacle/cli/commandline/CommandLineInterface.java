@@ -30,11 +30,20 @@ public final class CommandLineInterface {
   ///
   /// @return the exit status
   public int run(String... arguments) {
+    return run(() -> {}, arguments);
+  }
+
+  /// Runs the command that `arguments` name.
+  ///
+  /// @param beforeFailure runs before the line that tells why the command has failed
+  /// @return the exit status
+  public int run(Runnable beforeFailure, String... arguments) {
     try {
       Optional<Invocation> invocation =
           new CommandParser(environment, starter).parse(withDefaultCommand(arguments));
       return invocation.isPresent() ? execute(invocation.get()) : ExitStatus.CLEAN;
     } catch (SpiException e) {
+      beforeFailure.run();
       String message = String.valueOf(e.getMessage());
       environment.err().println("binnacle: " + message.replaceAll("\\s*\\R\\s*", " "));
       return ExitStatus.of(e);

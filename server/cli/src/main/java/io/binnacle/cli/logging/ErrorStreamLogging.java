@@ -82,6 +82,15 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
     }
   }
 
+  /// Drops all later messages of the process. Returns when no message is being written.
+  public static void end() {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+        && context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
+            instanceof ConsoleAppender<ILoggingEvent> appender) {
+      appender.stop();
+    }
+  }
+
   /// Sets the log level of all servers in the process, unless [#separateLevel] was called.
   /// Libraries stay at `warn` unless the level is `debug` or `trace`; Jetty does so then too.
   public static synchronized void setLevel(String name) {
