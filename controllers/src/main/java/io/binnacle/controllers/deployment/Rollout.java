@@ -55,6 +55,7 @@ final class Rollout {
   /// @return when to reconcile the Deployment again even if no object changes
   Optional<Instant> advance() throws SpiException {
     if (ObjectMeta.isBeingDeleted(stored)) {
+      updateCurrent();
       control.writeStatus(new RolloutStatus(replicaSets, now).withCounts(deployment));
       return Optional.empty();
     }

@@ -302,6 +302,30 @@ class DeploymentControllerTest {
   }
 
   @Test
+  void updatesTheCurrentReplicaSetDuringDeletionButDoesNotScaleIt() {
+    var _ = create("v1", 1, "");
+    awaitRollout("v1", 1);
+    change("metadata: {finalizers: [example.com/hold]}");
+    cluster.delete(DEPLOYMENTS, "web", "propagationPolicy: Background");
+    try {
+      change("{metadata: {annotations: {team: blue}}, spec: {minReadySeconds: 30, replicas: 2}}");
+
+      eventually(
+          "the change is observed",
+          () ->
+              web()
+                  .integer("status", "observedGeneration")
+                  .equals(web().integer("metadata", "generation")));
+      ObjectValue current = replicaSet("v1").orElseThrow();
+      assertThat(current.integer("spec", "minReadySeconds")).contains(30L);
+      assertThat(ObjectMeta.annotation(current, "team")).contains("blue");
+      assertThat(size("v1")).contains(1L);
+    } finally {
+      change("metadata: {finalizers: null}");
+    }
+  }
+
+  @Test
   void goesBackToTheRevisionInTheOldAnnotation() {
     var _ = create("v1", 1, "");
     awaitRollout("v1", 1);
