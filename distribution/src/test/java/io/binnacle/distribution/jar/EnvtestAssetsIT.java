@@ -16,8 +16,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,6 +49,17 @@ class EnvtestAssetsIT {
   @AfterEach
   void endProcesses() {
     started.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  @Test
+  void aShellReadsThePrintedPathAsText() throws Exception {
+    String name = "it's $HOME'; exit 3; '";
+    String line = JarProcess.run(directory, "envtest-assets", name).out();
+    List<String> shell = List.of("sh", "-c", line + "printf %s \"$KUBEBUILDER_ASSETS\"");
+
+    ProcessResult result = ProcessResult.of(shell, directory, Map.of(), "", Duration.ofMinutes(1));
+
+    assertThat(result.out()).as(result.err()).isEqualTo(directory.resolve(name).toString());
   }
 
   @ParameterizedTest

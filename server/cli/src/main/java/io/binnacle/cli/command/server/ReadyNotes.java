@@ -1,6 +1,7 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.ShellWords;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
@@ -13,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +22,6 @@ import org.slf4j.LoggerFactory;
 /// error, since scripts read the ready line from standard output.
 final class ReadyNotes {
   private static final Logger LOG = LoggerFactory.getLogger(ReadyNotes.class);
-  private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+=:,./-]+");
   private static final String SCHEDULER = "scheduler";
   private static final String HOLLOW_NODES = "hollow-nodes";
 
@@ -41,17 +40,14 @@ final class ReadyNotes {
     }
     Path kubeconfig = options.dataDirectory().resolve(TargetServer.ADMIN_KUBECONFIG);
     List<String> lines = new ArrayList<>();
-    lines.add("export KUBECONFIG=" + quoted(kubeconfig.toAbsolutePath().normalize().toString()));
+    lines.add(
+        "export KUBECONFIG=" + ShellWords.quotedIfNeeded(kubeconfig.toAbsolutePath().normalize()));
     disabled(configuration, options.controllers(), runsDefaultControllers).ifPresent(lines::add);
     if (configuration.text(Setting.LOGGING_FORMAT).equalsIgnoreCase("json")) {
       lines.forEach(LOG::info);
     } else {
       environment.err().println(String.join(System.lineSeparator(), lines));
     }
-  }
-
-  private static String quoted(String word) {
-    return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   private static Optional<String> disabled(

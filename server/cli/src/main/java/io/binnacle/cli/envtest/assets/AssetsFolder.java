@@ -1,6 +1,7 @@
 package io.binnacle.cli.envtest.assets;
 
 import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.cli.command.ShellWords;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.envtest.flags.KnownFlags;
 import io.binnacle.discovery.ServerVersion;
@@ -57,7 +58,7 @@ public final class AssetsFolder {
             JarResource.text(AssetsFolder.class, "call-host.sh")
                 .replace("@PROGRAM@", program)
                 .replace("@VARIABLES@", variables)
-                .replace("@REQUESTS@", quoted(requests)));
+                .replace("@REQUESTS@", ShellWords.quoted(requests)));
   }
 
   /// @param searchPath the value of `PATH`, where `kubectl` is searched for
@@ -114,9 +115,9 @@ public final class AssetsFolder {
         .replace("@PROGRAM@", program)
         .replace("@CLASS@", isEtcd ? ETCD_CLASS : API_SERVER_CLASS)
         .replace("@CACHE_OPTIONS@", String.join(" ", AotCache.PORTABLE_OPTIONS))
-        .replace("@CACHE@", isEtcd ? quoted(cache(java, jar)) : "''")
-        .replace("@JAR@", quoted(jar))
-        .replace("@JAVA@", quoted(java));
+        .replace("@CACHE@", isEtcd ? ShellWords.quoted(cache(java, jar)) : "''")
+        .replace("@JAR@", ShellWords.quoted(jar))
+        .replace("@JAVA@", ShellWords.quoted(java));
   }
 
   /// Returns the path of the AOT cache for the JVM, which may not exist yet.
@@ -126,11 +127,6 @@ public final class AssetsFolder {
         .cache(jar.toFile(), javaHome, Runtime.getRuntime().maxMemory(), "--ephemeral")
         .map(File::toPath)
         .orElse(Path.of(""));
-  }
-
-  /// Returns a path as a single word of a shell script.
-  private static String quoted(Path path) {
-    return "'" + path.toString().replace("'", "'\\''") + "'";
   }
 
   private static Optional<Path> findKubectl(String searchPath, Path link) {

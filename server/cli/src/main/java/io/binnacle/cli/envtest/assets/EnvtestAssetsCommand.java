@@ -3,6 +3,7 @@ package io.binnacle.cli.envtest.assets;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.ShellWords;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.files.FileErrors;
@@ -38,7 +39,7 @@ public final class EnvtestAssetsCommand {
       throw new StartException(
           ErrorKind.UNAVAILABLE, folder + ": cannot be written: " + FileErrors.reason(e), e);
     }
-    environment.out().println("export KUBEBUILDER_ASSETS='" + folder + "'");
+    environment.out().println("export KUBEBUILDER_ASSETS=" + ShellWords.quoted(folder));
     return ExitStatus.CLEAN;
   }
 }

@@ -1,0 +1,19 @@
+package io.binnacle.cli.command;
+
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/// Writes paths as single words of a POSIX shell, for scripts and for lines that users paste.
+public final class ShellWords {
+  private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+=:,./-]+");
+
+  private ShellWords() {}
+
+  public static String quoted(Path path) {
+    return "'" + path.toString().replace("'", "'\\''") + "'";
+  }
+
+  public static String quotedIfNeeded(Path path) {
+    return NEEDS_NO_QUOTES.matcher(path.toString()).matches() ? path.toString() : quoted(path);
+  }
+}
