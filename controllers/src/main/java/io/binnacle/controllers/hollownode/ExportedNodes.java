@@ -1,17 +1,16 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /// Finds the Nodes that `--manifests` has loaded from the dump of another cluster. They take the
 /// place of the default hollow node, on which DaemonSets and the scheduler would start Pods that
 /// the original cluster does not have. Thread-safe.
 final class ExportedNodes {
-  private static final String ANNOTATION = "binnacle.io/exported";
+  private static final String INDEX_KEY = "exported";
   private static final Function<ObjectValue, List<String>> IF_EXPORTED =
       ExportedNodes::keyIfExported;
 
@@ -21,15 +20,11 @@ final class ExportedNodes {
     this.index = nodes.index(IF_EXPORTED);
   }
 
-  static boolean isExported(ObjectValue node) {
-    return ObjectMeta.annotation(node, ANNOTATION).equals(Optional.of("true"));
-  }
-
   boolean exist() {
-    return !index.get(ANNOTATION).isEmpty();
+    return !index.get(INDEX_KEY).isEmpty();
   }
 
   private static List<String> keyIfExported(ObjectValue node) {
-    return isExported(node) ? List.of(ANNOTATION) : List.of();
+    return HollowNodes.isExported(node) ? List.of(INDEX_KEY) : List.of();
   }
 }

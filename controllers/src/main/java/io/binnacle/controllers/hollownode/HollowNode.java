@@ -1,6 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
 import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
@@ -16,8 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Builds the Node objects of hollow nodes and updates their status, as a kubelet does.
 ///
@@ -25,8 +24,6 @@ import java.util.regex.Pattern;
 record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress> kubelets) {
   static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
 
-  private static final String ANNOTATION = "binnacle.io/hollow";
-  private static final Pattern OWN_NAME = Pattern.compile("hollow-(0|[1-9]\\d{0,8})");
   private static final String VERSION = "v1.36.3";
   private static final Duration REPORT_INTERVAL = Duration.ofMinutes(5);
 
@@ -59,25 +56,9 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
           new Conditions.Condition(
               "Ready", "True", "KubeletReady", "kubelet is posting ready status"));
 
-  /// Whether a node is simulated.
-  static boolean isHollow(ObjectValue node) {
-    return ObjectMeta.annotation(node, ANNOTATION).equals(Optional.of("true"));
-  }
-
-  /// Returns the name of one of the controller's own nodes.
-  static String name(int index) {
-    return "hollow-" + index;
-  }
-
-  /// Returns the number in the name of one of the controller's own nodes.
-  static Optional<Integer> index(String name) {
-    Matcher matcher = OWN_NAME.matcher(name);
-    return matcher.matches() ? Optional.of(Integer.parseInt(matcher.group(1))) : Optional.empty();
-  }
-
   /// Builds one of the controller's own nodes.
   ObjectValue create(int index, Instant now) {
-    String name = name(index);
+    String name = HollowNodes.name(index);
     Map<String, String> labels = new TreeMap<>();
     labels.put("beta.kubernetes.io/arch", "amd64");
     labels.put("beta.kubernetes.io/os", "linux");
@@ -97,7 +78,7 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
                 "annotations",
                 texts(
                     Map.of(
-                        ANNOTATION,
+                        HollowNodes.HOLLOW_ANNOTATION,
                         "true",
                         "volumes.kubernetes.io/controller-managed-attach-detach",
                         "true")))

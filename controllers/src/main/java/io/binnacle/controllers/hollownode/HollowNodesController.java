@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.kubelet.HollowKubelet;
 import io.binnacle.controllers.hollownode.kubelet.KubeletAccess;
@@ -125,7 +126,10 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
   }
 
   private List<ObjectKey> ownNodes() {
-    return IntStream.range(0, settings.count()).mapToObj(HollowNode::name).map(Nodes::key).toList();
+    return IntStream.range(0, settings.count())
+        .mapToObj(HollowNodes::name)
+        .map(Nodes::key)
+        .toList();
   }
 
   @Override
@@ -152,14 +156,14 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
     String name = after.or(() -> before).map(ObjectMeta::name).orElse("");
     List<ObjectKey> keys = new ArrayList<>();
     keys.add(new ObjectKey("", name));
-    if (becomes(HollowNode::isHollow, before, after)
+    if (becomes(HollowNodes::isHollow, before, after)
         || becomes(NodeRetirement::isRetired, before, after)) {
       keys.add(NodeLeases.key(name));
       cluster.podsOn(name).forEach(pod -> keys.add(ObjectMeta.key(pod)));
     }
     if (settings.yieldToRealNodes()
         && (becomes(RealNodes::isReal, before, after)
-            || becomes(ExportedNodes::isExported, before, after))) {
+            || becomes(HollowNodes::isExported, before, after))) {
       keys.addAll(ownNodes());
     }
     return keys;
@@ -187,7 +191,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
 
   private Result reconcileNode(ObjectKey key, ControllerClient client) throws SpiException {
     Optional<ObjectValue> found = nodes.get(key);
-    Optional<Integer> index = HollowNode.index(key.name());
+    Optional<Integer> index = HollowNodes.index(key.name());
     Optional<String> replacement =
         settings.yieldToRealNodes() && index.isPresent() ? realNodes.any() : Optional.empty();
     boolean yieldsToDump =
@@ -202,14 +206,14 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
       return new Result.Done();
     }
     ObjectValue node = found.get();
-    if (!HollowNode.isHollow(node) || ObjectMeta.isBeingDeleted(node)) {
+    if (!HollowNodes.isHollow(node) || ObjectMeta.isBeingDeleted(node)) {
       return new Result.Done();
     }
     boolean isRetired = NodeRetirement.isRetired(node);
     // Deleting a retired node that the user now asks for brings it back as a new one.
     boolean isWantedAgain = isRetired && !settings.yieldToRealNodes();
     // The dump of a Binnacle cluster has numbered nodes, which only `--nodes` removes.
-    boolean isKept = settings.yieldToRealNodes() && ExportedNodes.isExported(node);
+    boolean isKept = settings.yieldToRealNodes() && HollowNodes.isExported(node);
     if (!isKept && index.filter(number -> number >= count || isWantedAgain).isPresent()) {
       client.delete(HollowNode.NODES, key, ObjectValue.empty());
       return new Result.Done();

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.controllers.hollownode.kubelet.HollowCluster;
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.pod.Pods;
@@ -30,7 +31,7 @@ final class InformerCluster implements HollowCluster {
   }
 
   private static List<String> port(ObjectValue node) {
-    return HollowNode.isHollow(node)
+    return HollowNodes.isHollow(node)
         ? node.integer("status", "daemonEndpoints", "kubeletEndpoint", "Port").stream()
             .map(port -> Long.toString(port))
             .toList()
@@ -39,7 +40,7 @@ final class InformerCluster implements HollowCluster {
 
   /// Returns a node if it is hollow.
   Optional<ObjectValue> node(String name) {
-    return nodes.get(new ObjectKey("", name)).filter(HollowNode::isHollow);
+    return nodes.get(new ObjectKey("", name)).filter(HollowNodes::isHollow);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.controllers.hollownode.https.HttpsServer;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.tls.ServingTls;
@@ -41,7 +42,7 @@ final class KubeletPorts implements AutoCloseable {
 
   /// Returns the address at which the kubelet of a node listens.
   KubeletAddress of(String node) {
-    int number = HollowNode.index(node).orElseGet(node::hashCode);
+    int number = HollowNodes.index(node).orElseGet(node::hashCode);
     return new KubeletAddress(address, ports.get(Math.floorMod(number, ports.size())));
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
@@ -55,7 +56,7 @@ final class NodeLeases {
   }
 
   private static List<String> groupsOf(ObjectValue node) {
-    return HollowNode.isHollow(node) ? List.of(group(ObjectMeta.name(node))) : List.of();
+    return HollowNodes.isHollow(node) ? List.of(group(ObjectMeta.name(node))) : List.of();
   }
 
   private static String group(String node) {

@@ -46,6 +46,7 @@ final class CodingRules {
     "io.binnacle.apimachinery.time..",
     "io.binnacle.apimachinery.cron..",
     "io.binnacle.apimachinery.pod..",
+    "io.binnacle.apimachinery.node..",
     "io.binnacle.apimachinery.rbac..",
     "io.binnacle.apimachinery.admission..",
     "io.binnacle.apimachinery.token..",

@@ -1,5 +1,6 @@
 package io.binnacle.aggregation.hollowmetrics;
 
+import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.apimachinery.pod.SimulatedUsage;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
@@ -39,7 +40,7 @@ record HollowMetrics(ObjectReader objects, Instant now) {
         objects.list(PODS, "").stream().collect(Collectors.groupingBy(HollowMetrics::nodeName));
     List<ObjectValue> metrics = new ArrayList<>();
     for (ObjectValue node : objects.list(NODES, "")) {
-      if (isHollow(node) && isSelected.test(node)) {
+      if (HollowNodes.isHollow(node) && isSelected.test(node)) {
         SimulatedUsage sum =
             podsByNode.getOrDefault(node.text("metadata", "name").orElse(""), List.of()).stream()
                 .flatMap(pod -> SimulatedUsage.ofContainers(pod).values().stream())
@@ -80,11 +81,7 @@ record HollowMetrics(ObjectReader objects, Instant now) {
   private boolean isOnHollowNode(ObjectValue pod) throws SpiException {
     String node = nodeName(pod);
     return !node.isEmpty()
-        && objects.get(NODES, new ObjectKey("", node)).filter(HollowMetrics::isHollow).isPresent();
-  }
-
-  private static boolean isHollow(ObjectValue node) {
-    return node.hasTextAt("true", "metadata", "annotations", "binnacle.io/hollow");
+        && objects.get(NODES, new ObjectKey("", node)).filter(HollowNodes::isHollow).isPresent();
   }
 
   private static String nodeName(ObjectValue pod) {

@@ -1,6 +1,7 @@
 package io.binnacle.server.manifests;
 
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
+import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -29,7 +30,10 @@ final class HollowCopies {
         node.objects("status", "conditions").stream()
             .anyMatch(
                 ready -> ready.hasTextAt("Ready", "type") && !ready.hasTextAt("True", "status"));
-    return annotated(annotated(node, "exported", "true"), "hollow", Boolean.toString(!wasDown));
+    return annotated(
+        annotated(node, HollowNodes.EXPORTED_ANNOTATION, "true"),
+        HollowNodes.HOLLOW_ANNOTATION,
+        Boolean.toString(!wasDown));
   }
 
   static ObjectValue pod(ObjectValue exported) {
@@ -45,7 +49,7 @@ final class HollowCopies {
       for (ObjectValue status : exported.objects("status", field)) {
         String container = status.text("name").orElse("");
         for (Map.Entry<String, String> rule : rulesThatKeep(status).entrySet()) {
-          pod = annotated(pod, rule.getKey() + "." + container, rule.getValue());
+          pod = annotated(pod, PREFIX + rule.getKey() + "." + container, rule.getValue());
         }
       }
     }
@@ -69,8 +73,7 @@ final class HollowCopies {
         : Map.of("waiting-reason", reason);
   }
 
-  private static ObjectValue annotated(ObjectValue object, String name, String value) {
-    String key = PREFIX + name;
+  private static ObjectValue annotated(ObjectValue object, String key, String value) {
     // The name of a container can be too long for an annotation.
     boolean isValid = ObjectMetaRules.labelErrors(ObjectValue.of(key, Value.of(""))).isEmpty();
     return isValid && object.at("metadata", "annotations", key).isEmpty()

@@ -1,5 +1,6 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.configuration.Configuration;
@@ -10,13 +11,10 @@ import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// The number of hollow nodes of a cluster.
 final class HollowNodeCount {
   private static final String NODES = "/api/v1/nodes";
-  private static final Pattern NUMBERED_NODE = Pattern.compile("hollow-(0|[1-9]\\d{0,8})");
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -46,7 +44,7 @@ final class HollowNodeCount {
     while (System.nanoTime() - deadline < 0) {
       List<ObjectValue> nodes = client.get(NODES).object().objects("items");
       // The Nodes of a dump take the place of the default node.
-      if (isDefault && nodes.stream().anyMatch(HollowNodeCount::isExported)) {
+      if (isDefault && nodes.stream().anyMatch(HollowNodes::isExported)) {
         return true;
       }
       List<ObjectValue> extra =
@@ -61,7 +59,7 @@ final class HollowNodeCount {
       if (count == 0) {
         // The controller, which otherwise removes extra nodes, does not run.
         for (ObjectValue node : extra) {
-          ApiResponse _ = client.delete(NODES + "/hollow-" + index(node));
+          ApiResponse _ = client.delete(NODES + "/" + HollowNodes.name(index(node)));
         }
       }
       Thread.sleep(POLL_INTERVAL);
@@ -70,24 +68,16 @@ final class HollowNodeCount {
   }
 
   /// Returns the number in a name such as `hollow-2`; -1 for any other name.
-  private static long index(ObjectValue node) {
-    Matcher name = NUMBERED_NODE.matcher(node.text("metadata", "name").orElse(""));
-    return name.matches() ? Long.parseLong(name.group(1)) : -1;
+  private static int index(ObjectValue node) {
+    return node.text("metadata", "name").flatMap(HollowNodes::index).orElse(-1);
   }
 
   private static boolean isReal(ObjectValue node) {
-    return !isHollow(node) && node.at("status", "nodeInfo", "kubeletVersion").isPresent();
-  }
-
-  private static boolean isHollow(ObjectValue node) {
-    return node.hasTextAt("true", "metadata", "annotations", "binnacle.io/hollow");
-  }
-
-  private static boolean isExported(ObjectValue node) {
-    return node.hasTextAt("true", "metadata", "annotations", "binnacle.io/exported");
+    return !HollowNodes.isHollow(node)
+        && node.at("status", "nodeInfo", "kubeletVersion").isPresent();
   }
 
   private static boolean isRemovable(ObjectValue node) {
-    return isHollow(node) && node.at("metadata", "deletionTimestamp").isEmpty();
+    return HollowNodes.isHollow(node) && node.at("metadata", "deletionTimestamp").isEmpty();
   }
 }
