@@ -166,7 +166,7 @@ final class RequestComponentsFactory {
                 dashboard.withObjectViews(storage::dispatch),
                 server.memoryShortage(),
                 ServerContext.SELF),
-            List.of(storage::answerJoinRequest),
+            List.of(storage.administration()::answerJoinRequest),
             aggregation,
             Stream.concat(ownPaths(aggregation, dashboard).stream(), otherPaths.stream()).toList(),
             server.catalog(),
@@ -240,8 +240,8 @@ final class RequestComponentsFactory {
       expected.remove(PostStartHook.ROLES);
     }
     return new ServerHealthChecks(
-            storage.etcdChecks(),
-            storage.ownChecks(),
+            storage.healthChecks().etcdChecks(),
+            storage.healthChecks().ownChecks(),
             logCheck::failure,
             server.hooks().checks(expected),
             server.lifecycle()::hasStarted,

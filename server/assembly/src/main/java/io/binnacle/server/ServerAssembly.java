@@ -94,7 +94,7 @@ final class ServerAssembly {
         chain -> store.rotation().ifPresent(rotation -> rotation.noteClient(chain)),
         List.of(
             processPaths,
-            store.storage()::answerOperatorRequest,
+            store.storage().administration()::answerOperatorRequest,
             store
                 .rotation()
                 .map(rotation -> rotation.requestHandler(server.random()))

@@ -42,6 +42,7 @@ import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.pki.ServerRotation;
 import io.binnacle.server.pki.SharedStoreAuthority;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
+import io.binnacle.server.storage.ServerLeadership;
 import io.binnacle.server.storage.ServerStorage;
 import io.binnacle.server.storage.StartupErrors;
 import io.binnacle.server.storage.StoreMaintenance;
@@ -209,7 +210,7 @@ final class StoreOnlyServer implements NodeServer {
       etcd.start(backend, Optional.empty(), memoryShortage, metrics, random);
       endpointAddresses = etcd.addresses();
       Encryption none = Encryption.none(new StorageResources(Map.of()));
-      ServerIdentity identity = ServerStorage.identity(backend, options);
+      ServerIdentity identity = new ServerLeadership(backend, options).identity();
       StoreMaintenance maintenance =
           new StoreMaintenance(
               backend,

@@ -83,7 +83,7 @@ final class StoreStartup {
       startEtcdEndpoint();
     }
     startControllers(bootstrap);
-    parts.add(storage.startMaintenance());
+    parts.add(storage.administration().startMaintenance());
     storage.startDoctor(components.nodeAuthorization().isEnabled());
     if (server.environment().listensAtStart()) {
       components.keys().writeAdminKubeconfig(server.options(), parts.listener().address());

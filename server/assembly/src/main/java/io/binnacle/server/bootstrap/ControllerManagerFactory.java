@@ -3,7 +3,6 @@ package io.binnacle.server.bootstrap;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.ControllerManager;
 import io.binnacle.controllermanager.EnabledController;
-import io.binnacle.controllermanager.StoreLeadership;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -66,23 +65,9 @@ final class ControllerManagerFactory {
             new ControllerManager(
                 enabledControllers(choices, dependencies.clients()),
                 dependencies,
-                leadership(storage),
-                storage.candidate(),
+                storage.leadership(),
+                storage.leadership().candidate(),
                 identity));
-  }
-
-  private static StoreLeadership leadership(ServerStorage storage) {
-    return new StoreLeadership() {
-      @Override
-      public boolean isLeader() {
-        return storage.isLeader();
-      }
-
-      @Override
-      public boolean choosesLeader() {
-        return storage.choosesLeader();
-      }
-    };
   }
 
   private List<EnabledController> enabledControllers(

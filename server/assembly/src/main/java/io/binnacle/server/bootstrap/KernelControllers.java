@@ -136,7 +136,9 @@ final class KernelControllers {
             hasControllers));
     tasks.start(
         "kubernetes-endpoints",
-        new LeaseEndpointReconciler(storage.masterLeases(self), reconciler, objects, time)::run,
+        new LeaseEndpointReconciler(
+                storage.leadership().masterLeases(self), reconciler, objects, time)
+            ::run,
         PostStartHook.KUBERNETES_SERVICE);
     leader.start(
         "join-token-cleaner",
@@ -145,7 +147,7 @@ final class KernelControllers {
     tasks.start(
         "identity-leases",
         new IdentityLeaseController(
-                storage.identity().node(),
+                storage.leadership().identity().node(),
                 reconciler,
                 leaderReconciler,
                 objects,

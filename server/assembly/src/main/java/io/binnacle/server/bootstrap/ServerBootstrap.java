@@ -89,7 +89,8 @@ public final class ServerBootstrap {
       hooks.markFinished(PostStartHook.LOCAL_REGISTRATION_COMPLETE);
       if (server.options().controllers().includes(ServerAddresses.READER)) {
         reconciler.reconcile(
-            new ServerAddresses(storage.identity().node(), server.names().certificateNames()));
+            new ServerAddresses(
+                storage.leadership().identity().node(), server.names().certificateNames()));
       }
       for (BootstrapObjects wanted : server.extensions().bootstrapObjects()) {
         progress.enter("creating the objects of plugins");
@@ -123,8 +124,8 @@ public final class ServerBootstrap {
             new ServerControllerRunner(server.featureMetrics().workQueues(), server.time()),
             server.time());
     LeaderTasks leader =
-        storage.choosesLeader()
-            ? LeaderTasks.fenced(tasks, storage.candidate())
+        storage.leadership().choosesLeader()
+            ? LeaderTasks.fenced(tasks, storage.leadership().candidate())
             : LeaderTasks.unfenced(tasks);
     ObjectReconciler leaderReconciler = fencedReconciler(leader.fence());
     new KernelControllers(
@@ -168,7 +169,7 @@ public final class ServerBootstrap {
             server.options().controllers(),
             storage,
             dependencies,
-            storage.identity().node()
+            storage.leadership().identity().node()
                 + "_"
                 + Integer.toHexString(components.keys().pki().clientAuthorityPem().hashCode()));
   }

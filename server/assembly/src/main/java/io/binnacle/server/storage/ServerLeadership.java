@@ -1,0 +1,51 @@
+package io.binnacle.server.storage;
+
+import io.binnacle.cluster.maintenance.ServerIdentity;
+import io.binnacle.cluster.presence.MasterLeases;
+import io.binnacle.cluster.release.ThisRelease;
+import io.binnacle.controllermanager.StoreLeadership;
+import io.binnacle.controllermanager.fence.TermKey;
+import io.binnacle.server.options.ServerNames;
+import io.binnacle.server.options.ServerOptions;
+import io.binnacle.spi.storage.Leadership;
+import io.binnacle.spi.storage.StorageBackend;
+
+/// This server among those that share its store: its identity, and whether it leads. Thread-safe.
+public final class ServerLeadership implements StoreLeadership {
+  private final StorageBackend storage;
+  private final ServerOptions options;
+
+  public ServerLeadership(StorageBackend storage, ServerOptions options) {
+    this.storage = storage;
+    this.options = options;
+  }
+
+  /// Whether this server is the leader, which runs the controllers. For a moment two servers may
+  /// both consider themselves the leader. Therefore the writes of controllers are fenced.
+  @Override
+  public boolean isLeader() {
+    return storage.leadership().map(Leadership::isLeader).orElse(true);
+  }
+
+  @Override
+  public boolean choosesLeader() {
+    return storage.leadership().isPresent();
+  }
+
+  /// This server as a candidate for leadership terms.
+  public TermKey.Candidate candidate() {
+    return new TermKey.Candidate(identity().node(), storage.store(), this::isLeader);
+  }
+
+  /// The master leases of the servers that share the store.
+  public MasterLeases masterLeases(MasterLeases.Server self) {
+    return new MasterLeases(storage, self);
+  }
+
+  public ServerIdentity identity() {
+    return new ServerIdentity(
+        storage.leadership().map(Leadership::self).orElseGet(ServerNames::hostName),
+        ThisRelease.version(),
+        options.storage().name());
+  }
+}
