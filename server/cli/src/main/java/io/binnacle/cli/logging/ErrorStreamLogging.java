@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /// Configures Logback without XML files: one line for each message on standard error, since
@@ -72,23 +73,28 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
 
   /// Logs lines of JSON from now on, in all servers in the process.
   public static void useJson() {
-    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
-        && context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
-            instanceof ConsoleAppender<ILoggingEvent> appender) {
-      JsonLines encoder = new JsonLines();
-      encoder.setContext(context);
-      encoder.start();
-      appender.setEncoder(encoder);
-    }
+    appender().ifPresent(ErrorStreamLogging::useJson);
+  }
+
+  private static void useJson(ConsoleAppender<ILoggingEvent> appender) {
+    JsonLines encoder = new JsonLines();
+    encoder.setContext(appender.getContext());
+    encoder.start();
+    appender.setEncoder(encoder);
   }
 
   /// Drops all later messages of the process. Returns when no message is being written.
   public static void end() {
-    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
-        && context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
-            instanceof ConsoleAppender<ILoggingEvent> appender) {
-      appender.stop();
-    }
+    appender().ifPresent(ConsoleAppender::stop);
+  }
+
+  /// Empty in a program that configures logging itself.
+  private static Optional<ConsoleAppender<ILoggingEvent>> appender() {
+    return LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+            && context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
+                instanceof ConsoleAppender<ILoggingEvent> appender
+        ? Optional.of(appender)
+        : Optional.empty();
   }
 
   /// Sets the log level of all servers in the process, unless [#separateLevel] was called.
