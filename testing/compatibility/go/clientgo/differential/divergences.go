@@ -52,12 +52,12 @@ func isVictimAmongUnstartedPods(first outcome) bool {
 	var ours, theirs []int
 	for _, pod := range first.reference().ofKind("Pod") {
 		i := slices.IndexFunc(first.differences, func(d difference) bool {
-			return d.name == pod.alias && (strings.HasSuffix(d.path, "[DisruptionTarget]") || isGoneAtOnce(pod, d))
+			return d.name == pod.alias && (isPreempted(d) || isGoneAtOnce(pod, d))
 		})
 		if i < 0 {
 			continue
 		}
-		if get[any](pod.actual, "status", "startTime") != nil {
+		if hasStarted(pod) {
 			return false
 		}
 		priority := int(get[float64](pod.actual, "spec", "priority"))
@@ -74,14 +74,11 @@ func isVictimAmongUnstartedPods(first outcome) bool {
 // leaves no trace on that pod.
 func isTieWithTerminatingVictim(first outcome) bool {
 	name := first.differences[0].name
-	isPreempted := func(d difference) bool { return strings.HasSuffix(d.path, "[DisruptionTarget]") }
 	isElsewhere := func(d difference) bool { return d.kind != "Pod" || d.name != name }
 	if !slices.ContainsFunc(first.differences, isPreempted) || slices.ContainsFunc(first.differences, isElsewhere) {
 		return false
 	}
-	unstarted := slices.DeleteFunc(first.previous().ofKind("Pod"), func(pod canonicalObject) bool {
-		return get[any](pod.actual, "status", "startTime") != nil
-	})
+	unstarted := slices.DeleteFunc(first.previous().ofKind("Pod"), hasStarted)
 	victim := slices.IndexFunc(unstarted, func(pod canonicalObject) bool { return pod.alias == name })
 	return victim >= 0 && slices.ContainsFunc(unstarted, func(pod canonicalObject) bool {
 		hasSame := func(field string) bool {
@@ -89,6 +86,14 @@ func isTieWithTerminatingVictim(first outcome) bool {
 		}
 		return pod.alias != name && pod.isBeingDeleted() && hasSame("nodeName") && hasSame("priority")
 	})
+}
+
+func isPreempted(d difference) bool {
+	return strings.HasSuffix(d.path, "[DisruptionTarget]")
+}
+
+func hasStarted(pod canonicalObject) bool {
+	return get[any](pod.actual, "status", "startTime") != nil
 }
 
 // isGoneAtOnce reports whether Binnacle has deleted a pod without a grace period, which leaves no condition behind.

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Tier;
-import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,11 +43,7 @@ class FatalExitIT {
 
   @Test
   void nothingIsLoggedAfterTheCause() throws Exception {
-    List<String> jar = JarServer.command();
-    URI tests = LateLogger.class.getProtectionDomain().getCodeSource().getLocation().toURI();
-    String classPath = jar.getLast() + File.pathSeparator + Path.of(tests);
-    List<String> command =
-        List.of(jar.getFirst(), "-cp", classPath, LateLogger.class.getName(), "no-such-command");
+    List<String> command = JarServer.command(LateLogger.class, "no-such-command");
 
     ProcessResult result = ProcessResult.of(command, folder, Map.of(), "", Duration.ofMinutes(1));
 

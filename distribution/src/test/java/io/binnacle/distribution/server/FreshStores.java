@@ -5,7 +5,6 @@ import io.binnacle.cli.command.server.KernelServer;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.server.NodeServer;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -38,13 +37,7 @@ public final class FreshStores {
 
   /// What starts the process. The data lie in its working directory.
   public static List<String> command(int port, String store) throws URISyntaxException {
-    List<String> jar = JarServer.command();
-    URI tests = FreshStores.class.getProtectionDomain().getCodeSource().getLocation().toURI();
-    List<String> command = new ArrayList<>(List.of(jar.getFirst()));
-    command.addAll(JarServer.SHORT_LIVED);
-    command.addAll(List.of("-cp", jar.getLast() + File.pathSeparator + Path.of(tests)));
-    command.addAll(List.of(FreshStores.class.getName(), Integer.toString(port), store));
-    return command;
+    return JarServer.command(FreshStores.class, Integer.toString(port), store);
   }
 
   public static void main(String[] arguments) throws IOException {

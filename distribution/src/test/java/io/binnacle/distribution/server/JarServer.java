@@ -3,7 +3,10 @@ package io.binnacle.distribution.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.testing.Checkout;
+import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -118,10 +121,21 @@ public final class JarServer implements Served {
 
   /// What every command of the jar begins with.
   public static List<String> command() {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-jar", jar().toString()));
+    return new ArrayList<>(List.of(java(), "-jar", jar().toString()));
+  }
+
+  /// The command that runs the `main` method of a test class with the jar on its class path.
+  public static List<String> command(Class<?> main, String... arguments) throws URISyntaxException {
+    URI tests = main.getProtectionDomain().getCodeSource().getLocation().toURI();
+    List<String> command = new ArrayList<>(List.of(java()));
+    command.addAll(SHORT_LIVED);
+    command.addAll(List.of("-cp", jar() + File.pathSeparator + Path.of(tests), main.getName()));
+    command.addAll(List.of(arguments));
     return command;
+  }
+
+  private static String java() {
+    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
   /// Waits until the server says that it is ready.

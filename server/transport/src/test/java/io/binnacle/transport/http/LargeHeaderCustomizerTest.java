@@ -11,11 +11,10 @@ import io.binnacle.transport.http.ServedFixture.Frames;
 import io.binnacle.transport.outbound.Destination;
 import io.binnacle.transport.outbound.OutboundClient;
 import io.binnacle.transport.outbound.Proxy;
+import io.binnacle.transport.outbound.TestListener;
 import io.binnacle.transport.tls.OutboundTls.Backend;
 import io.binnacle.transport.tls.TestBackendTls;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;
@@ -24,6 +23,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,14 +42,13 @@ class LargeHeaderCustomizerTest {
 
   @TempDir private static Path directory;
   private static final Frames FRAMES = new Frames();
-  private static ServerSocket backend;
+  private static TestListener backend;
   private static Proxy proxy;
   private static ServedFixture served;
 
   @BeforeAll
   static void start() throws Exception {
-    backend = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
-    Thread.ofVirtual().start(LargeHeaderCustomizerTest::back);
+    backend = new TestListener(ServerSocketFactory.getDefault(), LargeHeaderCustomizerTest::back);
     proxy = new Proxy(new OutboundClient(TestBackendTls.create()));
     served = new ServedFixture(directory, 1000, LargeHeaderCustomizerTest::answer);
   }
@@ -62,26 +61,20 @@ class LargeHeaderCustomizerTest {
   }
 
   /// Answers `/N` by so many bytes of headers.
-  private static void back() {
-    while (!backend.isClosed()) {
-      try (Socket socket = backend.accept()) {
-        String asked = ServedFixture.through(socket.getInputStream(), "\r\n\r\n").split(" ", 3)[1];
-        StringBuilder head = new StringBuilder("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n");
-        if (asked.equals("/control")) {
-          head.append("X-Control: a\u0001b\r\n");
-        } else {
-          head.append("X-Text: ").append(TEXT).append("\r\n");
-          for (int left = Integer.parseInt(asked.substring(1)); left > 0; left -= LINE) {
-            head.append("X-Cookie: ").append("\\".repeat(LINE - 12)).append("\r\n");
-          }
-        }
-        socket
-            .getOutputStream()
-            .write(head.append("\r\nok").toString().getBytes(StandardCharsets.UTF_8));
-      } catch (IOException over) {
-        assertThat(over).isNotNull();
+  private static void back(Socket socket) throws IOException {
+    String asked = ServedFixture.through(socket.getInputStream(), "\r\n\r\n").split(" ", 3)[1];
+    StringBuilder head = new StringBuilder("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n");
+    if (asked.equals("/control")) {
+      head.append("X-Control: a\u0001b\r\n");
+    } else {
+      head.append("X-Text: ").append(TEXT).append("\r\n");
+      for (int left = Integer.parseInt(asked.substring(1)); left > 0; left -= LINE) {
+        head.append("X-Cookie: ").append("\\".repeat(LINE - 12)).append("\r\n");
       }
     }
+    socket
+        .getOutputStream()
+        .write(head.append("\r\nok").toString().getBytes(StandardCharsets.UTF_8));
   }
 
   private static Response answer(RawRequest request) {
@@ -98,7 +91,7 @@ class LargeHeaderCustomizerTest {
     try {
       return proxy.forward(
           request,
-          new Destination(false, "127.0.0.1", backend.getLocalPort(), Backend.WORKLOAD),
+          new Destination(false, "127.0.0.1", backend.port(), Backend.WORKLOAD),
           request.path());
     } catch (ApiException failed) {
       return ServedFixture.text(failed.status().code() + " " + failed.getMessage());

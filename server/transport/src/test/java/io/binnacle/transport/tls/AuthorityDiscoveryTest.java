@@ -7,9 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.testing.ReservedPorts;
+import io.binnacle.transport.outbound.TestListener;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -21,7 +20,6 @@ import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
@@ -46,46 +44,20 @@ class AuthorityDiscoveryTest {
   }
 
   /// A server that shows a certificate, and others behind it, until it is closed.
-  private static final class Showing implements AutoCloseable {
-    private final SSLServerSocket socket;
-
-    Showing(CertificateAndKey own, Certificate... behind) throws Exception {
-      Certificate[] chain = new Certificate[behind.length + 1];
-      chain[0] = own.certificate();
-      System.arraycopy(behind, 0, chain, 1, behind.length);
-      KeyStore keys = KeyStore.getInstance("PKCS12");
-      keys.load(null, new char[0]);
-      keys.setKeyEntry("own", own.key(), new char[0], chain);
-      KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
-      managers.init(keys, new char[0]);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(managers.getKeyManagers(), null, null);
-      socket =
-          (SSLServerSocket)
-              context
-                  .getServerSocketFactory()
-                  .createServerSocket(0, 5, InetAddress.getLoopbackAddress());
-      Thread.startVirtualThread(this::serve);
-    }
-
-    private void serve() {
-      while (!socket.isClosed()) {
-        try (SSLSocket connection = (SSLSocket) socket.accept()) {
-          connection.startHandshake();
-        } catch (IOException refused) {
-          // By who did not like what it saw, or by the end.
-        }
-      }
-    }
-
-    int port() {
-      return socket.getLocalPort();
-    }
-
-    @Override
-    public void close() throws IOException {
-      socket.close();
-    }
+  private static TestListener showing(CertificateAndKey own, Certificate... behind)
+      throws Exception {
+    Certificate[] chain = new Certificate[behind.length + 1];
+    chain[0] = own.certificate();
+    System.arraycopy(behind, 0, chain, 1, behind.length);
+    KeyStore keys = KeyStore.getInstance("PKCS12");
+    keys.load(null, new char[0]);
+    keys.setKeyEntry("own", own.key(), new char[0], chain);
+    KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
+    managers.init(keys, new char[0]);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(managers.getKeyManagers(), null, null);
+    return new TestListener(
+        context.getServerSocketFactory(), client -> ((SSLSocket) client).startHandshake());
   }
 
   private static CertificateAndKey leaf(CertificateAuthority signer) throws SpiException {
@@ -94,7 +66,7 @@ class AuthorityDiscoveryTest {
 
   @Test
   void theAuthorityThatWasExpectedIsFoundInTheChain() throws Exception {
-    try (Showing server = new Showing(leaf(authority), authority.identity().certificate())) {
+    try (TestListener server = showing(leaf(authority), authority.identity().certificate())) {
       String pem =
           AuthorityDiscovery.fetchAuthority(HOST, server.port(), hash(authority), PATIENCE);
       assertThat(AuthorityHash.of(pem)).isEqualTo(hash(authority));
@@ -104,7 +76,7 @@ class AuthorityDiscoveryTest {
 
   @Test
   void anotherAuthorityIsRefusedAndBothAreNamed() throws Exception {
-    try (Showing server = new Showing(leaf(stranger), stranger.identity().certificate())) {
+    try (TestListener server = showing(leaf(stranger), stranger.identity().certificate())) {
       SpiException refusal =
           catchThrowableOfType(
               SpiException.class,
@@ -122,7 +94,7 @@ class AuthorityDiscoveryTest {
   @Test
   void aCertificateThatIsNoAuthorityDoesNotStandForOne() throws Exception {
     CertificateAndKey leaf = leaf(authority);
-    try (Showing server = new Showing(leaf, authority.identity().certificate())) {
+    try (TestListener server = showing(leaf, authority.identity().certificate())) {
       assertThatThrownBy(
               () ->
                   AuthorityDiscovery.fetchAuthority(
@@ -134,7 +106,7 @@ class AuthorityDiscoveryTest {
   /// The look alone cannot tell; who then trusts the authority alone does.
   @Test
   void whoPutsTheAuthorityBehindACertificateOfAnotherIsNotTrusted() throws Exception {
-    try (Showing server = new Showing(leaf(stranger), authority.identity().certificate())) {
+    try (TestListener server = showing(leaf(stranger), authority.identity().certificate())) {
       String pem =
           AuthorityDiscovery.fetchAuthority(HOST, server.port(), hash(authority), PATIENCE);
       assertThatThrownBy(() -> trusting(pem, server.port())).isInstanceOf(SSLException.class);

@@ -2,10 +2,9 @@ package io.binnacle.servertests.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.transport.outbound.TestListener;
 import io.binnacle.transport.tls.Signer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,14 +44,14 @@ class CertificateAnnotationsTest {
     Path policy = Files.writeString(folder.resolve("policy.yaml"), POLICY);
     try (AuditedServer server =
             new AuditedServer(folder, "--audit-policy-file=" + policy, "--audit-log-path=" + log);
-        ServerSocket webhook =
-            Signer.of(folder.resolve("data").resolve("pki"), "ca")
-                .client("CN=127.0.0.1", Instant.now().minusSeconds(60))
-                .getServerSocketFactory()
-                .createServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-      Thread.ofVirtual().start(() -> shakeHands(webhook));
+        TestListener webhook =
+            new TestListener(
+                Signer.of(folder.resolve("data").resolve("pki"), "ca")
+                    .client("CN=127.0.0.1", Instant.now().minusSeconds(60))
+                    .getServerSocketFactory(),
+                CertificateAnnotationsTest::shakeHands)) {
       String nowhere = "{\"service\": {\"namespace\": \"default\", \"name\": \"none\"}}";
-      String here = "{\"url\": \"https://127.0.0.1:" + webhook.getLocalPort() + "/\"}";
+      String here = "{\"url\": \"https://127.0.0.1:" + webhook.port() + "/\"}";
       String configuration =
           "{\"metadata\": {\"name\": \"c\"}, \"webhooks\": [%s, %s]}"
               .formatted(
@@ -99,13 +98,7 @@ class CertificateAnnotationsTest {
     assertThat(status).isEqualTo(500);
   }
 
-  private static void shakeHands(ServerSocket webhook) {
-    while (!webhook.isClosed()) {
-      try (Socket client = webhook.accept()) {
-        var _ = client.getInputStream().read();
-      } catch (IOException ended) {
-        // The client has refused the certificate, or the test is over.
-      }
-    }
+  private static void shakeHands(Socket client) throws IOException {
+    var _ = client.getInputStream().read();
   }
 }

@@ -11,9 +11,9 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
+import io.binnacle.transport.outbound.TestListener;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -134,13 +135,13 @@ class BrokenWebhooksTest {
     TestWebhooks expired =
         new TestWebhooks(
             directory.resolve("expired"), Clock.offset(Clock.systemUTC(), Duration.ofDays(-800)));
-    try (ServerSocket closing = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-      Thread.ofVirtual().start(() -> hangUp(closing));
+    try (TestListener closing =
+        new TestListener(ServerSocketFactory.getDefault(), BrokenWebhooksTest::hangUp)) {
       String url = "{\"url\": \"https://127.0.0.1:%d/\", \"caBundle\": \"%s\"}";
       String certificate = "tls: failed to verify certificate: x509: certificate ";
       expectFailure(
           url.formatted(ReservedPorts.next(), webhooks.caBundle()), "connect: connection refused");
-      expectFailure(url.formatted(closing.getLocalPort(), webhooks.caBundle()), ": EOF");
+      expectFailure(url.formatted(closing.port(), webhooks.caBundle()), ": EOF");
       expectFailure(
           url.formatted(expired.port(), expired.caBundle()),
           certificate + "has expired or is not yet valid: current time TIME is after TIME");
@@ -157,14 +158,10 @@ class BrokenWebhooksTest {
     }
   }
 
-  private static void hangUp(ServerSocket server) {
-    while (true) {
-      try {
-        server.accept().close();
-      } catch (IOException ended) {
-        return;
-      }
-    }
+  /// Reads to the end, because closing a socket with unread bytes resets the connection.
+  private static void hangUp(Socket client) throws IOException {
+    client.shutdownOutput();
+    var _ = client.getInputStream().readAllBytes();
   }
 
   private static void expectFailure(String clientConfig, String end) throws Exception {
