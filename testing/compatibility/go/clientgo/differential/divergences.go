@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// divergences recognize the differences in docs/reference/differences.md after which the clusters run other pods. An
-// exemption would not do, because every later step would differ too.
+// divergences recognize the differences in docs/reference/differences.md that an exemption cannot describe: the
+// clusters run other pods afterwards, or only the action that caused the difference tells it from a fault.
 var divergences = []func(outcome) bool{
 	isRecreateAfterRelabeling,
 	isZoneOfEphemeralVolume,
@@ -19,6 +19,7 @@ var divergences = []func(outcome) bool{
 	isRetentionPolicyHeldByTermination,
 	isScaleUpDuringTermination,
 	isAdoptedPodScheduledMeanwhile,
+	isAdoptedPodOfSeveralBudgets,
 }
 
 func isDocumented(first outcome) bool {
@@ -190,4 +191,17 @@ func activePhases(s snapshot) map[string]int {
 		}
 	}
 	return counts
+}
+
+// isAdoptedPodOfSeveralBudgets: a new pod is unmanaged until a controller adopts it. In that moment Kubernetes updates
+// only one of its budgets, so the others get no Event.
+func isAdoptedPodOfSeveralBudgets(first outcome) bool {
+	isOther := func(d difference) bool { return d.path != "Event UnmanagedPods" || d.reference != absent }
+	staysUnmanaged := first.reference().has("Pod", func(pod object) bool {
+		return get[string](pod, "metadata", "name") == get[string](first.cause, "with", "metadata", "name") &&
+			len(get[[]any](pod, "metadata", "ownerReferences")) == 0
+	})
+	budgets := first.reference().ofKind("PodDisruptionBudget")
+	return first.cause["do"] == "create" && first.cause["kind"] == "Pod" && !staysUnmanaged &&
+		!slices.ContainsFunc(first.differences, isOther) && len(first.differences) < len(budgets)
 }

@@ -265,3 +265,24 @@ func TestRaceWithTaintManager(t *testing.T) {
 		"Binnacle omits the field":     func(o *outcome) { o.differences[0].subject = absent },
 	})
 }
+
+func TestAdoptedPodOfSeveralBudgets(t *testing.T) {
+	const one, two = `{kind: PodDisruptionBudget, metadata: {name: one}}`, `{kind: PodDisruptionBudget, metadata: {name: two}}`
+	onlyOurs := func(name string) difference {
+		return difference{"PodDisruptionBudget", name, "Event UnmanagedPods", "Warning", absent}
+	}
+	checkRecognizer(t, isAdoptedPodOfSeveralBudgets, func() outcome {
+		return outcome{
+			cause:       parse(`{do: create, kind: Pod, with: {metadata: {name: six}}}`),
+			differences: []difference{onlyOurs("one")},
+			references:  []snapshot{state(one, two)},
+		}
+	}, nearMisses{
+		"there is only one budget":      func(o *outcome) { o.references[0] = state(one) },
+		"the pod is not adopted":        func(o *outcome) { o.references[0] = state(one, two, `{kind: Pod, metadata: {name: six}}`) },
+		"all budgets differ":            func(o *outcome) { o.differences = append(o.differences, onlyOurs("two")) },
+		"only Kubernetes has the Event": func(o *outcome) { o.differences[0].subject, o.differences[0].reference = absent, "Warning" },
+		"the status differs":            func(o *outcome) { o.differences = about("PodDisruptionBudget", "one") },
+		"no pod was created":            func(o *outcome) { o.cause = parse(`{do: patch, kind: Pod}`) },
+	})
+}
