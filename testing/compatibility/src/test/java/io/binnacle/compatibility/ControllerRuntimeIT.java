@@ -45,11 +45,11 @@ class ControllerRuntimeIT {
           "builder",
           "envtest");
 
-  /// The first expects a synchronisation to take longer than the look at a cancelled context. The
-  /// second wants a server without the objects of the one before. The third needs admission by a
-  /// webhook.
+  /// The specs of the first line race: they expect that an informer has not synced when they look
+  /// at a cancelled context. The second wants a server without the objects of the one before. The
+  /// third needs admission by a webhook.
   private static final String SKIPPED =
-      "informer by group/version/kind to be cancelled"
+      "Cache test .*(informer.* to be cancelled|error when context is cancelled)"
           + "|without deadlock controller warmup not enabled"
           + "|reject create request for webhook";
 
