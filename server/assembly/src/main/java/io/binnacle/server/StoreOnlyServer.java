@@ -1,10 +1,10 @@
 package io.binnacle.server;
 
+import java.util.ArrayList;
+import io.binnacle.server.storage.StoreServices;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.join.JoinHandler;
 import io.binnacle.cluster.join.StoredJoinTokens;
-import io.binnacle.cluster.maintenance.MembershipHandler;
-import io.binnacle.cluster.maintenance.ServerIdentity;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.encryption.Encryption;
@@ -23,7 +23,6 @@ import io.binnacle.server.context.FeatureMetrics;
 import io.binnacle.server.context.MemoryShortage;
 import io.binnacle.server.context.MetricHelp;
 import io.binnacle.server.doctor.ClusterDefaults;
-import io.binnacle.server.doctor.ServerDoctor;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.health.HealthAndMetricsRoutes;
 import io.binnacle.server.health.ServerHealthChecks;
@@ -42,10 +41,8 @@ import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.pki.ServerRotation;
 import io.binnacle.server.pki.SharedStoreAuthority;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
-import io.binnacle.server.storage.ServerLeadership;
 import io.binnacle.server.storage.ServerStorage;
 import io.binnacle.server.storage.StartupErrors;
-import io.binnacle.server.storage.StoreMaintenance;
 import io.binnacle.server.storage.StoreOnlyData;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Consistency;
@@ -210,46 +207,37 @@ final class StoreOnlyServer implements NodeServer {
       etcd.start(backend, Optional.empty(), memoryShortage, metrics, random);
       endpointAddresses = etcd.addresses();
       Encryption none = Encryption.none(new StorageResources(Map.of()));
-      ServerIdentity identity = new ServerLeadership(backend, options).identity();
-      StoreMaintenance maintenance =
-          new StoreMaintenance(
+      StoreServices services =
+          StoreServices.create(
               backend,
               options,
               /* etcd= */ Optional.empty(),
               () -> none,
-              identity,
+              objects,
+              plugins,
+              memoryShortage,
               clock,
               random,
               metrics);
-      ServerDoctor doctor =
-          new ServerDoctor(
-              identity.node(),
-              maintenance.resourceChecks(options, memoryShortage),
-              objects,
-              plugins,
-              () -> none,
-              metrics);
       StoredJoinTokens tokens = new StoredJoinTokens(backend.store(), clock);
-      requests.open(
-          List.of(
-              JoinHandler.ofStoreOnlyNode(
-                  backend.membership(),
-                  backend.leadership().map(Leadership::cluster),
-                  tokens,
-                  data.resolve("pki"),
-                  clock),
-              tokens.routes(),
-              maintenance.requestHandler(),
-              doctor.requestHandler(),
-              rotation.requestHandler(random),
-              new MembershipHandler(backend).routes()));
+      List<PathHandler> handlers = new ArrayList<>(services.handlers());
+      handlers.add(
+          JoinHandler.ofStoreOnlyNode(
+              backend.membership(),
+              backend.leadership().map(Leadership::cluster),
+              tokens,
+              data.resolve("pki"),
+              clock));
+      handlers.add(tokens.routes());
+      handlers.add(rotation.requestHandler(random));
+      requests.open(handlers);
       // Before the quorum, so that the command `status` can tell what the node waits for.
       keys.writeAdminKubeconfig(options, address);
       progress.enter("waiting for the store");
       var _ =
           StoreRetries.whileUnavailable(() -> backend.store().revision(Consistency.LINEARIZABLE));
-      runningParts.add(StoreRetries.whileUnavailable(maintenance::start));
-      doctor.start(ClusterDefaults.NONE, background);
+      runningParts.add(StoreRetries.whileUnavailable(services.maintenance()::start));
+      services.doctor().start(ClusterDefaults.NONE, background);
       // Without the API there is no ConfigMap in which to publish authorities.
       rotation.start(background, fileWatcher, _ -> {});
     }

@@ -15,7 +15,7 @@ public final class ServerLeadership implements StoreLeadership {
   private final StorageBackend storage;
   private final ServerOptions options;
 
-  public ServerLeadership(StorageBackend storage, ServerOptions options) {
+  ServerLeadership(StorageBackend storage, ServerOptions options) {
     this.storage = storage;
     this.options = options;
   }
@@ -43,6 +43,10 @@ public final class ServerLeadership implements StoreLeadership {
   }
 
   public ServerIdentity identity() {
+    return identityOf(storage, options);
+  }
+
+  static ServerIdentity identityOf(StorageBackend storage, ServerOptions options) {
     return new ServerIdentity(
         storage.leadership().map(Leadership::self).orElseGet(ServerNames::hostName),
         ThisRelease.version(),

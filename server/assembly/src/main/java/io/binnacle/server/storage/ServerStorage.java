@@ -19,7 +19,7 @@ import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.server.context.ServerContext;
 import io.binnacle.server.doctor.ClusterDefaults;
-import io.binnacle.server.health.ObjectHealthChecks;
+import io.binnacle.server.health.ObjectStoreHealthChecks;
 import io.binnacle.server.health.StorageHealthChecks;
 import io.binnacle.server.lifecycle.StoreRetries;
 import io.binnacle.server.request.RequestComponents;
@@ -51,7 +51,7 @@ public final class ServerStorage implements AutoCloseable {
   private final StartupErrors startupErrors;
   private final ServerLeadership leadership;
   private final StoreAdministration administration;
-  private final ObjectHealthChecks healthChecks;
+  private final ObjectStoreHealthChecks healthChecks;
   private volatile boolean runsDefaultControllers = true;
   private volatile boolean simulatesByDefault;
   private volatile OperationDispatcher operations;
@@ -66,10 +66,9 @@ public final class ServerStorage implements AutoCloseable {
     this.server = server;
     this.startupErrors = new StartupErrors(storage, System::nanoTime);
     this.leadership = new ServerLeadership(storage, server.options());
-    this.administration =
-        new StoreAdministration(storage, server, encryption, leadership, startupErrors);
+    this.administration = new StoreAdministration(storage, server, encryption, startupErrors);
     this.healthChecks =
-        new ObjectHealthChecks(
+        new ObjectStoreHealthChecks(
             storage,
             () -> Optional.ofNullable(objectStore),
             encryption,
@@ -235,7 +234,7 @@ public final class ServerStorage implements AutoCloseable {
     return administration;
   }
 
-  public ObjectHealthChecks healthChecks() {
+  public ObjectStoreHealthChecks healthChecks() {
     return healthChecks;
   }
 

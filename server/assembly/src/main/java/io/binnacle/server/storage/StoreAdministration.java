@@ -1,8 +1,8 @@
 package io.binnacle.server.storage;
 
+import java.util.ArrayList;
 import io.binnacle.cluster.join.JoinHandler;
 import io.binnacle.cluster.maintenance.EtcdQuota;
-import io.binnacle.cluster.maintenance.MembershipHandler;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.kernel.audit.AuditTrail;
@@ -11,7 +11,6 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.server.context.ServerContext;
 import io.binnacle.server.doctor.ClusterDefaults;
-import io.binnacle.server.doctor.ServerDoctor;
 import io.binnacle.server.lifecycle.StoreRetries;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
@@ -27,23 +26,20 @@ public final class StoreAdministration {
   private final StorageBackend storage;
   private final ServerContext server;
   private final Supplier<Encryption> encryption;
-  private final ServerLeadership leadership;
   private final StartupErrors startupErrors;
-  private volatile @Nullable StoreMaintenance maintenance;
-  private volatile Optional<ServerDoctor> doctor = Optional.empty();
-  private volatile List<PathHandler> operatorHandlers = List.of();
-  private volatile @Nullable JoinHandler joinHandler;
+  private volatile @Nullable Opened opened;
+
+  private record Opened(
+      StoreServices services, JoinHandler joinHandler, List<PathHandler> operatorHandlers) {}
 
   StoreAdministration(
       StorageBackend storage,
       ServerContext server,
       Supplier<Encryption> encryption,
-      ServerLeadership leadership,
       StartupErrors startupErrors) {
     this.storage = storage;
     this.server = server;
     this.encryption = encryption;
-    this.leadership = leadership;
     this.startupErrors = startupErrors;
   }
 
@@ -51,7 +47,7 @@ public final class StoreAdministration {
   ///
   /// @param etcd the part of the store that belongs to etcd's clients; empty without the endpoint
   StoreMaintenance open(Optional<EtcdQuota> etcd) {
-    joinHandler =
+    JoinHandler joinHandler =
         new JoinHandler(
             storage.membership(),
             storage.leadership().map(Leadership::cluster),
@@ -59,40 +55,29 @@ public final class StoreAdministration {
             server.client(),
             server.options().dataDirectory().resolve("pki"),
             server.clock());
-    StoreMaintenance current =
-        new StoreMaintenance(
+    StoreServices services =
+        StoreServices.create(
             storage,
             server.options(),
             etcd,
             encryption,
-            leadership.identity(),
+            server.objects(),
+            server.plugins(),
+            server.memoryShortage(),
             server.clock(),
             server.random(),
             server.metrics());
-    maintenance = current;
-    ServerDoctor checks =
-        new ServerDoctor(
-            leadership.identity().node(),
-            current.resourceChecks(server.options(), server.memoryShortage()),
-            server.objects(),
-            server.plugins(),
-            encryption,
-            server.metrics());
-    doctor = Optional.of(checks);
-    operatorHandlers =
-        List.of(
-            current.requestHandler(),
-            current.reencryptionHandler(),
-            checks.requestHandler(),
-            new MembershipHandler(storage).routes());
-    return current;
+    List<PathHandler> handlers = new ArrayList<>(services.handlers());
+    handlers.add(services.maintenance().reencryptionHandler());
+    opened = new Opened(services, joinHandler, List.copyOf(handlers));
+    return services.maintenance();
   }
 
   /// Answers the requests of joining nodes; returns empty for any other request.
   public Optional<Response> answerJoinRequest(RawRequest request, AuditTrail audit) {
-    JoinHandler handler = joinHandler;
-    if (handler != null) {
-      return handler.answer(request, audit);
+    Opened current = opened;
+    if (current != null) {
+      return current.joinHandler().answer(request, audit);
     }
     if (request.path().equals(JoinHandler.PATH)) {
       throw startupErrors.error();
@@ -102,10 +87,14 @@ public final class StoreAdministration {
 
   /// Answers requests to the paths for operators; returns empty for any other path.
   public Optional<Response> answerOperatorRequest(RawRequest request) {
-    if (operatorHandlers.isEmpty() && request.path().startsWith("/binnacle/")) {
-      throw startupErrors.error();
+    Opened current = opened;
+    if (current == null) {
+      if (request.path().startsWith("/binnacle/")) {
+        throw startupErrors.error();
+      }
+      return Optional.empty();
     }
-    for (PathHandler handler : operatorHandlers) {
+    for (PathHandler handler : current.operatorHandlers()) {
       Optional<Response> answer = handler.answer(request);
       if (answer.isPresent()) {
         return answer;
@@ -116,14 +105,18 @@ public final class StoreAdministration {
 
   /// Starts the maintenance of the store; closing the result ends it. Waits for a quorum.
   public AutoCloseable startMaintenance() throws StorageException, InterruptedException {
-    StoreMaintenance current = maintenance;
-    if (current == null) {
-      throw new IllegalStateException("the store is not open");
-    }
-    return StoreRetries.whileUnavailable(() -> current.start());
+    return StoreRetries.whileUnavailable(services().maintenance()::start);
   }
 
   void startDoctor(ClusterDefaults defaults) {
-    doctor.orElseThrow().start(defaults, server.background());
+    services().doctor().start(defaults, server.background());
+  }
+
+  private StoreServices services() {
+    Opened current = opened;
+    if (current == null) {
+      throw new IllegalStateException("the store is not open");
+    }
+    return current.services();
   }
 }

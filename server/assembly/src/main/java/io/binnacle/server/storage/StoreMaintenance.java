@@ -55,7 +55,7 @@ public final class StoreMaintenance {
   private volatile Optional<ScheduledBackups> scheduledBackups = Optional.empty();
 
   /// @param encryption returns the current encryption
-  public StoreMaintenance(
+  StoreMaintenance(
       StorageBackend storage,
       ServerOptions server,
       Optional<EtcdQuota> etcd,
@@ -100,7 +100,7 @@ public final class StoreMaintenance {
   }
 
   /// Returns the handler of the paths for operators, such as backups.
-  public PathHandler requestHandler() {
+  PathHandler requestHandler() {
     return new StoreMaintenanceHandler(
             storage, quota, backup, identity, () -> encryption.get().writeKeys())
         .routes();
@@ -114,7 +114,7 @@ public final class StoreMaintenance {
   }
 
   /// Returns the checks of the quota, the backups and the other resources of the server.
-  public ResourceChecks resourceChecks(ServerOptions server, BooleanSupplier memoryShortage) {
+  ResourceChecks resourceChecks(ServerOptions server, BooleanSupplier memoryShortage) {
     return new ResourceChecks(storage, server, quota, () -> scheduledBackups, memoryShortage);
   }
 

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /// The health checks of the store, the KMS plugins and the watch cache. Thread-safe.
-public final class ObjectHealthChecks {
+public final class ObjectStoreHealthChecks {
   private final StorageHealthChecks storage;
   private final Supplier<Optional<ObjectStore>> objects;
   private final Supplier<Encryption> encryption;
@@ -20,7 +20,7 @@ public final class ObjectHealthChecks {
 
   /// @param objects returns empty until the store is open
   /// @param reloadsEncryption whether KMS plugins can be added while the server runs
-  public ObjectHealthChecks(
+  public ObjectStoreHealthChecks(
       StorageBackend backend,
       Supplier<Optional<ObjectStore>> objects,
       Supplier<Encryption> encryption,
