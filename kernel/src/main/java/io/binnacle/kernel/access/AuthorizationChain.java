@@ -32,27 +32,28 @@ import org.slf4j.LoggerFactory;
 public final class AuthorizationChain implements Authorizer {
   private static final Logger LOG = LoggerFactory.getLogger(AuthorizationChain.class);
 
+  private final List<Authorizer> first;
   private final Supplier<List<Authorizer>> configured;
-  private final List<Authorizer> internal;
+  private final List<Authorizer> last;
 
   public AuthorizationChain(List<Authorizer> authorizers) {
-    this(() -> authorizers, List.of());
+    this(List.of(), () -> authorizers, List.of());
   }
 
+  /// @param first the server's own authorizers that the configured ones cannot overrule
   /// @param configured returns the currently configured authorizers
-  /// @param internal the server's own authorizers, which are called last
-  public AuthorizationChain(Supplier<List<Authorizer>> configured, List<Authorizer> internal) {
+  /// @param last the server's own authorizers that decide if the configured ones do not
+  public AuthorizationChain(
+      List<Authorizer> first, Supplier<List<Authorizer>> configured, List<Authorizer> last) {
+    this.first = List.copyOf(first);
     this.configured = configured;
-    this.internal = List.copyOf(internal);
+    this.last = List.copyOf(last);
   }
 
   private List<Authorizer> authorizers() {
-    List<Authorizer> first = configured.get();
-    if (internal.isEmpty()) {
-      return first;
-    }
     List<Authorizer> all = new ArrayList<>(first);
-    all.addAll(internal);
+    all.addAll(configured.get());
+    all.addAll(last);
     return all;
   }
 

@@ -89,6 +89,18 @@ public record RawRequest(
       String contentType,
       RequestBody body,
       String userAgent) {
+    return loopback(method, path, query, contentType, body, userAgent, "application/json");
+  }
+
+  /// A request that a controller in the server makes, with its own `Accept` header.
+  public static RawRequest loopback(
+      String method,
+      String path,
+      Query query,
+      String contentType,
+      RequestBody body,
+      String userAgent,
+      String accept) {
     return new RawRequest(
         method,
         path,
@@ -96,7 +108,7 @@ public record RawRequest(
         new Headers(
             Map.of(
                 "content-type", List.of(contentType),
-                "accept", List.of("application/json"),
+                "accept", List.of(accept),
                 "user-agent", List.of(userAgent))),
         body,
         InetAddress.getLoopbackAddress(),

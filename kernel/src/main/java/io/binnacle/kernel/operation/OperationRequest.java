@@ -8,11 +8,10 @@ import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
-import java.net.InetAddress;
-import java.util.List;
 
 /// An authorized request for a resource. Immutable, except for the body, which is read once, and
-/// the warnings, which are collected.
+/// the warnings, which are collected. Only the request pipeline creates one, so that no request
+/// skips audit, flow control or authorization.
 ///
 /// @param verb the verb. A `GET` of a collection with `watch` in its query, or below `/watch/`, is
 ///   WATCH; a `GET` with a name in its path is GET
@@ -22,7 +21,7 @@ import java.util.List;
 /// @param inNamespace whether the path is `namespaces/NAMESPACE/RESOURCE...`, which only namespaced
 ///   resources have; false for the path of a Namespace itself
 /// @param namespace the namespace that the request is authorized in; empty when the path names
-///   none. For a Namespace itself: its name if a client made the request, empty if the server did
+///   none. For a Namespace itself: its name
 /// @param name the name in the path (not one taken from a field selector); empty for collections
 /// @param user the user, after impersonation
 /// @param query the decoded parameters
@@ -54,38 +53,6 @@ public record OperationRequest(
 
   /// The subpath of requests without one.
   public static final String NO_SUBPATH = "";
-
-  /// Creates a request that the server makes itself.
-  public OperationRequest(
-      Verb verb,
-      GroupVersionResource resource,
-      String subresource,
-      String subpath,
-      String namespace,
-      String name,
-      UserInfo user,
-      Query query,
-      Headers headers,
-      RequestBody body,
-      Deadline deadline,
-      Warnings warnings) {
-    this(
-        verb,
-        resource,
-        subresource,
-        subpath,
-        !namespace.isEmpty(),
-        namespace,
-        name,
-        user,
-        query,
-        headers,
-        body,
-        deadline,
-        warnings,
-        AuditTrail.NONE,
-        new RawRequest("", "", query, headers, body, InetAddress.getLoopbackAddress(), List.of()));
-  }
 
   /// The same request with another body.
   public OperationRequest withBody(RequestBody newBody) {

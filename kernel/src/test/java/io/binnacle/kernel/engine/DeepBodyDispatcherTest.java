@@ -1,19 +1,14 @@
 package io.binnacle.kernel.engine;
 
+import io.binnacle.kernel.exchange.RawRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.exchange.AuditAnnotations;
-import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.trace.RequestTrace;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.storage.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,19 +22,13 @@ class DeepBodyDispatcherTest {
   void theBodyIsAStepAndLaterStepsAreKeptAtAnyDepth(int depth) {
     String body = "{\"a\":".repeat(depth) + "1" + "}".repeat(depth);
     OperationRequest create =
-        new OperationRequest(
-            Verb.CREATE,
-            GroupVersionResource.core("configmaps"),
-            OperationRequest.NO_SUBRESOURCE,
-            OperationRequest.NO_SUBPATH,
-            "default",
-            "",
-            UserInfo.of("tester"),
-            Query.none(),
-            Headers.none(),
-            () -> body.getBytes(StandardCharsets.UTF_8),
-            Deadline.usual(),
-            new Warnings());
+        EngineClient.resolve(
+            RawRequest.loopback(
+                "POST",
+                "/api/v1/namespaces/default/configmaps",
+                Query.none(),
+                "application/json",
+                () -> body.getBytes(StandardCharsets.UTF_8)));
     OperationDispatcher dispatcher =
         new DeepBodyDispatcher(
             request -> {

@@ -1,5 +1,9 @@
 package io.binnacle.kernel.engine;
 
+import java.net.InetAddress;
+import io.binnacle.kernel.audit.AuditTrail;
+import io.binnacle.kernel.exchange.RequestBody;
+import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiException;
@@ -95,6 +99,33 @@ public abstract class EngineClient {
     int mark = target.indexOf('?');
     Query query = mark < 0 ? Query.none() : Query.parse(target.substring(mark + 1));
     String path = mark < 0 ? target : target.substring(0, mark);
+    Headers headers =
+        type.isEmpty() ? Headers.none() : new Headers(Map.of("content-type", List.of(type)));
+    RequestBody content = () -> body.getBytes(StandardCharsets.UTF_8);
+    return resolve(
+        new RawRequest(
+            method, path, query, headers, content, InetAddress.getLoopbackAddress(), List.of()),
+        warnings);
+  }
+
+  /// Passes a request to a dispatcher, and returns a failure as a response.
+  public static Response handle(RawRequest request, OperationDispatcher dispatcher) {
+    try {
+      return dispatcher.dispatch(resolve(request));
+    } catch (ApiException failed) {
+      return new Response.Content(
+          failed.status().code(), "application/json", JsonWriter.write(failed.toValue()));
+    }
+  }
+
+  /// Returns the request that the pipeline would pass to a dispatcher for the user `tester`.
+  public static OperationRequest resolve(RawRequest request) {
+    return resolve(request, new Warnings());
+  }
+
+  private static OperationRequest resolve(RawRequest raw, Warnings warnings) {
+    String path = raw.path();
+    Query query = raw.query();
     List<String> parts = new ArrayList<>(List.of(path.substring(1).split("/", -1)));
     String group = parts.removeFirst().equals("api") ? "" : parts.removeFirst();
     String version = parts.removeFirst();
@@ -107,7 +138,7 @@ public abstract class EngineClient {
     String name = parts.isEmpty() ? "" : parts.removeFirst();
     String subresource = parts.isEmpty() ? "" : parts.removeFirst();
     Verb verb =
-        switch (method) {
+        switch (raw.method()) {
           case "POST" -> Verb.CREATE;
           case "PUT" -> Verb.UPDATE;
           case "PATCH" -> Verb.PATCH;
@@ -124,14 +155,17 @@ public abstract class EngineClient {
         new GroupVersionResource(group, version, resource),
         subresource,
         "",
+        !namespace.isEmpty(),
         namespace,
         name,
         UserInfo.of("tester"),
         query,
-        type.isEmpty() ? Headers.none() : new Headers(Map.of("content-type", List.of(type))),
-        () -> body.getBytes(StandardCharsets.UTF_8),
+        raw.headers(),
+        raw.body(),
         Deadline.usual(),
-        warnings);
+        warnings,
+        AuditTrail.NONE,
+        raw);
   }
 
   private static boolean own(List<String> parts) {

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.negotiation;
 
+import io.binnacle.kernel.engine.EngineClient;
+import io.binnacle.kernel.exchange.RawRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,12 +17,8 @@ import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.operation.ResourceHandlers;
-import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.storage.Deadline;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -195,18 +193,9 @@ class NegotiationTest {
   }
 
   static OperationRequest request(String header, String value) {
-    return new OperationRequest(
-        Verb.GET,
-        GroupVersionResource.core("gizmos"),
-        "",
-        "",
-        "default",
-        "x",
-        UserInfo.of("tester"),
-        Query.none(),
-        new Headers(Map.of(header, List.of(value))),
-        RequestBody.none(),
-        Deadline.usual(),
-        new Warnings());
+    String path = "/api/v1/namespaces/default/gizmos/x";
+    return EngineClient.resolve(
+        RawRequest.loopback("GET", path, Query.none(), "", RequestBody.none())
+            .withHeaders(new Headers(Map.of(header, List.of(value)))));
   }
 }

@@ -1,16 +1,10 @@
 package io.binnacle.admissionpolicy;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllermanager.EnqueueAll;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.exchange.Headers;
-import io.binnacle.kernel.exchange.Query;
-import io.binnacle.kernel.operation.OperationDispatcher;
-import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -23,7 +17,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -43,21 +36,12 @@ public final class PolicyStatusController implements ServerController {
   private static final GroupVersionResource POLICIES =
       new GroupVersionResource("admissionregistration.k8s.io", "v1", "validatingadmissionpolicies");
   private static final String FIELD_MANAGER = "validatingadmissionpolicy-status";
-  private static final UserInfo USER =
-      new UserInfo(
-          "system:serviceaccount:kube-system:validatingadmissionpolicy-status-controller",
-          "",
-          List.of(
-              "system:serviceaccounts",
-              "system:serviceaccounts:kube-system",
-              UserInfo.ALL_AUTHENTICATED),
-          Map.of());
 
   private final ResourceDefinition policies;
   private final Supplier<ResourceCatalog> resources;
   private final ObjectStore store;
   private final ObjectReader objects;
-  private final OperationDispatcher operations;
+  private final LoopbackClient client;
   private final BooleanSupplier isLeader;
   private final boolean reportsSuccess;
 
@@ -72,14 +56,14 @@ public final class PolicyStatusController implements ServerController {
       Supplier<ResourceCatalog> resources,
       ObjectStore store,
       ObjectReader objects,
-      OperationDispatcher operations,
+      LoopbackClient client,
       BooleanSupplier isLeader,
       boolean reportsSuccess) {
     this.policies = resources.get().find(POLICIES).orElseThrow();
     this.resources = resources;
     this.store = store;
     this.objects = objects;
-    this.operations = operations;
+    this.client = client;
     this.isLeader = isLeader;
     this.reportsSuccess = reportsSuccess;
   }
@@ -122,7 +106,7 @@ public final class PolicyStatusController implements ServerController {
           } else {
             writeStatus(name, generation, warnings);
           }
-        } catch (RuntimeException failure) {
+        } catch (ApiFailure | RuntimeException failure) {
           failures.put(name, String.valueOf(failure.getMessage()));
         }
       }
@@ -136,7 +120,7 @@ public final class PolicyStatusController implements ServerController {
     }
   }
 
-  private void writeStatus(String name, long generation, List<Value> warnings) {
+  private void writeStatus(String name, long generation, List<Value> warnings) throws ApiFailure {
     ObjectValue typeChecking =
         warnings.isEmpty()
             ? ObjectValue.empty()
@@ -154,21 +138,8 @@ public final class PolicyStatusController implements ServerController {
                     .build())
             .build();
     try {
-      operations.dispatch(
-          new OperationRequest(
-              Verb.PATCH,
-              POLICIES,
-              "status",
-              "",
-              "",
-              name,
-              USER,
-              new Query(Map.of("fieldManager", List.of(FIELD_MANAGER), "force", List.of("true"))),
-              new Headers(Map.of("content-type", List.of("application/apply-patch+yaml"))),
-              () -> JsonWriter.write(configuration),
-              Deadline.usual(),
-              new Warnings()));
-    } catch (ApiException refused) {
+      var _ = client.apply(POLICIES, "status", configuration, FIELD_MANAGER);
+    } catch (ApiFailure refused) {
       // If the policy was deleted meanwhile, the apply would create it, which is forbidden. It then
       // needs no status.
       if (exists(name)) {

@@ -1,5 +1,6 @@
 package io.binnacle.aggregation;
 
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.aggregation.hollowmetrics.HollowMetricsApi;
 import io.binnacle.apis.core.namespace.RemoteObjectDeleter;
 import io.binnacle.controllermanager.ServerController;
@@ -90,8 +91,10 @@ public final class ApiAggregator implements AggregatedApiFinder {
   }
 
   /// Returns the deleter for the objects that other servers have in namespaces.
-  public RemoteObjectDeleter remoteObjectDeleter() {
-    return new NamespaceCleaner(apiServices, remoteApis, connections);
+  ///
+  /// @param controller a client whose requests reach aggregated APIs
+  public RemoteObjectDeleter remoteObjectDeleter(LoopbackClient controller) {
+    return new NamespaceCleaner(apiServices, remoteApis, controller);
   }
 
   /// Returns the controller that sets the condition `Available` of APIServices.

@@ -1,5 +1,13 @@
 package io.binnacle.aggregation;
 
+import java.util.function.Function;
+import java.util.ArrayList;
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -7,90 +15,77 @@ import io.binnacle.apis.core.namespace.RemoteObjectDeleter.Remaining;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.outbound.CertificateObserver;
-import io.binnacle.transport.outbound.TestApiServer;
-import io.binnacle.transport.outbound.TestApiServer.Connection;
-import io.binnacle.transport.outbound.TestApiServer.Received;
-import io.binnacle.transport.tls.FrontProxyTls;
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(60)
 class NamespaceCleanerTest {
   private static final String TOYS = "/apis/toys.example.com/v1/namespaces/ns/toys";
-  private static final UserInfo USER = UserInfo.of("controller");
 
   private final ApiServiceInformer apiServices = new ApiServiceInformer();
   private final ObjectReader.Observer observer = apiServices.observer();
   private final RemoteApiCatalog catalog = new RemoteApiCatalog(apiServices, Optional::empty);
   private final Set<String> toys = new ConcurrentSkipListSet<>(List.of("a", "b"));
-  @TempDir private Path directory;
-  private TestApiServer server;
-  private NamespaceCleaner cleaner;
+  private final List<RawRequest> received = new ArrayList<>();
+  private final LoopbackClient client =
+      new LoopbackClient(new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()));
+  private final NamespaceCleaner cleaner = new NamespaceCleaner(apiServices, catalog, client);
 
   @BeforeEach
-  void start() throws Exception {
-    server = TestApiServer.start("toys.default.svc", this::answer);
-    cleaner =
-        new NamespaceCleaner(
-            apiServices,
-            catalog,
-            new ServerConnections(
-                FrontProxyTls.open(directory, Clock.systemUTC()),
-                (_, _, port) -> InetSocketAddress.createUnresolved("127.0.0.1", port),
-                CertificateObserver.NONE));
+  void register() {
+    answerBy(this::answer);
     observer.changed(
         new ObjectKey("", "v1.toys.example.com"),
         json(
             """
             {"metadata":{"name":"v1.toys.example.com"},"spec":{"group":"toys.example.com",
-            "version":"v1","caBundle":"%s",
-            "service":{"namespace":"default","name":"toys","port":%d}},
+            "version":"v1",
+            "service":{"namespace":"default","name":"toys","port":443}},
             "status":{"conditions":[{"type":"Available","status":"True"}]}}\
-            """
-                .formatted(server.caBundle(), server.port())));
+            """));
   }
 
-  @AfterEach
-  void stop() throws Exception {
-    server.close();
+  private void answerBy(Function<RawRequest, Response> server) {
+    client.setPipeline(
+        request -> {
+          received.add(request);
+          return server.apply(request);
+        });
   }
 
-  private boolean answer(Received request, Connection client) throws IOException {
-    String path = request.target().split("\\?", 2)[0];
+  private static Response response(int status, String body) {
+    return new Response.Content(status, "application/json", body.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private Response answer(RawRequest request) {
+    String path = request.path();
     if (request.method().equals("GET")) {
-      return client.writeJson(
+      return response(
+          200,
           "{\"items\":["
               + String.join(
                   ",",
                   toys.stream().map(name -> "{\"metadata\":{\"name\":\"" + name + "\"}}").toList())
               + "]}");
     }
+    assertThat(new String(request.body().read(), StandardCharsets.UTF_8))
+        .contains("\"propagationPolicy\":\"Background\"");
     if (path.equals(TOYS)) {
       toys.clear();
     } else {
       toys.remove(path.substring(TOYS.length() + 1));
     }
-    return client.write(200, "", "");
+    return response(200, "");
   }
 
   private static ObjectValue json(String text) {
@@ -109,7 +104,14 @@ class NamespaceCleanerTest {
   }
 
   private List<String> requests() {
-    return server.received.stream().map(one -> one.method() + " " + one.target()).toList();
+    return received.stream()
+        .map(
+            one ->
+                one.method()
+                    + " "
+                    + one.path()
+                    + one.query().first("limit").map(limit -> "?limit=" + limit).orElse(""))
+        .toList();
   }
 
   @Test
@@ -125,15 +127,13 @@ class NamespaceCleanerTest {
         """
         {"resource":"figures","scope":"Namespaced","verbs":["list"]}\
         """);
-    assertThat(cleaner.delete("ns", USER)).isEqualTo(new Remaining(Map.of(), List.of(), List.of()));
+    assertThat(cleaner.delete("ns")).isEqualTo(new Remaining(Map.of(), List.of(), List.of()));
     assertThat(requests())
         .containsExactly(
             "GET " + TOYS + "?limit=500",
-            "DELETE " + TOYS + "/a?propagationPolicy=Background",
-            "DELETE " + TOYS + "/b?propagationPolicy=Background",
+            "DELETE " + TOYS + "/a",
+            "DELETE " + TOYS + "/b",
             "GET " + TOYS + "?limit=500");
-    assertThat(server.received)
-        .allMatch(request -> request.header("x-remote-user").equals("controller"));
   }
 
   @Test
@@ -143,10 +143,26 @@ class NamespaceCleanerTest {
         """
         {"resource":"toys","scope":"Namespaced","verbs":["list","delete","deletecollection"]}\
         """);
-    cleaner.delete("ns", USER);
-    assertThat(requests()).contains("DELETE " + TOYS + "?propagationPolicy=Background").hasSize(3);
-    cleaner.delete("ns", USER);
+    cleaner.delete("ns");
+    assertThat(requests()).contains("DELETE " + TOYS).hasSize(3);
+    cleaner.delete("ns");
     assertThat(requests()).as("nothing is left to delete").hasSize(4);
+  }
+
+  @Test
+  void objectsAreDeletedOneByOneIfDeletingTheCollectionIsNotSupported() {
+    observer.synced();
+    discover(
+        """
+        {"resource":"toys","scope":"Namespaced","verbs":["list","delete","deletecollection"]}\
+        """);
+    answerBy(
+        request ->
+            request.method().equals("DELETE") && request.path().equals(TOYS)
+                ? response(405, "")
+                : answer(request));
+    assertThat(cleaner.delete("ns").objects()).isEmpty();
+    assertThat(toys).isEmpty();
   }
 
   @Test
@@ -156,28 +172,24 @@ class NamespaceCleanerTest {
         """
         {"resource":"toys","scope":"Namespaced","verbs":["list","delete"]}\
         """);
-    server.answerBy(
-        (request, client) ->
-            request.method().equals("GET") ? answer(request, client) : client.write(202, "", ""));
-    assertThat(cleaner.delete("ns", USER).objects())
+    answerBy(request -> request.method().equals("GET") ? answer(request) : response(202, ""));
+    assertThat(cleaner.delete("ns").objects())
         .hasEntrySatisfying(
             new GroupVersionResource("toys.example.com", "v1", "toys"),
             objects -> assertThat(objects).hasSize(2));
-    server.answerBy(
-        (_, client) ->
-            client.write(403, "", "{\"kind\":\"Status\",\"message\":\"toys are forbidden\"}"));
-    assertThat(cleaner.delete("ns", USER).failures()).containsExactly("toys are forbidden");
-    server.answerBy((_, client) -> client.write(404, "", "404 page not found"));
-    assertThat(cleaner.delete("ns", USER)).isEqualTo(new Remaining(Map.of(), List.of(), List.of()));
+    answerBy(_ -> response(403, "{\"kind\":\"Status\",\"message\":\"toys are forbidden\"}"));
+    assertThat(cleaner.delete("ns").failures()).containsExactly("toys are forbidden");
+    answerBy(_ -> response(404, "404 page not found"));
+    assertThat(cleaner.delete("ns")).isEqualTo(new Remaining(Map.of(), List.of(), List.of()));
   }
 
   @Test
   void anApiThatIsNotKnownMayHaveObjects() {
-    assertThat(cleaner.delete("ns", USER).failures())
+    assertThat(cleaner.delete("ns").failures())
         .containsExactly("the APIServices are not loaded yet");
     observer.synced();
-    assertThat(cleaner.delete("ns", USER).staleVersions()).containsExactly("toys.example.com/v1");
-    assertThat(server.received).isEmpty();
+    assertThat(cleaner.delete("ns").staleVersions()).containsExactly("toys.example.com/v1");
+    assertThat(received).isEmpty();
   }
 
   @ParameterizedTest
@@ -187,7 +199,7 @@ class NamespaceCleanerTest {
     discover("{\"resource\":\"toys\",\"scope\":\"Namespaced\",\"verbs\":[\"list\",\"delete\"]}");
     toys.clear();
     toys.add(name);
-    assertThat(cleaner.delete("ns", USER).failures())
+    assertThat(cleaner.delete("ns").failures())
         .singleElement()
         .asString()
         .contains("resource name");

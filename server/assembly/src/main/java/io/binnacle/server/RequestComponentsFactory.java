@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.aggregation.ApiAggregator;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.token.IssuerDiscovery;
@@ -125,6 +126,7 @@ final class RequestComponentsFactory {
     NodeAuthorization nodes = startAuthorizers();
     AuthorizationChain authorization =
         new AuthorizationChain(
+            List.of(ControllerAccount.AUTHORIZER),
             nodes::authorizers,
             List.of(
                 new StartupHealthAuthorizer(server.lifecycle()::hasStarted),

@@ -1,12 +1,12 @@
 package io.binnacle.customresources;
 
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.apimachinery.crypto.CaBundleCheck;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apis.apiextensions.DefinitionAssessment;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.customresources.DefinitionConditions.Condition;
 import io.binnacle.kernel.catalog.LiveCatalog;
-import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -96,13 +96,13 @@ public final class DefinitionStatusController implements ServerController {
   public DefinitionStatusController(
       LiveCatalog catalog,
       ObjectStore store,
-      OperationDispatcher operations,
+      LoopbackClient client,
       ServedDefinitions served,
       BooleanSupplier isLeader,
       ServerTime time) {
     this.catalog = catalog;
     this.store = store;
-    this.writer = new DefinitionStatusWriter(operations);
+    this.writer = new DefinitionStatusWriter(client);
     this.served = served;
     this.isLeader = isLeader;
     this.time = time;
@@ -221,7 +221,7 @@ public final class DefinitionStatusController implements ServerController {
   private OptionalLong update(ObjectValue updated) {
     try {
       return writer.update(updated);
-    } catch (ApiException refused) {
+    } catch (ApiFailure refused) {
       // Other definitions must get their conditions nevertheless.
       LOG.atLevel(ShutdownLogging.failureLevel())
           .addKeyValue("definition", updated.text("metadata", "name").orElse(""))

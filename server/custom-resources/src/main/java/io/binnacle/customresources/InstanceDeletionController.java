@@ -1,11 +1,12 @@
 package io.binnacle.customresources;
 
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apis.core.namespace.ParallelDeleter;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.customresources.DefinitionConditions.Condition;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
@@ -16,7 +17,6 @@ import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.TaskScope;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -60,9 +60,6 @@ public final class InstanceDeletionController implements ServerController {
       Set.of(
           "apiservices.apiregistration.k8s.io", "customresourcedefinitions.apiextensions.k8s.io");
 
-  private static final UserInfo SELF =
-      UserInfo.of("system:apiserver", UserInfo.MASTERS, UserInfo.ALL_AUTHENTICATED);
-
   private final ServedDefinitions served;
   private final Supplier<ResourceCatalog> catalog;
   private final ObjectStore store;
@@ -78,15 +75,15 @@ public final class InstanceDeletionController implements ServerController {
       ServedDefinitions served,
       Supplier<ResourceCatalog> catalog,
       ObjectStore store,
-      OperationDispatcher operations,
+      LoopbackClient client,
       BooleanSupplier isLeader,
       TaskScope threads,
       ServerTime time) {
     this.served = served;
     this.catalog = catalog;
     this.store = store;
-    this.deleter = new ParallelDeleter(operations, threads, SELF);
-    this.writer = new DefinitionStatusWriter(operations);
+    this.deleter = new ParallelDeleter(client, threads);
+    this.writer = new DefinitionStatusWriter(client);
     this.isLeader = isLeader;
     this.time = time;
     this.definitions = catalog.get().find(ServedDefinitions.DEFINITIONS).orElseThrow();
@@ -108,7 +105,7 @@ public final class InstanceDeletionController implements ServerController {
   }
 
   @Override
-  public Outcome reconcile(ObjectKey key) throws InterruptedException {
+  public Outcome reconcile(ObjectKey key) throws ApiFailure, InterruptedException {
     Optional<ObjectValue> definition =
         served.find(key.name()).filter(InstanceDeletionController::isTerminating);
     if (definition.isPresent() && isLeader.getAsBoolean()) {
@@ -133,7 +130,7 @@ public final class InstanceDeletionController implements ServerController {
       this.uid = uid;
     }
 
-    void run() throws InterruptedException {
+    void run() throws ApiFailure, InterruptedException {
       Optional<ObjectValue> definition =
           report(
               DefinitionConditions.TRUE,
@@ -160,7 +157,7 @@ public final class InstanceDeletionController implements ServerController {
     ///
     /// @return whether all objects are gone; false if this server can stop, because it no longer
     ///   leads or the definition is gone
-    private boolean deleteInstances() throws InterruptedException {
+    private boolean deleteInstances() throws ApiFailure, InterruptedException {
       time.pause(START_DELAY);
       while (isLeader.getAsBoolean() && currentDefinition().isPresent()) {
         if (served.isTerminating(name, uid)) {
@@ -177,7 +174,8 @@ public final class InstanceDeletionController implements ServerController {
     /// Deletes the existing objects, and waits some time until they are gone.
     ///
     /// @return whether there were no objects left
-    private boolean deleteOnce(ResourceDefinition resource) throws InterruptedException {
+    private boolean deleteOnce(ResourceDefinition resource)
+        throws ApiFailure, InterruptedException {
       try {
         if (isEmpty(resource, new ListVersion.Latest())) {
           return true;
@@ -213,7 +211,7 @@ public final class InstanceDeletionController implements ServerController {
           .hasNext();
     }
 
-    private void delete(ResourceDefinition resource) throws InterruptedException {
+    private void delete(ResourceDefinition resource) throws ApiFailure, InterruptedException {
       List<ObjectValue> objects = new ArrayList<>();
       for (ObjectVersion object :
           store
@@ -272,7 +270,7 @@ public final class InstanceDeletionController implements ServerController {
               Deadline.usual());
     }
 
-    private void awaitEmpty(ResourceDefinition resource) throws InterruptedException {
+    private void awaitEmpty(ResourceDefinition resource) throws ApiFailure, InterruptedException {
       long end = System.nanoTime() + REPEAT_INTERVAL.toNanos();
       while (System.nanoTime() - end < 0 && !isEmpty(resource, new ListVersion.Any())) {
         time.pause(CHECK_INTERVAL);
@@ -285,7 +283,8 @@ public final class InstanceDeletionController implements ServerController {
       }
     }
 
-    private Optional<ObjectValue> report(String status, String reason, String message) {
+    private Optional<ObjectValue> report(String status, String reason, String message)
+        throws ApiFailure {
       return update(definition -> withTerminating(definition, status, reason, message));
     }
 
@@ -298,7 +297,7 @@ public final class InstanceDeletionController implements ServerController {
     }
 
     /// Removes the finalizer, which deletes the definition unless it has other finalizers.
-    private void removeFinalizer(String reason, String message) {
+    private void removeFinalizer(String reason, String message) throws ApiFailure {
       var _ =
           update(
               definition -> {
@@ -317,7 +316,7 @@ public final class InstanceDeletionController implements ServerController {
     /// Updates the definition unless it is gone. Tries again if it was changed meanwhile.
     ///
     /// @return the definition as it was written; empty if it is gone
-    private Optional<ObjectValue> update(UnaryOperator<ObjectValue> change) {
+    private Optional<ObjectValue> update(UnaryOperator<ObjectValue> change) throws ApiFailure {
       while (true) {
         Optional<ObjectValue> before = currentDefinition();
         if (before.isEmpty()) {

@@ -62,10 +62,11 @@ final class DefinitionsFixture implements AutoCloseable {
         new DefinitionStatusController(
             engine.catalog,
             store,
-            request -> {
-              beforeStatusWrite.run();
-              return engine.operations.dispatch(request);
-            },
+            engine.client(
+                request -> {
+                  beforeStatusWrite.run();
+                  return engine.operations.dispatch(request);
+                }),
             served,
             () -> leads,
             ServerTime.system()));
@@ -75,7 +76,7 @@ final class DefinitionsFixture implements AutoCloseable {
             served,
             engine.catalog,
             store,
-            engine.operations,
+            engine.client(),
             () -> leads,
             new VirtualThreadScope(ServerTime.system()),
             ServerTime.system()));

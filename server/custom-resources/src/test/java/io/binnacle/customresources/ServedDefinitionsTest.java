@@ -1,5 +1,7 @@
 package io.binnacle.customresources;
 
+import io.binnacle.kernel.engine.EngineClient;
+import io.binnacle.kernel.exchange.RawRequest;
 import static io.binnacle.customresources.DefinitionsFixture.DEFINITIONS;
 import static io.binnacle.customresources.DefinitionsFixture.await;
 import static io.binnacle.customresources.DefinitionsFixture.definition;
@@ -7,13 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.kernel.engine.EngineClient.Answer;
-import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -22,14 +20,12 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -408,19 +404,9 @@ class ServedDefinitionsTest {
 
     Response response =
         fixture.engine.operations.dispatch(
-            new OperationRequest(
-                Verb.UPDATE,
-                ADDRESS,
-                "",
-                "",
-                "ns",
-                "a",
-                UserInfo.of("tester"),
-                Query.none(),
-                new Headers(Map.of("content-type", List.of("application/json"))),
-                slowBody,
-                Deadline.usual(),
-                new Warnings()));
+            EngineClient.resolve(
+                RawRequest.loopback(
+                    "PUT", GADGETS + "/a", Query.none(), "application/json", slowBody)));
 
     assertThat(response.status()).isEqualTo(404);
     assertThat(((Response.Content) response).contentType()).startsWith("text/plain");

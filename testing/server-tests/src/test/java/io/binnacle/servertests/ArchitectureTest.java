@@ -1,5 +1,7 @@
 package io.binnacle.servertests;
 
+import io.binnacle.kernel.request.RequestPipeline;
+import io.binnacle.kernel.operation.OperationRequest;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -167,6 +169,24 @@ class ArchitectureTest {
               "io.binnacle.files..",
               "io.binnacle.kernel..")
           .because("the kernel knows no store, identity source, policy, kind or web server");
+
+  /// A dispatcher takes nothing but an [OperationRequest], so no other class can bypass the
+  /// pipeline.
+  @ArchTest
+  static final ArchRule onlyThePipelineCreatesOperationRequests =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(RequestPipeline.class, OperationRequest.class)
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "create an OperationRequest",
+                  access ->
+                      access.getTargetOwner().isEquivalentTo(OperationRequest.class)
+                          && access.getName().equals("<init>")))
+          .because(
+              "every request must pass audit, flow control and authorization; controllers use"
+                  + " LoopbackClient");
 
   @ArchTest
   static final ArchRule theServerKnowsNoPlugin =

@@ -1,18 +1,13 @@
 package io.binnacle.apis.networking;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.apis.allocation.ServiceCidrs;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
 import io.binnacle.controllermanager.EnqueueAll;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.exchange.Headers;
-import io.binnacle.kernel.exchange.Query;
-import io.binnacle.kernel.operation.OperationDispatcher;
-import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -22,7 +17,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -33,7 +27,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -62,21 +55,13 @@ public final class ServiceCidrController implements ServerController {
   private static final String GROUP = "networking.k8s.io";
   private static final GroupVersionResource SERVICE_CIDRS =
       new GroupVersionResource(GROUP, "v1", "servicecidrs");
-  private static final UserInfo USER =
-      new UserInfo(
-          "system:serviceaccount:kube-system:service-cidrs-controller",
-          "",
-          List.of(
-              "system:serviceaccounts",
-              "system:serviceaccounts:kube-system",
-              UserInfo.ALL_AUTHENTICATED),
-          Map.of());
+  private static final String STATUS_MANAGER = "service-cidr-controller";
 
   private final ResourceDefinition serviceCidrs;
   private final ResourceDefinition addresses;
   private final ObjectStore store;
   private final ObjectReader objects;
-  private final OperationDispatcher operations;
+  private final LoopbackClient client;
   private final DefaultServiceCidr defaultServiceCidr;
   private final ObjectReconciler reconciler;
   private final BooleanSupplier isLeader;
@@ -88,7 +73,7 @@ public final class ServiceCidrController implements ServerController {
       ResourceCatalog catalog,
       ObjectStore store,
       ObjectReader objects,
-      OperationDispatcher operations,
+      LoopbackClient client,
       DefaultServiceCidr defaultServiceCidr,
       ObjectReconciler reconciler,
       BooleanSupplier isLeader,
@@ -98,7 +83,7 @@ public final class ServiceCidrController implements ServerController {
         catalog.find(new GroupVersionResource(GROUP, "v1", "ipaddresses")).orElseThrow();
     this.store = store;
     this.objects = objects;
-    this.operations = operations;
+    this.client = client;
     this.defaultServiceCidr = defaultServiceCidr;
     this.reconciler = reconciler;
     this.isLeader = isLeader;
@@ -135,7 +120,7 @@ public final class ServiceCidrController implements ServerController {
         } else {
           markReady(cidr);
         }
-      } catch (ApiException failed) {
+      } catch (ApiFailure failed) {
         // Changed or deleted meanwhile: the next round handles it.
         if (failed.status().code() != 404 && failed.status().code() != 409) {
           throw failed;
@@ -144,14 +129,14 @@ public final class ServiceCidrController implements ServerController {
     }
   }
 
-  private void markReady(ObjectValue cidr) {
+  private void markReady(ObjectValue cidr) throws ApiFailure {
     if (!hasFinalizer(cidr)) {
       patchFinalizers(cidr, ADDED_FINALIZERS);
     }
     setCondition(cidr, ReadyCondition.READY);
   }
 
-  private void finishDeletion(ObjectValue cidr, List<ObjectValue> all) {
+  private void finishDeletion(ObjectValue cidr, List<ObjectValue> all) throws ApiFailure {
     if (!hasFinalizer(cidr)) {
       return;
     }
@@ -191,58 +176,29 @@ public final class ServiceCidrController implements ServerController {
   }
 
   /// @param change `ADDED_FINALIZERS` or `REMOVED_FINALIZERS`
-  private void patchFinalizers(ObjectValue cidr, String change) {
+  private void patchFinalizers(ObjectValue cidr, String change) throws ApiFailure {
     ObjectValue metadata =
         ObjectValue.builder()
             .put("uid", cidr.text("metadata", "uid").orElse(""))
             .put(change, ListValue.of(Value.of(FINALIZER)))
             .build();
-    patch(
-        cidr,
-        OperationRequest.NO_SUBRESOURCE,
-        "application/strategic-merge-patch+json",
-        Map.of("fieldManager", List.of("kube-controller-manager")),
-        ObjectValue.of("metadata", metadata));
+    Patch patch = new Patch(Patch.Format.STRATEGIC_MERGE, ObjectValue.of("metadata", metadata));
+    var _ = client.patch(SERVICE_CIDRS, new ObjectKey(NO_NAMESPACE, name(cidr)), "", patch);
   }
 
-  private void setCondition(ObjectValue cidr, ReadyCondition readiness) {
+  private void setCondition(ObjectValue cidr, ReadyCondition readiness) throws ApiFailure {
     if (readiness.isSetOn(cidr)) {
       return;
     }
     String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     ObjectValue condition = readiness.condition().with("lastTransitionTime", Value.of(now));
-    patch(
-        cidr,
-        "status",
-        "application/apply-patch+yaml",
-        Map.of("fieldManager", List.of("service-cidr-controller"), "force", List.of("true")),
+    ObjectValue configuration =
         ObjectValue.builder()
             .put("apiVersion", GROUP + "/v1")
             .put("kind", "ServiceCIDR")
             .put("metadata", ObjectValue.of("name", Value.of(name(cidr))))
             .put("status", ObjectValue.of("conditions", ListValue.of(condition)))
-            .build());
-  }
-
-  private void patch(
-      ObjectValue cidr,
-      String subresource,
-      String contentType,
-      Map<String, List<String>> query,
-      ObjectValue body) {
-    operations.dispatch(
-        new OperationRequest(
-            Verb.PATCH,
-            SERVICE_CIDRS,
-            subresource,
-            OperationRequest.NO_SUBPATH,
-            NO_NAMESPACE,
-            name(cidr),
-            USER,
-            new Query(query),
-            new Headers(Map.of("content-type", List.of(contentType))),
-            () -> JsonWriter.write(body),
-            Deadline.usual(),
-            new Warnings()));
+            .build();
+    var _ = client.apply(SERVICE_CIDRS, "status", configuration, STATUS_MANAGER);
   }
 }

@@ -524,7 +524,7 @@ class DispatcherTest {
             () -> EngineFixture.CATALOG,
             engine.store,
             objects,
-            engine.operations,
+            engine.client(),
             RemoteObjectDeleter.NONE,
             () -> true,
             new VirtualThreadScope(ServerTime.system()),

@@ -1,5 +1,6 @@
 package io.binnacle.apis.engine;
 
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.apis.kind.ApiDependencies;
@@ -101,6 +102,20 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
   @Override
   protected OperationDispatcher dispatcher() {
     return operations;
+  }
+
+  /// Returns a client for controllers, whose requests go to this engine.
+  public LoopbackClient client() {
+    return client(operations);
+  }
+
+  /// Returns a client for controllers, whose requests go to the dispatcher.
+  public LoopbackClient client(OperationDispatcher dispatcher) {
+    LoopbackClient client =
+        new LoopbackClient(
+            new CachedObjectReader(catalog, ServerTime.system()), "kube-controller-manager");
+    client.setPipeline(request -> handle(request, dispatcher));
+    return client;
   }
 
   /// Serves custom resources.

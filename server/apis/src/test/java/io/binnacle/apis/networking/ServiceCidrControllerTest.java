@@ -43,7 +43,7 @@ class ServiceCidrControllerTest {
         EngineFixture.CATALOG,
         engine.store,
         new CachedObjectReader(engine.catalog, ServerTime.system()),
-        engine.operations,
+        engine.client(),
         new DefaultServiceCidr(List.of(ServiceIpRange.parse("10.96.0.0/16"))),
         new ObjectReconciler(
             EngineFixture.CATALOG,

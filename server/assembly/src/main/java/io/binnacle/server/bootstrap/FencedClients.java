@@ -1,5 +1,9 @@
 package io.binnacle.server.bootstrap;
 
+import java.util.function.Function;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllermanager.fence.WriteFence;
@@ -8,22 +12,38 @@ import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.UserInfo;
 
-/// Creates the clients of plugins' controllers. Their writes are fenced on whichever thread a
-/// controller uses them. Thread-safe.
+/// Creates the clients of controllers. Their writes are fenced on whichever thread a controller
+/// uses them. Thread-safe.
 record FencedClients(ObjectReader objects, RequestComponents components)
     implements ControllerDependencies.Clients {
+  private static final String CONTROLLER_MANAGER = "kube-controller-manager";
+
   @Override
   public ControllerClient asUser(UserInfo user, String fieldManager, WriteFence fence) {
-    LoopbackClient client = new LoopbackClient(objects, fieldManager);
-    client.setPipeline(
-        fence.guard(request -> components.pipeline().handleForController(user, request)));
-    return client;
+    return client(
+        fieldManager, fence, request -> components.pipeline().handleForController(user, request));
   }
 
   @Override
-  public ControllerClient asServer(WriteFence fence) {
-    LoopbackClient client = new LoopbackClient(objects);
-    client.setPipeline(fence.guard(components::handleAsServer));
+  public LoopbackClient asServer(WriteFence fence) {
+    return client(RawRequest.SERVER_USER_AGENT, fence, components::handleAsServer);
+  }
+
+  /// Returns a client for the objects in the store, even if an APIService has taken over their API.
+  LoopbackClient local(ControllerAccount account, WriteFence fence) {
+    return client(CONTROLLER_MANAGER, fence, account.sendingTo(components.pipeline()::handleAs));
+  }
+
+  /// Returns a client that reaches aggregated APIs.
+  LoopbackClient aggregated(ControllerAccount account, WriteFence fence) {
+    return client(
+        CONTROLLER_MANAGER, fence, account.sendingTo(components.pipeline()::handleForController));
+  }
+
+  private LoopbackClient client(
+      String userAgent, WriteFence fence, Function<RawRequest, Response> pipeline) {
+    LoopbackClient client = new LoopbackClient(objects, userAgent);
+    client.setPipeline(fence.guard(pipeline));
     return client;
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.server.bootstrap;
 
+import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.admissionpolicy.PolicyStatusController;
 import io.binnacle.aggregation.ApiAggregator;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
@@ -30,6 +31,7 @@ final class KernelControllers {
   private final ResourceCatalog builtIn;
   private final CachedObjectReader objects;
   private final ServerStorage storage;
+  private final FencedClients clients;
   private final ObjectReconciler reconciler;
   private final ObjectReconciler leaderReconciler;
   private final LeaderTasks leader;
@@ -43,6 +45,7 @@ final class KernelControllers {
       LiveCatalog catalog,
       CachedObjectReader objects,
       ServerStorage storage,
+      FencedClients clients,
       ObjectReconciler reconciler,
       ObjectReconciler leaderReconciler,
       LeaderTasks leader,
@@ -52,6 +55,7 @@ final class KernelControllers {
     this.builtIn = catalog.get();
     this.objects = objects;
     this.storage = storage;
+    this.clients = clients;
     this.reconciler = reconciler;
     this.leaderReconciler = leaderReconciler;
     this.leader = leader;
@@ -79,7 +83,7 @@ final class KernelControllers {
         new DefinitionStatusController(
             catalog,
             storage.objects(),
-            storage::dispatch,
+            clients.asServer(leader.fence()),
             storage.servedDefinitions(),
             leader.isLeader(),
             time),
@@ -90,7 +94,7 @@ final class KernelControllers {
             storage.servedDefinitions(),
             catalog,
             storage.objects(),
-            storage::dispatch,
+            clients.asServer(leader.fence()),
             leader.isLeader(),
             leader.scope(),
             time));
@@ -101,8 +105,9 @@ final class KernelControllers {
               catalog,
               storage.objects(),
               objects,
-              storage::dispatch,
-              aggregation.remoteObjectDeleter(),
+              clients.local(ControllerAccount.NAMESPACES, leader.fence()),
+              aggregation.remoteObjectDeleter(
+                  clients.aggregated(ControllerAccount.NAMESPACES, leader.fence())),
               leader.isLeader(),
               leader.scope(),
               time));
@@ -119,7 +124,7 @@ final class KernelControllers {
             builtIn,
             storage.objects(),
             objects,
-            storage::dispatch,
+            clients.local(ControllerAccount.SERVICE_CIDRS, leader.fence()),
             addresses,
             leaderReconciler,
             leader.isLeader(),
@@ -131,7 +136,7 @@ final class KernelControllers {
             catalog,
             storage.objects(),
             objects,
-            storage::dispatch,
+            clients.local(ControllerAccount.POLICY_STATUS, leader.fence()),
             leader.isLeader(),
             hasControllers));
     tasks.start(

@@ -132,6 +132,7 @@ public final class ServerBootstrap {
             server.catalog(),
             server.objects(),
             storage,
+            new FencedClients(server.objects(), components),
             reconciler,
             leaderReconciler,
             leader,

@@ -1,5 +1,8 @@
 package io.binnacle.server.request;
 
+import io.binnacle.kernel.exchange.RequestBody;
+import io.binnacle.kernel.audit.AuditTrail;
+import io.binnacle.kernel.exchange.RawRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,6 +43,7 @@ class MemoryAwareDispatcherTest {
                 new GroupVersionResource(group, "v1", name),
                 subresource,
                 OperationRequest.NO_SUBPATH,
+                /* inNamespace= */ true,
                 "default",
                 "a",
                 UserInfo.of(user),
@@ -47,7 +51,9 @@ class MemoryAwareDispatcherTest {
                 new Headers(Map.of("content-length", List.of("2"))),
                 () -> new byte[length],
                 Deadline.usual(),
-                new Warnings()));
+                new Warnings(),
+                AuditTrail.NONE,
+                RawRequest.loopback("", "", Query.none(), "", RequestBody.none())));
   }
 
   @ParameterizedTest

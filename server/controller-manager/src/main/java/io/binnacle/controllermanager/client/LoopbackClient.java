@@ -29,6 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class LoopbackClient implements ControllerClient {
   private static final String JSON = "application/json";
   private static final String APPLY = "application/apply-patch+yaml";
+  private static final String METADATA =
+      "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
+
+  /// The server of an aggregated API may support only the whole objects.
+  private static final String METADATA_LIST =
+      "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
 
   private static final Map<Patch.Format, String> PATCH_TYPES =
       Map.of(
@@ -94,20 +100,46 @@ public final class LoopbackClient implements ControllerClient {
     return send("PUT", path(resource, subresource, object), Query.none(), JSON, object);
   }
 
+  /// Like [#update], but returns only the metadata, for objects that are costly to encode.
+  public ObjectValue updateReturningMetadata(
+      GroupVersionResource resource, String subresource, ObjectValue object) throws ApiFailure {
+    String path = path(resource, subresource, object);
+    return ResponseDecoder.decode(
+        exchange("PUT", path, Query.none(), JSON, RequestBody.json(object), METADATA));
+  }
+
   @Override
   public ObjectValue apply(GroupVersionResource resource, String subresource, ObjectValue object)
       throws ApiFailure {
-    Query query = new Query(Map.of("fieldManager", List.of(userAgent), "force", List.of("true")));
+    return apply(resource, subresource, object, userAgent);
+  }
+
+  /// Applies an object under another field manager than the client's own.
+  public ObjectValue apply(
+      GroupVersionResource resource, String subresource, ObjectValue object, String fieldManager)
+      throws ApiFailure {
+    Query query =
+        new Query(Map.of("fieldManager", List.of(fieldManager), "force", List.of("true")));
     return send("PATCH", path(resource, subresource, object), query, APPLY, object);
   }
 
   @Override
   public void delete(GroupVersionResource resource, ObjectKey key, ObjectValue options)
       throws ApiFailure {
-    String path = ApiPath.ofObject(resource, key, "");
+    delete(ApiPath.ofObject(resource, key, ""), options);
+  }
+
+  /// Deletes all objects of a resource in a namespace.
+  public void deleteCollection(GroupVersionResource resource, String namespace, ObjectValue options)
+      throws ApiFailure {
+    delete(ApiPath.ofCollection(resource, namespace), options);
+  }
+
+  private void delete(String path, ObjectValue options) throws ApiFailure {
     ObjectValue body =
         options.with("kind", Value.of("DeleteOptions")).with("apiVersion", Value.of("v1"));
-    var _ = send("DELETE", path, Query.none(), JSON, body);
+    ResponseDecoder.requireSuccess(
+        exchange("DELETE", path, Query.none(), JSON, RequestBody.json(body), JSON));
   }
 
   @Override
@@ -146,13 +178,27 @@ public final class LoopbackClient implements ControllerClient {
         labelSelector.isEmpty()
             ? Query.none()
             : new Query(Map.of("labelSelector", List.of(labelSelector)));
-    List<ObjectValue> fetched = new ArrayList<>();
-    for (Value item : read(ApiPath.ofList(resource, namespace), query).items("items")) {
+    return items(read(ApiPath.ofList(resource, namespace), query));
+  }
+
+  /// Lists up to `limit` objects. Only their metadata is sure to be present.
+  public List<ObjectValue> fetchMetadata(GroupVersionResource resource, String namespace, int limit)
+      throws ApiFailure {
+    String path = ApiPath.ofCollection(resource, namespace);
+    Query query = new Query(Map.of("limit", List.of(Integer.toString(limit))));
+    return items(
+        ResponseDecoder.decode(
+            exchange("GET", path, query, JSON, RequestBody.none(), METADATA_LIST)));
+  }
+
+  private static List<ObjectValue> items(ObjectValue list) {
+    List<ObjectValue> items = new ArrayList<>();
+    for (Value item : list.items("items")) {
       if (item instanceof ObjectValue object) {
-        fetched.add(object);
+        items.add(object);
       }
     }
-    return fetched;
+    return items;
   }
 
   @Override
@@ -187,13 +233,24 @@ public final class LoopbackClient implements ControllerClient {
   private ObjectValue send(
       String method, String path, Query query, String contentType, RequestBody content)
       throws ApiFailure {
+    return ResponseDecoder.decode(exchange(method, path, query, contentType, content, JSON));
+  }
+
+  private Response exchange(
+      String method,
+      String path,
+      Query query,
+      String contentType,
+      RequestBody content,
+      String accept)
+      throws ApiFailure {
     Function<RawRequest, Response> handler = pipeline;
     if (handler == null) {
       throw new ApiFailure(
           ErrorKind.UNAVAILABLE,
           Status.failure(503, "ServiceUnavailable", "the server is still starting"));
     }
-    return ResponseDecoder.decode(
-        handler.apply(RawRequest.loopback(method, path, query, contentType, content, userAgent)));
+    return handler.apply(
+        RawRequest.loopback(method, path, query, contentType, content, userAgent, accept));
   }
 }

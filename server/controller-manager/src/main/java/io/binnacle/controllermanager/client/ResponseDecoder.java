@@ -41,6 +41,16 @@ final class ResponseDecoder {
     };
   }
 
+  /// Like [#decode], but ignores the body of a successful response, which may be empty.
+  static void requireSuccess(Response response) throws ApiFailure {
+    boolean succeeded = response.status() / 100 == 2;
+    if (succeeded && response instanceof Response.Proxied proxied) {
+      var _ = readLimited(proxied.body());
+    } else if (!succeeded || !(response instanceof Response.Content)) {
+      var _ = decode(response);
+    }
+  }
+
   private static ObjectValue decodeOwn(Response.Content response) throws ApiFailure {
     if (response.body() instanceof ContentBody.Chunks(var _, var object) && object.isPresent()) {
       return object.get().get();

@@ -1,8 +1,9 @@
 package io.binnacle.apis.core.namespace;
 
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.TaskScope;
@@ -74,7 +75,7 @@ public final class NamespaceController implements ServerController {
       Supplier<ResourceCatalog> catalog,
       ObjectStore store,
       ObjectReader objects,
-      OperationDispatcher operations,
+      ControllerClient client,
       RemoteObjectDeleter remoteDeleter,
       BooleanSupplier isLeader,
       TaskScope threads,
@@ -82,7 +83,7 @@ public final class NamespaceController implements ServerController {
     this.objects = objects;
     this.deleter =
         new NamespacedResourcesDeleter(
-            catalog, store, operations, remoteDeleter, threads, time.clock());
+            catalog, store, client, remoteDeleter, threads, time.clock());
     this.isLeader = isLeader;
     this.time = time;
   }
@@ -124,7 +125,7 @@ public final class NamespaceController implements ServerController {
   }
 
   @Override
-  public Outcome reconcile(ObjectKey key) throws InterruptedException {
+  public Outcome reconcile(ObjectKey key) throws ApiFailure, InterruptedException {
     waits.remove(key);
     Deletion deletion = deletions.get(key);
     if (deletion == null) {
@@ -155,7 +156,8 @@ public final class NamespaceController implements ServerController {
   }
 
   /// Returns what remains after one attempt to delete the objects.
-  private NamespaceContent delete(String name, Deletion deletion) throws InterruptedException {
+  private NamespaceContent delete(String name, Deletion deletion)
+      throws ApiFailure, InterruptedException {
     permits.acquire();
     try {
       return deleter.delete(name, deletion.uid, deletion.reported);

@@ -1,15 +1,10 @@
 package io.binnacle.apis.core.namespace;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.exchange.Headers;
-import io.binnacle.kernel.exchange.Query;
-import io.binnacle.kernel.operation.OperationDispatcher;
-import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -19,7 +14,6 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.TaskScope;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -38,29 +32,17 @@ import java.util.function.UnaryOperator;
 
 /// Deletes the objects of a terminating namespace: pods first, and the rest when they are gone, so
 /// that no policy is deleted before the pods that it protects. Then removes the finalizer
-/// `kubernetes`. All writes are API requests by the service account of kube-controller-manager's
-/// namespace controller. Thread-safe.
+/// `kubernetes`. Thread-safe.
 final class NamespacedResourcesDeleter {
   static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
   private static final Value KUBERNETES = Value.of("kubernetes");
   private static final int NOT_FOUND = 404;
-  private static final String NO_SUBPATH = "";
   private static final String NO_NAMESPACE = "";
-
-  private static final UserInfo USER =
-      new UserInfo(
-          "system:serviceaccount:kube-system:namespace-controller",
-          "",
-          List.of(
-              "system:serviceaccounts",
-              "system:serviceaccounts:kube-system",
-              UserInfo.ALL_AUTHENTICATED),
-          Map.of());
 
   private final Supplier<ResourceCatalog> catalog;
   private final ObjectStore store;
-  private final OperationDispatcher operations;
+  private final ControllerClient client;
   private final RemoteObjectDeleter remoteDeleter;
   private final ParallelDeleter deleter;
   private final Clock clock;
@@ -68,15 +50,15 @@ final class NamespacedResourcesDeleter {
   NamespacedResourcesDeleter(
       Supplier<ResourceCatalog> catalog,
       ObjectStore store,
-      OperationDispatcher operations,
+      ControllerClient client,
       RemoteObjectDeleter remoteDeleter,
       TaskScope threads,
       Clock clock) {
     this.catalog = catalog;
     this.store = store;
-    this.operations = operations;
+    this.client = client;
     this.remoteDeleter = remoteDeleter;
-    this.deleter = new ParallelDeleter(operations, threads, USER);
+    this.deleter = new ParallelDeleter(client, threads);
     this.clock = clock;
   }
 
@@ -100,7 +82,7 @@ final class NamespacedResourcesDeleter {
   ///   each other forever
   /// @return what remains; [NamespaceContent#NONE] when the namespace is no longer terminating
   NamespaceContent delete(String name, String uid, Optional<NamespaceContent> reported)
-      throws InterruptedException {
+      throws ApiFailure, InterruptedException {
     Optional<ObjectValue> namespace =
         find(name, ResourceVersions.NEWEST).filter(found -> isTerminatingWithUid(found, uid));
     if (namespace.isEmpty()) {
@@ -115,7 +97,7 @@ final class NamespacedResourcesDeleter {
     if (remaining.content().isEmpty()) {
       deleteObjects(namespace.get(), resources, remaining);
       if (isTerminating(name, uid)) {
-        remaining.add(remoteDeleter.delete(name, USER));
+        remaining.add(remoteDeleter.delete(name));
       }
     }
     NamespaceContent content = remaining.content();
@@ -128,7 +110,7 @@ final class NamespacedResourcesDeleter {
     return content;
   }
 
-  private void report(String name, String uid, NamespaceContent content) {
+  private void report(String name, String uid, NamespaceContent content) throws ApiFailure {
     try {
       write(
           name,
@@ -137,7 +119,7 @@ final class NamespacedResourcesDeleter {
           namespace ->
               NamespaceConditions.withConditions(
                   namespace, content, clock.instant().truncatedTo(ChronoUnit.SECONDS)));
-    } catch (ApiException failed) {
+    } catch (ApiFailure | ApiException failed) {
       // An empty namespace is finalized even without its conditions.
       if (!content.isEmpty()) {
         throw failed;
@@ -216,8 +198,8 @@ final class NamespacedResourcesDeleter {
   }
 
   /// Updates the namespace while it is terminating, and tries again after conflicts.
-  private void write(
-      String name, String uid, String subresource, UnaryOperator<ObjectValue> change) {
+  private void write(String name, String uid, String subresource, UnaryOperator<ObjectValue> change)
+      throws ApiFailure {
     while (true) {
       Optional<ObjectValue> current =
           find(name, ResourceVersions.NEWEST).filter(found -> isTerminatingWithUid(found, uid));
@@ -229,9 +211,9 @@ final class NamespacedResourcesDeleter {
         return;
       }
       try {
-        operations.dispatch(updateRequest(subresource, name, changed));
+        var _ = client.update(NAMESPACES, subresource, changed);
         return;
-      } catch (ApiException failed) {
+      } catch (ApiFailure failed) {
         if (!isGoneOrReplaced(failed)) {
           throw failed;
         }
@@ -245,7 +227,7 @@ final class NamespacedResourcesDeleter {
     return namespace.withAt(new ListValue(finalizers), "spec", "finalizers");
   }
 
-  private static boolean isGoneOrReplaced(ApiException failed) {
+  private static boolean isGoneOrReplaced(ApiFailure failed) {
     String reason = failed.status().reason();
     return reason.equals("NotFound") || reason.equals("Conflict");
   }
@@ -286,22 +268,5 @@ final class NamespacedResourcesDeleter {
       }
     }
     return objects;
-  }
-
-  private static OperationRequest updateRequest(
-      String subresource, String name, ObjectValue namespace) {
-    return new OperationRequest(
-        Verb.UPDATE,
-        NAMESPACES,
-        subresource,
-        NO_SUBPATH,
-        NO_NAMESPACE,
-        name,
-        USER,
-        Query.none(),
-        Headers.none(),
-        () -> JsonWriter.write(namespace),
-        Deadline.usual(),
-        new Warnings());
   }
 }

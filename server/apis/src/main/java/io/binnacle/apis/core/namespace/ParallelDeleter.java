@@ -1,17 +1,10 @@
 package io.binnacle.apis.core.namespace;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.exchange.Headers;
-import io.binnacle.kernel.exchange.Query;
-import io.binnacle.kernel.operation.OperationDispatcher;
-import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.operation.Warnings;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.kernel.time.TaskScope;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -22,19 +15,14 @@ import java.util.concurrent.atomic.AtomicReference;
 /// Thread-safe.
 public final class ParallelDeleter {
   private static final int DELETIONS_AT_ONCE = 32;
-  private static final String NO_SUBRESOURCE = "";
-  private static final String NO_SUBPATH = "";
 
-  private final OperationDispatcher operations;
+  private final ControllerClient client;
   private final TaskScope threads;
-  private final UserInfo user;
   private final Semaphore deletions = new Semaphore(DELETIONS_AT_ONCE);
 
-  /// @param user the user who deletes the objects
-  public ParallelDeleter(OperationDispatcher operations, TaskScope threads, UserInfo user) {
-    this.operations = operations;
+  public ParallelDeleter(ControllerClient client, TaskScope threads) {
+    this.client = client;
     this.threads = threads;
-    this.user = user;
   }
 
   /// Deletes these objects, but not others that were created with the same names in the meantime.
@@ -57,7 +45,7 @@ public final class ParallelDeleter {
                 () -> {
                   try {
                     delete(resource, object);
-                  } catch (ApiException failed) {
+                  } catch (ApiFailure failed) {
                     failure.compareAndSet("", failed.status().message());
                   } finally {
                     deletions.release();
@@ -68,7 +56,7 @@ public final class ParallelDeleter {
     return failure.get();
   }
 
-  private void delete(GroupVersionResource resource, ObjectValue object) {
+  private void delete(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
     // Some kinds orphan their dependents by default, and the object would then wait for the garbage
     // collector. There is no need for that, since the dependents are in the namespace too.
     ObjectValue options =
@@ -79,21 +67,13 @@ public final class ParallelDeleter {
                 ObjectValue.of("uid", Value.of(object.text("metadata", "uid").orElse(""))))
             .build();
     try {
-      operations.dispatch(
-          new OperationRequest(
-              Verb.DELETE,
-              resource,
-              NO_SUBRESOURCE,
-              NO_SUBPATH,
+      client.delete(
+          resource,
+          new ObjectKey(
               object.text("metadata", "namespace").orElse(""),
-              object.text("metadata", "name").orElse(""),
-              user,
-              Query.none(),
-              Headers.none(),
-              () -> JsonWriter.write(options),
-              Deadline.usual(),
-              new Warnings()));
-    } catch (ApiException failed) {
+              object.text("metadata", "name").orElse("")),
+          options);
+    } catch (ApiFailure failed) {
       String reason = failed.status().reason();
       if (!reason.equals("NotFound") && !reason.equals("Conflict")) {
         throw failed;

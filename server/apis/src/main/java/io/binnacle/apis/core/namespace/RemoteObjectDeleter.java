@@ -1,7 +1,6 @@
 package io.binnacle.apis.core.namespace;
 
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Map;
@@ -10,12 +9,10 @@ import java.util.Map;
 @FunctionalInterface
 public interface RemoteObjectDeleter {
   /// Deletes nothing, for a server without aggregated APIs.
-  RemoteObjectDeleter NONE = (_, _) -> new Remaining(Map.of(), List.of(), List.of());
+  RemoteObjectDeleter NONE = _ -> new Remaining(Map.of(), List.of(), List.of());
 
   /// Tries once to delete all objects in a namespace.
-  ///
-  /// @param user the user who deletes the objects
-  Remaining delete(String namespace, UserInfo user);
+  Remaining delete(String namespace);
 
   /// What remains in a namespace after an attempt to delete the objects.
   ///

@@ -5,29 +5,17 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.exchange.Headers;
-import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.operation.Metadata;
-import io.binnacle.kernel.operation.ObjectView;
-import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.operation.RequestTarget;
-import io.binnacle.kernel.operation.ResourceHandlers;
-import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.write.SubmittedObject;
-import io.binnacle.kernel.write.WriteOptions;
 import io.binnacle.kernel.write.WriteSteps;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
@@ -35,7 +23,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -98,7 +85,7 @@ final class DisruptionBudgets {
     store.update(
         definition(),
         new ObjectKey(Metadata.text(pod, "namespace"), Metadata.name(budget)),
-        current -> decrement(current, Metadata.name(budget), podName, dryRun, deadline),
+        current -> decrement(current, Metadata.name(budget), podName, dryRun),
         deadline);
     return Permission.GRANTED;
   }
@@ -150,7 +137,7 @@ final class DisruptionBudgets {
   }
 
   private UpdateAction decrement(
-      Optional<ObjectVersion> current, String name, String pod, boolean dryRun, Deadline deadline) {
+      Optional<ObjectVersion> current, String name, String pod, boolean dryRun) {
     ObjectValue budget =
         current.map(ObjectVersion::value).orElseThrow(() -> ApiErrors.notFound(BUDGETS, name));
     long generation = budget.integer("metadata", "generation").orElse(0L);
@@ -180,42 +167,17 @@ final class DisruptionBudgets {
     }
     ObjectValue updated =
         allowed == 1 ? withDisruptionsForbidden(decremented, generation) : decremented;
-    return new UpdateAction.Put(
-        steps.withFieldManagers(
-            steps.writeRequest(
-                statusUpdate(budget, deadline),
-                WriteOptions.of(WriteOptions.Kind.UPDATE, Query.none()),
-                SubmittedObject.of(updated),
-                budget),
-            updated));
+    return new UpdateAction.Put(withFieldManagers(budget, updated));
   }
 
-  /// Returns the request with which the server itself updates a budget's status. The field manager
-  /// depends on this request.
-  private RequestTarget statusUpdate(ObjectValue budget, Deadline deadline) {
+  /// Records the server itself as the manager of the status fields that it changes.
+  private ObjectValue withFieldManagers(ObjectValue budget, ObjectValue updated) {
     ServedResource budgets =
         catalog.get().findServed(BUDGETS).orElseThrow(ApiErrors::resourceNotServed);
-    ObjectKey key = new ObjectKey(Metadata.text(budget, "namespace"), Metadata.name(budget));
-    OperationRequest request =
-        new OperationRequest(
-            Verb.UPDATE,
-            BUDGETS,
-            "status",
-            OperationRequest.NO_SUBPATH,
-            key.namespace(),
-            key.name(),
-            UserInfo.of("system:apiserver", UserInfo.MASTERS),
-            Query.none(),
-            new Headers(Map.of("user-agent", List.of(RawRequest.SERVER_USER_AGENT))),
-            RequestBody.none(),
-            deadline,
-            new Warnings());
-    return new RequestTarget(
-        request,
-        budgets,
-        ResourceHandlers.generic(budgets),
-        key,
-        new ObjectView.WholeObject(budgets));
+    return budgets
+        .fieldManagers()
+        .of("status")
+        .update(budget, updated, RawRequest.SERVER_USER_AGENT, steps.now());
   }
 
   private static String whyNoneAllowed(ObjectValue budget, String name) {

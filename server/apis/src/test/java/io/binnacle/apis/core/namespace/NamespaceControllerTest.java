@@ -96,12 +96,13 @@ class NamespaceControllerTest {
             () -> EngineFixture.CATALOG,
             engine.store,
             objects,
-            request -> {
-              if (request.subresource().equals("finalize")) {
-                finalized.add(server);
-              }
-              return engine.operations.dispatch(request);
-            },
+            engine.client(
+                request -> {
+                  if (request.subresource().equals("finalize")) {
+                    finalized.add(server);
+                  }
+                  return engine.operations.dispatch(request);
+                }),
             RemoteObjectDeleter.NONE,
             () -> leader.get().equals(server),
             new VirtualThreadScope(ServerTime.system()),

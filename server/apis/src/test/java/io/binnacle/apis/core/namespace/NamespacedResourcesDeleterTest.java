@@ -11,7 +11,6 @@ import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
@@ -101,8 +100,8 @@ class NamespacedResourcesDeleterTest {
                     Map.of(toys, List.of(ObjectValue.empty())), List.of("refused"), List.of()),
                 new RemoteObjectDeleter.Remaining(
                     Map.of(), List.of(), List.of("a.com/v1", "b.com/v2")),
-                RemoteObjectDeleter.NONE.delete("", UserInfo.of(""))));
-    remoteObjects = (_, _) -> attempts.removeFirst();
+                RemoteObjectDeleter.NONE.delete("")));
+    remoteObjects = _ -> attempts.removeFirst();
     send("POST " + NAMESPACE + "/pods", POD.formatted("\"example.com/hold\"", ""));
     String uid = deleteNamespace();
     look(deleter(), uid);
@@ -343,14 +342,14 @@ class NamespacedResourcesDeleterTest {
     return new NamespacedResourcesDeleter(
         () -> EngineFixture.CATALOG,
         engine.store,
-        operations,
+        engine.client(operations),
         remoteObjects,
         new VirtualThreadScope(ServerTime.system()),
         clock);
   }
 
   private static NamespaceContent look(NamespacedResourcesDeleter deleter, String uid)
-      throws InterruptedException {
+      throws Exception {
     return deleter.delete("ns", uid, Optional.empty());
   }
 
