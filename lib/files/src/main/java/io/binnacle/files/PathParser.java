@@ -1,11 +1,9 @@
 package io.binnacle.files;
 
-import io.binnacle.spi.SpiException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// Parses paths in flags, environment variables and configuration files.
 public final class PathParser {
@@ -51,19 +49,6 @@ public final class PathParser {
       return Optional.of(Path.of(text));
     } catch (InvalidPathException e) {
       return Optional.empty();
-    }
-  }
-
-  /// Returns the path that a field of a kubeconfig names, relative to the kubeconfig's folder.
-  ///
-  /// @param error makes the exception from a reason
-  public static Path inKubeconfig(
-      Path kubeconfig, String field, String text, Function<String, SpiException> error)
-      throws SpiException {
-    try {
-      return kubeconfig.resolveSibling(text);
-    } catch (InvalidPathException e) {
-      throw error.apply(field + " is not a file path");
     }
   }
 

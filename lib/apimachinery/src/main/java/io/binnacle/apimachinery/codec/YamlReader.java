@@ -48,9 +48,22 @@ public final class YamlReader {
     try {
       return toParsedDocument(Yaml.onlyDocument(yaml, JsonReader.MAX_DEPTH));
     } catch (YamlSyntaxException e) {
-      String hint = CopyPasteArtifacts.findLeftover(yaml).map(found -> "; " + found).orElse("");
-      throw new MalformedException(e.getMessage() + hint);
+      throw withHint(e, yaml);
     }
+  }
+
+  /// Reads the first document of a configuration file, and ignores the others.
+  public static ParsedDocument parseFirstOfFile(byte[] yaml) throws MalformedException {
+    try {
+      return toParsedDocument(Yaml.firstDocument(yaml, JsonReader.MAX_DEPTH));
+    } catch (YamlSyntaxException e) {
+      throw withHint(e, yaml);
+    }
+  }
+
+  private static MalformedException withHint(YamlSyntaxException error, byte[] yaml) {
+    String hint = CopyPasteArtifacts.findLeftover(yaml).map(found -> "; " + found).orElse("");
+    return new MalformedException(error.getMessage() + hint);
   }
 
   private static ParsedDocument toParsedDocument(Optional<YamlDocument> document)

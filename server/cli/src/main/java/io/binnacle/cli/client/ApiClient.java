@@ -1,5 +1,6 @@
 package io.binnacle.cli.client;
 
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
@@ -41,21 +42,21 @@ public final class ApiClient implements AutoCloseable {
   ///
   /// @throws SpiException naming the file, when it is no valid kubeconfig
   public static ApiClient of(Path kubeconfig) throws SpiException {
-    return of(Kubeconfig.read(kubeconfig));
+    return of(Kubeconfig.of(KubeconfigFiles.read(kubeconfig)));
   }
 
   /// A client for the current context of several merged files, as in `KUBECONFIG`.
   ///
   /// @throws SpiException naming the file, when it is no valid kubeconfig
   public static ApiClient of(List<Path> kubeconfigs) throws SpiException {
-    return of(Kubeconfig.readMerged(kubeconfigs));
+    return of(Kubeconfig.of(KubeconfigFiles.readMerged(kubeconfigs)));
   }
 
   /// As [#of(Path)], for the kubeconfig in a data directory, which may belong to another user.
   ///
   /// @throws SpiException also if its credentials come from a program or another file
   public static ApiClient ofGenerated(Path kubeconfig) throws SpiException {
-    return of(Kubeconfig.readGenerated(kubeconfig));
+    return of(Kubeconfig.of(KubeconfigFiles.readGenerated(kubeconfig)));
   }
 
   /// A client without credentials.

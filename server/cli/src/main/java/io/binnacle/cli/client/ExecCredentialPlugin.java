@@ -1,5 +1,6 @@
 package io.binnacle.cli.client;
 
+import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;

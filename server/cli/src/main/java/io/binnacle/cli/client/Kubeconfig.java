@@ -1,12 +1,13 @@
 package io.binnacle.cli.client;
 
+import io.binnacle.files.kubeconfig.UserAuthorization;
+import io.binnacle.files.kubeconfig.KubeconfigEntry;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.ClientTls;
 import io.binnacle.transport.tls.ServerNameSslContext;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -28,37 +29,6 @@ record Kubeconfig(
   private static final int HTTP_PORT = 80;
   private static final int MAX_PORT = 65_535;
 
-  /// Reads a file.
-  ///
-  /// @throws SpiException naming the file and what is wrong with it
-  static Kubeconfig read(Path file) throws SpiException {
-    return of(KubeconfigFiles.read(file));
-  }
-
-  /// Reads a file that a server wrote. Whoever can write to its directory must not be able to have
-  /// this process run a program, or send one of its files to a server.
-  ///
-  /// @throws SpiException naming the file and what is wrong with it
-  static Kubeconfig readGenerated(Path file) throws SpiException {
-    KubeconfigFiles files = KubeconfigFiles.read(file);
-    KubeconfigEntry user = user(files);
-    for (String field : List.of("exec", "tokenFile", "client-certificate", "client-key")) {
-      if (user.content().has(field)) {
-        throw user.error(
-            field
-                + " is set, which a server never writes; if you trust the file, use --kubeconfig");
-      }
-    }
-    return of(files);
-  }
-
-  /// Reads several files as one.
-  ///
-  /// @throws SpiException naming the file and what is wrong with it
-  static Kubeconfig readMerged(List<Path> files) throws SpiException {
-    return of(KubeconfigFiles.readMerged(files));
-  }
-
   /// Returns the settings for a server with the given CA, without credentials.
   static Kubeconfig withoutCredentials(String server, String authority) throws SpiException {
     return new Kubeconfig(
@@ -71,19 +41,22 @@ record Kubeconfig(
         DEFAULT_NAMESPACE);
   }
 
-  private static Kubeconfig of(KubeconfigFiles files) throws SpiException {
+  /// @throws SpiException naming the file and what is wrong with it
+  static Kubeconfig of(KubeconfigFiles files) throws SpiException {
     KubeconfigEntry context = files.currentContext();
-    KubeconfigEntry cluster = files.find("clusters", "cluster", context.text("cluster").orElse(""));
-    KubeconfigEntry user = user(files);
+    KubeconfigEntry cluster = files.currentCluster();
+    KubeconfigEntry user = files.currentUser();
     String server = server(cluster);
     Optional<InetSocketAddress> proxy = proxy(cluster);
     Optional<String> authority = cluster.data("certificate-authority");
     if (user.content().object("auth-provider").isPresent()) {
       throw user.error("auth-provider is not supported; use exec");
     }
-    Optional<ClientTls.Credentials> clientCertificate = certificate(user);
+    Optional<ClientTls.Credentials> clientCertificate =
+        user.clientCertificate(ClientTls.Credentials::new);
+    Optional<UserAuthorization> authorization = UserAuthorization.of(user);
     ExecCredentialPlugin.Credentials pluginCredentials =
-        clientCertificate.isPresent() || RequestCredentials.hasTokenOrPassword(user)
+        clientCertificate.isPresent() || authorization.isPresent()
             ? ExecCredentialPlugin.Credentials.NONE
             : credentialsFromPlugin(user, cluster);
     return new Kubeconfig(
@@ -91,12 +64,12 @@ record Kubeconfig(
         proxy,
         tls(cluster, authority, clientCertificate.or(pluginCredentials::certificate)),
         authority,
-        RequestCredentials.of(user, pluginCredentials.token()),
+        RequestCredentials.of(
+            user,
+            authorization
+                .or(() -> pluginCredentials.token().map(UserAuthorization::bearer))
+                .orElse(UserAuthorization.NONE)),
         context.text("namespace").orElse(DEFAULT_NAMESPACE));
-  }
-
-  private static KubeconfigEntry user(KubeconfigFiles files) throws SpiException {
-    return files.find("users", "user", files.currentContext().text("user").orElse(""));
   }
 
   private static String server(KubeconfigEntry cluster) throws SpiException {
@@ -134,18 +107,6 @@ record Kubeconfig(
     return Optional.of(
         InetSocketAddress.createUnresolved(
             url.getHost(), url.getPort() < 0 ? HTTP_PORT : url.getPort()));
-  }
-
-  private static Optional<ClientTls.Credentials> certificate(KubeconfigEntry user)
-      throws SpiException {
-    Optional<String> certificate = user.data("client-certificate");
-    if (certificate.isEmpty()) {
-      return Optional.empty();
-    }
-    String key =
-        user.data("client-key")
-            .orElseThrow(() -> user.error("client-certificate is set without client-key"));
-    return Optional.of(new ClientTls.Credentials(certificate.get(), key));
   }
 
   private static ExecCredentialPlugin.Credentials credentialsFromPlugin(

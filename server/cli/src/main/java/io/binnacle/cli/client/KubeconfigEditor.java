@@ -1,8 +1,6 @@
 package io.binnacle.cli.client;
 
-import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.apimachinery.codec.ParsedDocument;
-import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
@@ -10,16 +8,12 @@ import io.binnacle.files.FileErrors;
 import io.binnacle.files.OutputPath;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -49,48 +43,6 @@ public final class KubeconfigEditor {
     ObjectValue apply(ObjectValue kubeconfig) throws SpiException;
   }
 
-  /// Returns the content of a file; a missing or empty one has no fields.
-  ///
-  /// @throws SpiException naming the file, if it is no kubeconfig or a rewrite would lose a part
-  public static ObjectValue read(Path file) throws SpiException {
-    ParsedDocument parsed;
-    try {
-      parsed = YamlReader.parseFile(Files.readAllBytes(file));
-    } catch (NoSuchFileException e) {
-      return ObjectValue.empty();
-    } catch (IOException e) {
-      throw SpiException.misconfigured(file + ": cannot be read: " + FileErrors.reason(e));
-    } catch (MalformedException e) {
-      throw invalid(file, String.valueOf(e.getMessage()));
-    }
-    if (!parsed.duplicates().isEmpty()) {
-      throw invalid(file, parsed.duplicates().getFirst() + " is set more than once");
-    }
-    return switch (parsed.value()) {
-      case NullValue _ -> ObjectValue.empty();
-      case ObjectValue content -> validated(file, content);
-      default -> throw invalid(file, "it is not a YAML mapping");
-    };
-  }
-
-  private static ObjectValue validated(Path file, ObjectValue content) throws SpiException {
-    if (!List.of("", "Config").contains(content.text("kind").orElse(""))) {
-      throw invalid(file, "its kind is not Config");
-    }
-    for (String list : List.of("clusters", "contexts", "users")) {
-      Value items = content.get(list).orElse(NullValue.NULL);
-      if (items != NullValue.NULL && !(items instanceof ListValue)) {
-        throw invalid(file, list + " is not a list");
-      }
-    }
-    return content;
-  }
-
-  private static SpiException invalid(Path file, String why) {
-    return SpiException.misconfigured(
-        file + ": is not a valid kubeconfig, and was not changed: " + why);
-  }
-
   /// Applies a change, and writes the file only if its content differs. Follows symlinks, and
   /// creates a missing file with mode 600.
   public void edit(Path file, Change change) throws SpiException {
@@ -110,7 +62,7 @@ public final class KubeconfigEditor {
         for (Path name : names) {
           locks.add(lock(name));
         }
-        ObjectValue before = read(file);
+        ObjectValue before = KubeconfigFiles.readForUpdate(file);
         ObjectValue after = change.apply(before);
         if (!after.equals(before)) {
           write(path.target(), after);

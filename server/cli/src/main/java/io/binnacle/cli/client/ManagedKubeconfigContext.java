@@ -1,5 +1,6 @@
 package io.binnacle.cli.client;
 
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -54,14 +55,11 @@ public record ManagedKubeconfigContext(String name, String owner) {
   ///
   /// @param source a kubeconfig whose current context has the address and credentials inline
   public ObjectValue addTo(ObjectValue kubeconfig, Path source) throws SpiException {
-    KubeconfigFiles files = KubeconfigFiles.read(source);
-    KubeconfigEntry context = files.currentContext();
+    KubeconfigFiles files = KubeconfigFiles.readGenerated(source);
     ObjectValue result =
         kubeconfig.with("apiVersion", Value.of("v1")).with("kind", Value.of("Config"));
-    for (Section section : List.of(Section.CLUSTERS, Section.USERS)) {
-      String sourceName = context.text(section.member).orElse("");
-      result = put(result, section, files.find(section.list, section.member, sourceName).content());
-    }
+    result = put(result, Section.CLUSTERS, files.currentCluster().content());
+    result = put(result, Section.USERS, files.currentUser().content());
     if (!contextsIn(result).isEmpty()) {
       return result;
     }

@@ -1,5 +1,6 @@
 package io.binnacle.cli.client;
 
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
@@ -41,10 +42,8 @@ public final class NodeContexts {
   /// @throws SpiException naming the file, when it has no current context with a cluster
   public static NodeContexts of(Path file) throws SpiException {
     KubeconfigFiles files = KubeconfigFiles.read(file);
-    KubeconfigEntry context = files.currentContext();
-    KubeconfigEntry cluster = files.find("clusters", "cluster", context.text("cluster").orElse(""));
     return new NodeContexts(
-        files.files().getFirst().content(), context.content(), cluster.content());
+        files.content(), files.currentContext().content(), files.currentCluster().content());
   }
 
   /// Replaces the contexts and clusters of an earlier call, and keeps all others.

@@ -1,14 +1,14 @@
 package io.binnacle.cli.client;
 
+import io.binnacle.files.kubeconfig.UserAuthorization;
+import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,82 +23,20 @@ final class RequestCredentials {
     }
   }
 
-  static final RequestCredentials NONE = new RequestCredentials(List.of(), () -> Optional.empty());
+  static final RequestCredentials NONE = new RequestCredentials(List.of(), UserAuthorization.NONE);
 
   private final List<Header> impersonation;
-  private final Authorization authorization;
+  private final UserAuthorization authorization;
 
-  /// Determines the value of the `Authorization` header, anew for each request.
-  @FunctionalInterface
-  private interface Authorization {
-    Optional<String> value() throws SpiException;
-  }
-
-  private RequestCredentials(List<Header> impersonation, Authorization authorization) {
+  private RequestCredentials(List<Header> impersonation, UserAuthorization authorization) {
     this.impersonation = impersonation;
     this.authorization = authorization;
   }
 
-  /// @param pluginToken the token from an exec plugin, if any
-  static RequestCredentials of(KubeconfigEntry user, Optional<String> pluginToken)
+  static RequestCredentials of(KubeconfigEntry user, UserAuthorization authorization)
       throws SpiException {
-    return new RequestCredentials(impersonationHeaders(user), authorization(user, pluginToken));
-  }
-
-  /// Whether the kubeconfig itself contains a token, a token file, a user name or a password, so
-  /// that the exec plugin is not run.
-  static boolean hasTokenOrPassword(KubeconfigEntry user) throws SpiException {
-    return user.text("token").isPresent()
-        || user.text("tokenFile").isPresent()
-        || user.text("username").isPresent()
-        || user.text("password").isPresent();
-  }
-
-  private static Authorization authorization(KubeconfigEntry user, Optional<String> pluginToken)
-      throws SpiException {
-    Optional<String> token = user.text("token");
-    Optional<Path> tokenFile = user.path("tokenFile");
-    String name = user.text("username").orElse("");
-    String password = user.text("password").orElse("");
-    if (!name.isEmpty() || !password.isEmpty()) {
-      if (token.isPresent() || tokenFile.isPresent()) {
-        throw user.error("it has both a token and a username or password; only one is allowed");
-      }
-      String pair = name + ":" + password;
-      return constant(
-          "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
-    }
-    if (tokenFile.isPresent()) {
-      readBearerToken(user, tokenFile.get(), token); // Fails at once if the file is unreadable.
-      return () -> Optional.of(readBearerToken(user, tokenFile.get(), token));
-    }
-    Optional<String> bearerToken = token.or(() -> pluginToken);
-    return bearerToken.isPresent()
-        ? constant("Bearer " + bearerToken.get())
-        : () -> Optional.empty();
-  }
-
-  private static Authorization constant(String value) {
-    Optional<String> header = Optional.of(value);
-    return () -> header;
-  }
-
-  /// Reads the token from the file. This is done again for each request, since the file is replaced
-  /// before its token expires.
-  private static String readBearerToken(
-      KubeconfigEntry user, Path file, Optional<String> fallbackToken) throws SpiException {
-    try {
-      String token = user.read("tokenFile", file).strip();
-      if (token.isEmpty()) {
-        throw user.error("tokenFile: " + file + " is empty");
-      }
-      return "Bearer " + token;
-    } catch (SpiException e) {
-      if (fallbackToken.isPresent()) {
-        return "Bearer " + fallbackToken.get();
-      }
-      throw e;
-    }
+    var _ = authorization.value(); // Fails at once if a token file is unreadable.
+    return new RequestCredentials(impersonationHeaders(user), authorization);
   }
 
   private static List<Header> impersonationHeaders(KubeconfigEntry user) throws SpiException {

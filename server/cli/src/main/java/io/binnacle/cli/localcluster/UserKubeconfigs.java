@@ -1,5 +1,6 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.cli.client.KubeconfigEditor;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.Arguments;
@@ -55,7 +56,7 @@ record UserKubeconfigs(List<Path> files) {
               + " another file with --kubeconfig");
     }
     for (Path file : files) {
-      context.requireNameIsFree(file, KubeconfigEditor.read(file));
+      context.requireNameIsFree(file, KubeconfigFiles.readForUpdate(file));
     }
     return Optional.of(target);
   }
@@ -84,7 +85,7 @@ record UserKubeconfigs(List<Path> files) {
     for (Path file : Stream.concat(addedTo.stream(), files.stream()).distinct().toList()) {
       try {
         if (Files.isRegularFile(file)) {
-          contents.put(file, KubeconfigEditor.read(file));
+          contents.put(file, KubeconfigFiles.readForUpdate(file));
         }
       } catch (SpiException e) {
         if (addedTo.equals(Optional.of(file))) {

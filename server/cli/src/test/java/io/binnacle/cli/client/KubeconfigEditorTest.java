@@ -1,5 +1,6 @@
 package io.binnacle.cli.client;
 
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,20 +73,21 @@ class KubeconfigEditorTest {
 
   @Test
   void removingLeavesAllOtherEntriesAndFields() throws Exception {
-    ObjectValue before = KubeconfigEditor.read(file);
+    ObjectValue before = KubeconfigFiles.readForUpdate(file);
     add(context, file);
     assertThat(KubeconfigFiles.read(file).currentContext().text("namespace")).contains("default");
-    assertThat(Kubeconfig.read(file).server()).isEqualTo("https://127.0.0.1:16443");
+    assertThat(Kubeconfig.of(KubeconfigFiles.read(file)).server())
+        .isEqualTo("https://127.0.0.1:16443");
     remove();
-    assertThat(KubeconfigEditor.read(file)).isEqualTo(before.without("current-context"));
+    assertThat(KubeconfigFiles.readForUpdate(file)).isEqualTo(before.without("current-context"));
   }
 
   @Test
   void anotherCurrentContextStays() throws Exception {
-    ObjectValue before = KubeconfigEditor.read(file);
+    ObjectValue before = KubeconfigFiles.readForUpdate(file);
     editor.edit(file, kubeconfig -> context.addTo(kubeconfig, source));
     remove();
-    assertThat(KubeconfigEditor.read(file)).isEqualTo(before);
+    assertThat(KubeconfigFiles.readForUpdate(file)).isEqualTo(before);
   }
 
   @Test
@@ -98,7 +100,7 @@ class KubeconfigEditorTest {
             .replace("user: binnacle-a\n  name: binnacle-a", "user: binnacle-a\n  name: mine"));
     writeSource("second");
     add(context, file);
-    assertThat(context.contextsIn(KubeconfigEditor.read(file))).containsExactly("mine");
+    assertThat(context.contextsIn(KubeconfigFiles.readForUpdate(file))).containsExactly("mine");
     assertThat(file).content().contains("namespace: shop", "token: second").doesNotContain("first");
     remove();
     assertThat(file).content().doesNotContain("mine", "binnacle");
@@ -108,7 +110,7 @@ class KubeconfigEditorTest {
   void entriesOfAnotherOwnerAreNeitherReplacedNorRemoved() throws Exception {
     add(new ManagedKubeconfigContext("binnacle-a", "/elsewhere/a"), file);
     String before = Files.readString(file);
-    assertThatThrownBy(() -> context.requireNameIsFree(file, KubeconfigEditor.read(file)))
+    assertThatThrownBy(() -> context.requireNameIsFree(file, KubeconfigFiles.readForUpdate(file)))
         .hasMessageContaining("already has a cluster \"binnacle-a\"");
     remove();
     assertThat(file).hasContent(before);
@@ -180,6 +182,6 @@ class KubeconfigEditorTest {
         assertThat(edit.get()).isTrue();
       }
     }
-    assertThat(KubeconfigEditor.read(file).items("contexts")).hasSize(edits.size() + 1);
+    assertThat(KubeconfigFiles.readForUpdate(file).items("contexts")).hasSize(edits.size() + 1);
   }
 }

@@ -132,7 +132,8 @@ public final class CertificateFiles {
   /// @param authorities the authorities that it is to trust, as PEM; empty for those that it has
   static void rewriteKubeconfig(Path data, Optional<String> authorities) throws SpiException {
     Path file = data.resolve("admin.kubeconfig");
-    Optional<Kubeconfig.Target> server = Pem.readIfExists(file).flatMap(Kubeconfig.Target::find);
+    Optional<Kubeconfig.Target> server =
+        Pem.readIfExists(file).flatMap(text -> Kubeconfig.Target.find(file, text));
     if (server.isPresent()) {
       Kubeconfig.Target target =
           new Kubeconfig.Target(

@@ -1,12 +1,14 @@
 package io.binnacle.transport.tls;
 
+import io.binnacle.files.kubeconfig.KubeconfigEntry;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
+import java.nio.file.Path;
+import io.binnacle.spi.SpiException;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// A kubeconfig for one server and one user. Its context sets the namespace, because some clients,
 /// such as fabric8, have no default.
@@ -18,11 +20,6 @@ import java.util.regex.Pattern;
 record Kubeconfig(Target server, String user, String certificate, String key) {
   static final String ADMIN = "admin";
 
-  private static final Pattern SERVER = Pattern.compile("(?m)^ +server: (\\S+)$");
-  private static final Pattern AUTHORITY =
-      Pattern.compile("(?m)^ +certificate-authority-data: (\\S+)$");
-  private static final Pattern TLS_SERVER_NAME = Pattern.compile("(?m)^ +tls-server-name: (\\S+)$");
-
   /// The server that a kubeconfig leads to.
   ///
   /// @param url the server's URL
@@ -32,18 +29,17 @@ record Kubeconfig(Target server, String user, String certificate, String key) {
   record Target(String url, String authority, Optional<String> tlsServerName) {
 
     /// Reads the server from a kubeconfig that a server wrote; empty if the file has another form.
-    static Optional<Target> find(String kubeconfig) {
-      Matcher url = SERVER.matcher(kubeconfig);
-      Matcher authority = AUTHORITY.matcher(kubeconfig);
-      Matcher tlsServerName = TLS_SERVER_NAME.matcher(kubeconfig);
-      return url.find() && authority.find()
-          ? Optional.of(
-              new Target(
-                  url.group(1),
-                  new String(
-                      Base64.getDecoder().decode(authority.group(1)), StandardCharsets.US_ASCII),
-                  tlsServerName.find() ? Optional.of(tlsServerName.group(1)) : Optional.empty()))
-          : Optional.empty();
+    static Optional<Target> find(Path file, String text) {
+      try {
+        KubeconfigEntry cluster = KubeconfigFiles.parse(file, text).currentCluster();
+        Optional<String> url = cluster.text("server");
+        Optional<String> authority = cluster.inlineData("certificate-authority");
+        return url.isPresent() && authority.isPresent()
+            ? Optional.of(new Target(url.get(), authority.get(), cluster.text("tls-server-name")))
+            : Optional.empty();
+      } catch (SpiException notAKubeconfig) {
+        return Optional.empty();
+      }
     }
   }
 
@@ -70,9 +66,12 @@ record Kubeconfig(Target server, String user, String certificate, String key) {
     current-context: %s
     """
         .formatted(
-            server.url(),
+            scalar(server.url()),
             base64(server.authority()),
-            server.tlsServerName().map(name -> "    tls-server-name: " + name + "\n").orElse(""),
+            server
+                .tlsServerName()
+                .map(name -> "    tls-server-name: " + scalar(name) + "\n")
+                .orElse(""),
             quoted(user),
             base64(certificate),
             base64(key),
@@ -84,6 +83,11 @@ record Kubeconfig(Target server, String user, String certificate, String key) {
   /// Quotes user names, which YAML might otherwise read as another type.
   private String quoted(String name) {
     return user.equals(ADMIN) ? name : JsonWriter.text(Value.of(name));
+  }
+
+  /// Quotes a value that could otherwise add fields. It may come from another user's file.
+  private static String scalar(String text) {
+    return text.matches("[a-z][-\\w.:/\\[\\]]*[\\w/]") ? text : JsonWriter.text(Value.of(text));
   }
 
   private static String base64(String text) {

@@ -36,7 +36,7 @@ public final class UserKubeconfig {
               + "; the server creates it when it first starts");
     }
     Kubeconfig.Target target =
-        Kubeconfig.Target.find(Pem.read(kubeconfig))
+        Kubeconfig.Target.find(kubeconfig, Pem.read(kubeconfig))
             .orElseThrow(
                 () -> SpiException.misconfigured(kubeconfig + ": was not written by a server"));
     CertificateAuthority authority = new CertificateAuthority(authorityFiles.readMatching(), clock);

@@ -1,8 +1,6 @@
 package io.binnacle.transport.webhook;
 
-import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.apimachinery.codec.YamlReader;
-import io.binnacle.files.FileErrors;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
@@ -10,12 +8,9 @@ import io.binnacle.spi.webhook.ReviewClient;
 import io.binnacle.spi.webhook.WebhookClient.CallFailure;
 import io.binnacle.transport.outbound.CertificateObserver;
 import io.binnacle.transport.webhook.WebhookClient.Endpoint;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// Sends reviews to the server of the current context in a kubeconfig file, and tries again after
@@ -64,61 +59,13 @@ public final class KubeconfigReviewClient implements ReviewClient {
       RandomGenerator random,
       Duration firstPause)
       throws SpiException {
-    ObjectValue content = read(kubeconfig);
-    String contextName = content.text("current-context").orElse("");
-    ObjectValue context =
-        findEntry(content, "contexts", contextName)
-            .flatMap(entry -> entry.object("context"))
-            .orElseThrow(
-                () ->
-                    error(
-                        kubeconfig,
-                        contextName.isEmpty()
-                            ? "has no current-context"
-                            : "context \"" + contextName + "\" does not exist"));
-    String clusterName = context.text("cluster").orElse("");
-    ObjectValue cluster =
-        findEntry(content, "clusters", clusterName)
-            .flatMap(entry -> entry.object("cluster"))
-            .orElseThrow(() -> error(kubeconfig, "cluster \"" + clusterName + "\" does not exist"));
-    String userName = context.text("user").orElse("");
-    if (!userName.isEmpty() && findEntry(content, "users", userName).isEmpty()) {
-      throw error(kubeconfig, "user \"" + userName + "\" does not exist");
-    }
+    ReviewServer server = ReviewServer.of(KubeconfigFiles.read(kubeconfig));
     try {
       return new KubeconfigReviewClient(
-          new WebhookClient(services),
-          ReviewServer.of(kubeconfig, cluster, userName).endpoint(certificates),
-          random,
-          firstPause);
+          new WebhookClient(services), server.endpoint(certificates), random, firstPause);
     } catch (WebhookException e) {
-      throw error(kubeconfig, "cluster \"" + clusterName + "\": " + e.message());
+      throw server.cluster().error(e.message());
     }
-  }
-
-  private static ObjectValue read(Path kubeconfig) throws SpiException {
-    try {
-      return YamlReader.parseFile(Files.readAllBytes(kubeconfig)).value()
-              instanceof ObjectValue object
-          ? object
-          : ObjectValue.empty();
-    } catch (IOException e) {
-      throw error(kubeconfig, "cannot be read: " + FileErrors.reason(e));
-    } catch (MalformedException e) {
-      throw error(kubeconfig, String.valueOf(e.getMessage()));
-    }
-  }
-
-  private static Optional<ObjectValue> findEntry(ObjectValue content, String list, String name) {
-    return content.items(list).stream()
-        .filter(ObjectValue.class::isInstance)
-        .map(ObjectValue.class::cast)
-        .filter(entry -> !name.isEmpty() && entry.text("name").orElse("").equals(name))
-        .findFirst();
-  }
-
-  private static SpiException error(Path kubeconfig, String why) {
-    return SpiException.misconfigured(kubeconfig + ": " + why);
   }
 
   @Override

@@ -1,8 +1,9 @@
 package io.binnacle.transport.webhook;
 
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
+import io.binnacle.files.kubeconfig.KubeconfigEntry;
+import java.nio.charset.StandardCharsets;
 import io.binnacle.apimachinery.address.GoUrl;
-import io.binnacle.files.FileErrors;
-import io.binnacle.files.PathParser;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -13,33 +14,25 @@ import io.binnacle.transport.outbound.TlsParameters;
 import io.binnacle.transport.tls.TlsClient;
 import io.binnacle.transport.webhook.WebhookClient.Endpoint;
 import io.binnacle.transport.webhook.WebhookClientConfig.Server;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
 
 /// The server in a kubeconfig file to which reviews are sent. Interprets the fields as client-go
 /// does.
 ///
-/// @param cluster the `cluster` entry of the server
 /// @param url the URL of the server
-/// @param user the name of the user; empty for none
-record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String user) {
+record ReviewServer(KubeconfigEntry cluster, String url, KubeconfigEntry user) {
   private static final String INSECURE = "insecure-skip-tls-verify";
 
   /// @throws SpiException that names the file and what is wrong with it
-  static ReviewServer of(Path kubeconfig, ObjectValue cluster, String user)
-      throws SpiException, WebhookException {
-    if (!cluster.text("proxy-url").orElse("").isEmpty()) {
-      throw SpiException.misconfigured(kubeconfig + ": proxy-url is not supported for webhooks");
+  static ReviewServer of(KubeconfigFiles kubeconfig) throws SpiException {
+    KubeconfigEntry cluster = kubeconfig.currentCluster();
+    KubeconfigEntry user = kubeconfig.currentUser();
+    if (cluster.text("proxy-url").isPresent()) {
+      throw cluster.error("proxy-url is not supported for webhooks");
     }
-    String server = cluster.text("server").orElse("");
-    if (server.isEmpty()) {
-      throw new WebhookException("has no server");
-    }
-    return new ReviewServer(
-        kubeconfig, cluster, server.contains("://") ? server : "http://" + server, user);
+    String server = cluster.text("server").orElseThrow(() -> cluster.error("has no server"));
+    return new ReviewServer(cluster, server.contains("://") ? server : "http://" + server, user);
   }
 
   /// Returns the server as the endpoint of a webhook. Like kube-apiserver, sends no credentials to
@@ -48,8 +41,7 @@ record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String use
     WebhookClientConfig config = WebhookClientConfig.of(ObjectValue.of("url", Value.of(url)));
     Server server = config.server();
     boolean isSecure = isSecure();
-    WebhookUser credentials =
-        isSecure ? WebhookUsers.readUser(kubeconfig, user) : WebhookUser.ANONYMOUS;
+    WebhookUser credentials = isSecure ? WebhookUser.of(user) : WebhookUser.ANONYMOUS;
     return new Endpoint(
         new PersistentClient(
             server.authority(),
@@ -76,7 +68,7 @@ record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String use
 
   private TlsParameters tls(String host, WebhookUser credentials)
       throws SpiException, WebhookException {
-    String name = cluster.text("tls-server-name").filter(text -> !text.isEmpty()).orElse(host);
+    String name = cluster.text("tls-server-name").orElse(host);
     String authority = authority();
     if (!cluster.flag(INSECURE)) {
       return new TlsParameters(WebhookClient.tlsClient(authority, credentials), name);
@@ -90,22 +82,7 @@ record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String use
 
   /// Returns the CA certificates in base64; empty for those of the Java runtime.
   private String authority() throws SpiException {
-    String data = cluster.text("certificate-authority-data").orElse("");
-    Optional<String> file = cluster.text("certificate-authority").filter(text -> !text.isEmpty());
-    if (!data.isEmpty() || file.isEmpty()) {
-      return data;
-    }
-    Path path =
-        PathParser.inKubeconfig(
-            kubeconfig,
-            "certificate-authority",
-            file.get(),
-            why -> SpiException.misconfigured(kubeconfig + ": " + why));
-    try {
-      return Base64.getEncoder().encodeToString(Files.readAllBytes(path));
-    } catch (IOException e) {
-      throw SpiException.misconfigured(
-          kubeconfig + ": " + path + " cannot be read: " + FileErrors.reason(e));
-    }
+    String pem = cluster.data("certificate-authority").orElse("");
+    return Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8));
   }
 }

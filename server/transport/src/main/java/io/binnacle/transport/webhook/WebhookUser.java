@@ -1,57 +1,50 @@
 package io.binnacle.transport.webhook;
 
-import io.binnacle.kernel.exchange.Header;
+import io.binnacle.files.kubeconfig.UserAuthorization;
+import java.util.List;
+import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.transport.tls.ClientTls;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Base64;
+import io.binnacle.spi.SpiException;
 import java.util.Optional;
+import io.binnacle.kernel.exchange.Header;
 
 /// The credentials with which the server calls a webhook.
 ///
-/// @param authorization the value of the header `Authorization`; empty for none
-/// @param tokenFile a file with a bearer token, which is read for each call, since tokens expire;
-///   empty for none
 /// @param certificate the client certificate; empty for none
-record WebhookUser(
-    Optional<String> authorization,
-    Optional<Path> tokenFile,
-    Optional<ClientTls.Credentials> certificate) {
+record WebhookUser(UserAuthorization authorization, Optional<ClientTls.Credentials> certificate) {
   /// Calls webhooks without credentials.
-  static final WebhookUser ANONYMOUS =
-      new WebhookUser(Optional.empty(), Optional.empty(), Optional.empty());
+  static final WebhookUser ANONYMOUS = new WebhookUser(UserAuthorization.NONE, Optional.empty());
 
-  static String bearer(String token) {
-    return "Bearer " + token;
-  }
+  /// Fields that client-go supports and this server does not. A configuration that a backup has
+  /// restored relies on `exec` being among them.
+  private static final List<String> UNSUPPORTED = List.of("exec", "auth-provider", "as");
 
-  static String basic(String name, String password) {
-    byte[] pair = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
-    return "Basic " + Base64.getEncoder().encodeToString(pair);
+  /// @throws SpiException that names the file and what is wrong with the user
+  static WebhookUser of(KubeconfigEntry user) throws SpiException {
+    for (String field : UNSUPPORTED) {
+      if (user.content().has(field)) {
+        throw user.error(field + " is not supported for webhooks");
+      }
+    }
+    Optional<ClientTls.Credentials> certificate =
+        user.clientCertificate(ClientTls.Credentials::new);
+    if (certificate.isPresent()) {
+      try {
+        var _ = ClientTls.context(Optional.empty(), certificate);
+      } catch (SpiException e) {
+        throw user.error(String.valueOf(e.getMessage()));
+      }
+    }
+    return new WebhookUser(UserAuthorization.of(user).orElse(UserAuthorization.NONE), certificate);
   }
 
   /// Returns the header `Authorization`; empty if the user has neither token nor password.
   Optional<Header> header() throws WebhookException {
-    Optional<String> value = authorization;
-    if (tokenFile.isPresent()) {
-      value = Optional.of(bearer(readToken(tokenFile.get())));
-    }
-    return value.map(credentials -> new Header("Authorization", credentials));
-  }
-
-  private static String readToken(Path file) throws WebhookException {
-    String token;
     try {
-      token = Files.readString(file).strip();
-    } catch (IOException e) {
-      throw new WebhookException("failed to read token file \"" + file + "\": " + e, e);
+      return authorization.value().map(value -> new Header("Authorization", value));
+    } catch (SpiException e) {
+      throw new WebhookException(String.valueOf(e.getMessage()), e);
     }
-    if (token.isEmpty()) {
-      throw new WebhookException("read empty token from file \"" + file + "\"");
-    }
-    return token;
   }
 
   /// Omits secrets, so that they are not logged.

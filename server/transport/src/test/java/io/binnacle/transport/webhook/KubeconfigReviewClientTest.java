@@ -145,13 +145,13 @@ class KubeconfigReviewClientTest {
       delimiter = '|',
       textBlock =
           """
-          {}                                                                  | has no current-context
-          {current-context: a}                                                | context "a" does not exist
-          {current-context: a, contexts: [{name: a, context: {cluster: b}}]}  | cluster "b" does not exist
-          {current-context: a, contexts: [{name: a, context: {cluster: b, user: u}}], clusters: [{name: b, cluster: {}}]} | user "u" does not exist
+          {}                                                                  | no current-context is set
+          {current-context: a}                                                | there is no context "a"
+          {current-context: a, contexts: [{name: a, context: {cluster: b}}]}  | there is no cluster "b"
+          {current-context: a, contexts: [{name: a, context: {cluster: b, user: u}}], clusters: [{name: b, cluster: {}}]} | there is no user "u"
           {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {server: "ftp://x"}}]} | cluster "b": "ftp://x" is not an http or https URL
           {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {}}]} | cluster "b": has no server
-          {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {server: "https://x", proxy-url: "http://y"}}]} | proxy-url is not supported for webhooks
+          {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {server: "https://x", proxy-url: "http://y"}}]} | cluster "b": proxy-url is not supported for webhooks
           {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {server: "https://x", insecure-skip-tls-verify: true, certificate-authority-data: eA==}}]} | cluster "b": specifying a root certificates file with the insecure flag is not allowed
           """)
   void saysWhatIsWrongWithTheFile(String content, String reason) {

@@ -79,7 +79,7 @@ class WebhookUsersTest {
     Path token = Files.writeString(directory.resolve("token"), "one\n");
     WebhookUsers users =
         read(
-            "users: [{name: f, user: {tokenFile: token}}, {name: b, user: {username: u,"
+            "users: [{name: f, user: {token: stale, tokenFile: token}}, {name: b, user: {username: u,"
                 + " password: p}}]");
     assertThat(credentials(users.find("f"))).isEqualTo("Bearer one");
     Files.writeString(token, "two");
@@ -92,10 +92,10 @@ class WebhookUsersTest {
       delimiter = '|',
       value = {
         "{exec: {command: x}}          | user \"u\": exec is not supported for webhooks",
-        "{token: t, username: ann}     | user \"u\": username/password or bearer token may be set,"
-            + " but not both",
-        "{client-certificate-data: aa} | user \"u\": has no client-key",
-        "{client-certificate: none}    | none cannot be read"
+        "{token: t, username: ann}     | user \"u\": it has both a token and a username or"
+            + " password; only one is allowed",
+        "{client-certificate-data: aa} | user \"u\": client-certificate is set without client-key",
+        "{client-certificate: none}    | none cannot be read: there is no such file or directory"
       })
   void whatCannotBeUsedIsToldAtTheStart(String user, String error) {
     assertThatThrownBy(() -> read("users: [{name: u, user: " + user + "}]"))

@@ -1,5 +1,6 @@
 package io.binnacle.servertests.fuzz;
 
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import static io.binnacle.servertests.fuzz.Internals.call;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -13,7 +14,6 @@ import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.apimachinery.crypto.IssuedCertificateCheck;
 import io.binnacle.apimachinery.crypto.KeyPairCheck;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
-import io.binnacle.cli.client.KubeconfigEditor;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.ConfigurationFile;
@@ -133,7 +133,7 @@ final class FileParsers {
     }
     Path file = file(input);
     try {
-      return call("cli.client.Kubeconfig.read", file);
+      return call("cli.client.Kubeconfig.of", KubeconfigFiles.read(file));
     } finally {
       WebhookUsers.read(file);
     }
@@ -144,11 +144,12 @@ final class FileParsers {
   private static Object kubeconfigMerge(byte[] input) throws Throwable {
     Path file = file(input);
     ManagedKubeconfigContext context = new ManagedKubeconfigContext("binnacle-a", "/a");
-    ObjectValue before = KubeconfigEditor.read(file);
+    ObjectValue before = KubeconfigFiles.readForUpdate(file);
     context.requireNameIsFree(file, before);
     ObjectValue added = context.select(context.addTo(before, file));
     ObjectValue written =
-        (ObjectValue) Parser.surely(() -> KubeconfigEditor.read(file(YamlWriter.write(added))));
+        (ObjectValue)
+            Parser.surely(() -> KubeconfigFiles.readForUpdate(file(YamlWriter.write(added))));
     Parser.same(context.contextsIn(added), () -> context.contextsIn(written));
     return Parser.same(List.of(), () -> context.contextsIn(context.removeFrom(written, List.of())));
   }

@@ -1,12 +1,13 @@
 package io.binnacle.cli.command.cluster;
 
-import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.apimachinery.codec.YamlReader;
-import io.binnacle.apimachinery.schema.Base64Text;
+import io.binnacle.files.kubeconfig.KubeconfigEntry;
+import java.util.function.Consumer;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
+import java.nio.file.Path;
+import java.util.Optional;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.transport.tls.AuthorityHash;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -23,44 +24,59 @@ record ClusterInfo(ObjectValue configMap) {
 
   /// Returns the `kubeadm join` command line. During a CA rotation it has a hash for each CA.
   ///
-  /// @throws SpiException if the ConfigMap lacks the endpoint or the CA
-  String joinCommand(String token) throws SpiException {
-    ObjectValue cluster = cluster();
+  /// The hashes are how a node detects a forged ConfigMap, so only CAs that this command trusts too
+  /// get one.
+  ///
+  /// @param trusted the CAs in the user's kubeconfig, as PEM; empty if it names none
+  /// @param warnings receives a warning for each CA that cannot be confirmed
+  /// @throws SpiException if the ConfigMap lacks the endpoint or a trusted CA
+  String joinCommand(String token, Optional<String> trusted, Consumer<String> warnings)
+      throws SpiException {
+    KubeconfigEntry cluster = cluster().orElseThrow(ClusterInfo::incomplete);
     String server = cluster.text("server").orElse("");
-    List<String> hashes = hashes(cluster.text("certificate-authority-data").orElse(""));
-    if (!server.startsWith(SCHEME) || hashes.isEmpty()) {
+    List<String> published =
+        AuthorityHash.ofAll(cluster.inlineData("certificate-authority").orElse(""));
+    if (!server.startsWith(SCHEME) || published.isEmpty()) {
+      throw incomplete();
+    }
+    List<String> known = trusted.map(AuthorityHash::ofAll).orElse(List.of());
+    List<String> pinned =
+        trusted.isEmpty() ? published : published.stream().filter(known::contains).toList();
+    if (pinned.isEmpty()) {
       throw SpiException.misconfigured(
-          "the ConfigMap kube-public/cluster-info has no kubeconfig with a server and a CA; check"
-              + " that the server runs with --real-nodes");
+          "the ConfigMap kube-public/cluster-info has no CA that your kubeconfig trusts; check who"
+              + " changed it, or use a kubeconfig with that CA");
+    }
+    for (String hash : published) {
+      if (!known.contains(hash)) {
+        warnings.accept(
+            "the ConfigMap kube-public/cluster-info has the CA "
+                + hash
+                + ", which is not in your kubeconfig; joining nodes will trust it");
+      }
     }
     return "kubeadm join "
         + server.substring(SCHEME.length())
         + " --token "
         + token
-        + hashes.stream()
+        + pinned.stream()
             .map(hash -> " --discovery-token-ca-cert-hash " + hash)
             .collect(Collectors.joining());
   }
 
-  private ObjectValue cluster() {
+  private Optional<KubeconfigEntry> cluster() {
     try {
-      return YamlReader.parse(configMap.text("data", "kubeconfig").orElse("")).value()
-              instanceof ObjectValue kubeconfig
-          ? kubeconfig.objects("clusters").stream()
-              .flatMap(entry -> entry.object("cluster").stream())
-              .findFirst()
-              .orElse(ObjectValue.empty())
-          : ObjectValue.empty();
-    } catch (MalformedException notYaml) {
-      return ObjectValue.empty();
+      String text = configMap.text("data", "kubeconfig").orElse("");
+      return KubeconfigFiles.parse(Path.of("cluster-info"), text).clusters().values().stream()
+          .findFirst();
+    } catch (SpiException notAKubeconfig) {
+      return Optional.empty();
     }
   }
 
-  private static List<String> hashes(String encoded) {
-    try {
-      return AuthorityHash.ofAll(new String(Base64Text.bytes(encoded), StandardCharsets.UTF_8));
-    } catch (IllegalArgumentException notBase64) {
-      return List.of();
-    }
+  private static SpiException incomplete() {
+    return SpiException.misconfigured(
+        "the ConfigMap kube-public/cluster-info has no kubeconfig with a server and a CA; check"
+            + " that the server runs with --real-nodes");
   }
 }

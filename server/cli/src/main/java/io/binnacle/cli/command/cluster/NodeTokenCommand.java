@@ -64,7 +64,9 @@ public final class NodeTokenCommand implements Command {
         client.delete(TokenSecrets.PATH + "/" + secretName(token)).object();
         throw notPrepared("bootstrap-signer-controller did not sign kube-public/cluster-info");
       }
-      environment.out().println(signed.get().joinCommand(token.text()));
+      environment
+          .out()
+          .println(signed.get().joinCommand(token.text(), client.authority(), environment::warn));
       environment.out().flush();
       return ExitStatus.CLEAN;
     } catch (InterruptedException e) {

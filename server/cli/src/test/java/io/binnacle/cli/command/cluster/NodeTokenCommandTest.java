@@ -1,5 +1,7 @@
 package io.binnacle.cli.command.cluster;
 
+import java.util.Optional;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,7 +57,7 @@ class NodeTokenCommandTest {
   }
 
   @Test
-  void printsAHashForEachAuthority() throws Exception {
+  void printsAHashForEachCaThatTheKubeconfigTrusts() throws Exception {
     String first = Pki.open(directory.resolve("a"), List.of(), CLOCK).clientAuthorityPem();
     String second = Pki.open(directory.resolve("b"), List.of(), CLOCK).clientAuthorityPem();
     String bundle =
@@ -65,18 +67,29 @@ class NodeTokenCommandTest {
             "clusters: [{cluster: {server: 'https://lb:443', certificate-authority-data: '%s'}}]"
                 .formatted(bundle));
 
-    assertThat(info.joinCommand("a.b"))
+    List<String> warnings = new ArrayList<>();
+    assertThat(info.joinCommand("a.b", Optional.of(first + second), warnings::add))
         .isEqualTo(
             "kubeadm join lb:443 --token a.b --discovery-token-ca-cert-hash "
                 + AuthorityHash.of(first)
                 + " --discovery-token-ca-cert-hash "
                 + AuthorityHash.of(second));
+    assertThat(warnings).isEmpty();
+
+    assertThat(info.joinCommand("a.b", Optional.of(first), warnings::add))
+        .contains(AuthorityHash.of(first))
+        .doesNotContain(AuthorityHash.of(second));
+    assertThat(warnings).singleElement().asString().contains(AuthorityHash.of(second));
+
+    String other = Pki.open(directory.resolve("c"), List.of(), CLOCK).clientAuthorityPem();
+    assertThatThrownBy(() -> info.joinCommand("a.b", Optional.of(other), warnings::add))
+        .hasMessageContaining("has no CA that your kubeconfig trusts");
   }
 
   @ParameterizedTest
   @CsvSource({"''", "[", "clusters: [{cluster: {server: 'https://lb'}}]"})
   void rejectsAnIncompleteClusterInfo(String kubeconfig) {
-    assertThatThrownBy(() -> clusterInfo(kubeconfig).joinCommand("a.b"))
+    assertThatThrownBy(() -> clusterInfo(kubeconfig).joinCommand("a.b", Optional.empty(), _ -> {}))
         .hasMessageContaining("--real-nodes");
   }
 }
