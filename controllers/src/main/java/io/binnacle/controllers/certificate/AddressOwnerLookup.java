@@ -1,10 +1,11 @@
 package io.binnacle.controllers.certificate;
 
+import java.time.Instant;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
+import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.GoUrl;
-import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.crypto.PemBundle;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.PluginContext;
@@ -32,11 +33,15 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
   private static final ObjectKey SERVER_ADDRESSES =
       new ObjectKey("kube-system", "binnacle-server-addresses");
 
+  private static final ObjectKey ALLOW_LIST_MARKER =
+      new ObjectKey("kube-system", "binnacle-serving-allow-list");
+  private static final Function<ObjectValue, List<String>> SERVICE_HOSTS = HostNames::ofService;
   private static final Function<ObjectValue, List<String>> HOSTS = AddressOwnerLookup::hostsOf;
 
   private final Informer nodes;
   private final Informer.Index nodesByHost;
   private final Informer services;
+  private final Informer.Index servicesByHost;
   private final Informer serviceCidrs;
   private final Informer endpoints;
   private final Informer configMaps;
@@ -47,6 +52,7 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
     this.nodes = context.informer(Nodes.RESOURCE);
     this.nodesByHost = nodes.index(HOSTS);
     this.services = context.informer(GroupVersionResource.core("services"));
+    this.servicesByHost = services.index(SERVICE_HOSTS);
     this.serviceCidrs =
         context.informer(new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs"));
     this.endpoints = context.informer(GroupVersionResource.core("endpoints"));
@@ -79,6 +85,16 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
   }
 
   @Override
+  public List<ObjectValue> servicesWith(String host) {
+    return servicesByHost.get(host);
+  }
+
+  @Override
+  public Optional<Instant> allowListStart() {
+    return configMaps.get(ALLOW_LIST_MARKER).flatMap(ObjectMeta::created);
+  }
+
+  @Override
   public Set<String> serverHosts() throws SpiException {
     return Stream.of(
             configuredServerHosts,
@@ -107,15 +123,13 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
             .flatMap(info -> info.text("data", "kubeconfig"));
     List<String> hosts = new ArrayList<>();
     try {
-      if (text.isPresent() && YamlReader.parse(text.get()).value() instanceof ObjectValue config) {
-        for (ObjectValue entry : config.objects("clusters")) {
-          hosts.add(GoUrl.parse(entry.text("cluster", "server").orElse("")).hostname());
-        }
+      for (KubeconfigEntry cluster :
+          KubeconfigFiles.parse(Path.of("kubeconfig"), text.orElse("")).clusters().values()) {
+        hosts.add(GoUrl.parse(cluster.text("server").orElse("")).hostname());
       }
-    } catch (MalformedException | GoUrl.Malformed e) {
+    } catch (SpiException | GoUrl.Malformed e) {
       throw SpiException.misconfigured(
-          "cannot read the kubeconfig in the ConfigMap kube-public/cluster-info: "
-              + e.getMessage());
+          "cannot read the ConfigMap kube-public/cluster-info: " + e.getMessage());
     }
     return hosts;
   }

@@ -1,5 +1,11 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.controllers.meta.ObjectMeta;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Function;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -21,6 +27,37 @@ final class HostNames {
   static List<String> ofNode(ObjectValue node) {
     return node.objects("status", "addresses").stream()
         .flatMap(address -> address.text("address").stream())
+        .map(HostNames::canonical)
+        .distinct()
+        .toList();
+  }
+
+  /// Returns the first `InternalIP` and the first `ExternalIP` of each IP family.
+  static Set<String> primaryOfNode(ObjectValue node) {
+    Set<String> primary = new HashSet<>();
+    for (String type : List.of("InternalIP", "ExternalIP")) {
+      Set<Boolean> families = new HashSet<>();
+      for (ObjectValue address : node.objects("status", "addresses")) {
+        String host = canonical(address.text("address").orElse(""));
+        if (address.hasTextAt(type, "type") && families.add(host.contains(":"))) {
+          primary.add(host);
+        }
+      }
+    }
+    return primary;
+  }
+
+  /// Returns the canonical name and external addresses of a Service.
+  static List<String> ofService(ObjectValue service) {
+    Stream<String> loadBalancer =
+        service.objects("status", "loadBalancer", "ingress").stream()
+            .flatMap(ingress -> Stream.of(ingress.text("ip"), ingress.text("hostname")))
+            .flatMap(Optional::stream);
+    return Stream.of(
+            Stream.of(ObjectMeta.name(service)),
+            service.texts("spec", "externalIPs").stream(),
+            loadBalancer)
+        .flatMap(Function.identity())
         .map(HostNames::canonical)
         .distinct()
         .toList();

@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -37,32 +36,19 @@ final class KubeletServingApprover implements Controller, RoleOwner {
   private final Informer.Index pendingByRequester;
   private final KubeletServingPolicy policy;
 
-  /// The settings of `kubelet-serving-approver-controller`.
-  ///
-  /// @param serverNodes the Nodes that run on the machines of servers. Their certificates may have
-  ///   the addresses of the API server, so they can impersonate it.
-  /// @param serverAddresses more DNS names and IP addresses of API servers, which other Nodes must
-  ///   not get a certificate for
-  record Settings(List<String> serverNodes, List<String> serverAddresses) {
-    Settings {
-      serverNodes = List.copyOf(serverNodes);
-      serverAddresses = List.copyOf(serverAddresses);
-    }
-  }
-
-  KubeletServingApprover(Settings settings, PluginContext context) {
+  KubeletServingApprover(ServingSettings settings, PluginContext context) {
     this.requests = context.informer(SigningRequests.RESOURCE);
     this.pendingByRequester = requests.index(PENDING_REQUESTER);
     this.policy =
         new KubeletServingPolicy(
-            new AddressOwnerLookup(context, settings.serverAddresses()),
-            Set.copyOf(settings.serverNodes()));
+            new AddressOwnerLookup(context, settings.serverAddresses()), settings);
   }
 
   @Override
   public List<ObjectValue> bootstrapObjects() {
-    return Manifests.load(
-        KubeletServingApprover.class, "kubelet-serving-approver-roles.yaml", Map.of());
+    return Stream.of("kubelet-serving-approver-roles.yaml", "allow-list-marker.yaml")
+        .flatMap(file -> Manifests.load(KubeletServingApprover.class, file, Map.of()).stream())
+        .toList();
   }
 
   @Override

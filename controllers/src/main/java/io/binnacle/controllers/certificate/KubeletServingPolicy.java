@@ -1,5 +1,7 @@
 package io.binnacle.controllers.certificate;
 
+import java.time.Instant;
+import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.crypto.CertificateRequest;
@@ -17,19 +19,16 @@ import java.util.Set;
 /// Decides whether a kubelet may have the serving certificate that it requests.
 ///
 /// A kubelet writes the addresses of its own Node, so finding a name there does not prove that the
-/// name is the node's. Clients trust the cluster CA for the API server too, so the policy also
-/// rejects every name that is known to belong to something else.
-///
-/// @param serverNodes the Nodes that may have the addresses of API servers
-record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
+/// name is the node's. Each name must therefore be on the [HostAllowList]. Since a node chooses its
+/// own name and a range has other hosts too, the policy also rejects every name that is known to
+/// belong to something else.
+record KubeletServingPolicy(Cluster cluster, ServingSettings settings) {
   static final String USER_PREFIX = "system:node:";
 
   private static final Set<String> SUBJECT_ATTRIBUTES =
       Set.of(DistinguishedName.COMMON_NAME, DistinguishedName.ORGANIZATION);
 
-  KubeletServingPolicy {
-    serverNodes = Set.copyOf(serverNodes);
-  }
+  private static final String SECTION = "controllers.kubelet-serving-approver-controller.";
 
   /// What the policy reads from the cluster. Hosts are in the form of [HostNames#canonical].
   interface Cluster {
@@ -44,10 +43,20 @@ record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
     List<Cidr> serviceRanges();
 
     boolean hasService(ObjectKey key);
+
+    /// Returns the Services that have a host as their name, as an external IP or at their load
+    /// balancer.
+    List<ObjectValue> servicesWith(String host);
+
+    /// Returns when the allow list took effect in this cluster.
+    Optional<Instant> allowListStart();
   }
 
   /// Returns why a CertificateSigningRequest cannot be approved now; empty if it can.
   Optional<String> objection(ObjectValue request) throws SpiException {
+    if (!settings.autoApprove()) {
+      return Optional.of(SECTION + "auto-approve is false");
+    }
     String user = request.text("spec", "username").orElse("");
     if (!user.startsWith(USER_PREFIX)
         || !request.texts("spec", "groups").contains("system:nodes")) {
@@ -81,14 +90,19 @@ record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
       return Optional.of("the Node " + nodeName + " does not exist");
     }
     List<String> addresses = HostNames.ofNode(node.get());
-    Set<String> serverHosts = serverNodes.contains(nodeName) ? Set.of() : cluster.serverHosts();
+    Set<String> serverHosts =
+        settings.serverNodes().contains(nodeName) ? Set.of() : cluster.serverHosts();
     for (SubjectAltName name : names) {
       String host = HostNames.canonical(name.text());
+      boolean isIp = name.kind() == SubjectAltName.Kind.IP;
       Optional<String> error =
           addresses.contains(host)
-              ? (name.kind() == SubjectAltName.Kind.IP ? ipError(host) : dnsError(host))
+              ? (isIp ? ipError(host) : dnsError(host))
                   .or(() -> otherNodeError(host, nodeName))
                   .or(() -> serverError(host, serverHosts, nodeName))
+                  .or(
+                      () ->
+                          isIp ? unlistedAddress(host, node.get()) : unlistedName(host, node.get()))
               : Optional.of("is not an address in the status of the Node " + nodeName);
       if (error.isPresent()) {
         return Optional.of(FieldError.quote(host) + " " + error.get());
@@ -102,11 +116,66 @@ record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
     if (ip.isLoopback() || ip.isUnspecified() || ip.isLinkLocal() || ip.isMulticast()) {
       return Optional.of("is a loopback, unspecified, link-local or multicast address");
     }
-    Cidr single = new Cidr(ip, ip.bitLength(), /* hasLeadingZeros= */ false);
-    return cluster.serviceRanges().stream()
-        .filter(range -> range.contains(single))
+    return findRange(cluster.serviceRanges(), ip).map(range -> "is in the Service range " + range);
+  }
+
+  private static Optional<Cidr> findRange(List<Cidr> ranges, IpAddress ip) {
+    return ranges.stream().filter(range -> range.contains(HostAllowList.rangeOf(ip))).findFirst();
+  }
+
+  private Optional<String> unlistedAddress(String host, ObjectValue node) {
+    IpAddress ip = IpAddress.parse(host).orElseThrow();
+    HostAllowList allowed = settings.allowList();
+    if (allowed.hasSingleAddress(ip)
+        || (isEarlier(node) && HostNames.primaryOfNode(node).contains(host))) {
+      return Optional.empty();
+    }
+    return findRange(settings.podRanges(), ip)
+        .map(range -> "is in the Pod range " + range)
+        .or(
+            () ->
+                cluster.servicesWith(host).stream()
+                    .findFirst()
+                    .map(service -> "is an external address of the Service " + nameOf(service)))
+        .or(
+            () ->
+                allowed.hasAddress(ip)
+                    ? Optional.empty()
+                    : Optional.of("is not in an allowed range"))
+        .map(why -> why + ". If it is the node's, add it to " + SECTION + "allowed-ranges");
+  }
+
+  private Optional<String> unlistedName(String host, ObjectValue node) {
+    String nodeName = ObjectMeta.name(node);
+    if (isEarlier(node) && firstLabel(host).equals(firstLabel(nodeName))) {
+      return Optional.empty();
+    }
+    if (!settings.allowList().hasName(host, nodeName)) {
+      return Optional.of(
+          "is not the Node's name. If it is the node's, add it to " + SECTION + "allowed-names");
+    }
+    // A tenant must not be able to block a node's renewal by naming a Service after it.
+    return cluster.servicesWith(host).stream()
+        .filter(service -> !host.equals(nodeName) || !isBefore(node, ObjectMeta.created(service)))
         .findFirst()
-        .map(range -> "is in the Service range " + range);
+        .map(service -> "is a name of the Service " + nameOf(service));
+  }
+
+  /// Whether a Node joined before there was an allow list, which an upgrade must not cut off.
+  private boolean isEarlier(ObjectValue node) {
+    return settings.allowEarlierNodes() && isBefore(node, cluster.allowListStart());
+  }
+
+  private static boolean isBefore(ObjectValue node, Optional<Instant> time) {
+    return ObjectMeta.created(node).flatMap(created -> time.filter(created::isBefore)).isPresent();
+  }
+
+  private static String firstLabel(String host) {
+    return host.split("\\.", -1)[0];
+  }
+
+  private static String nameOf(ObjectValue service) {
+    return ObjectMeta.namespace(service) + "/" + ObjectMeta.name(service);
   }
 
   private Optional<String> dnsError(String host) {
@@ -116,6 +185,9 @@ record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
     List<String> labels = List.of(host.split("\\.", -1));
     if (labels.contains("localhost")) {
       return Optional.of("is a loopback name");
+    }
+    if (labels.lastIndexOf("pod") > 1) {
+      return Optional.of("is the name of a Pod");
     }
     // The search path of a pod also resolves NAME.NAMESPACE.
     boolean isService =
@@ -142,7 +214,9 @@ record KubeletServingPolicy(Cluster cluster, Set<String> serverNodes) {
         ? Optional.of(
             "is an address of the API server. If the kubelet runs on a server's machine, add "
                 + nodeName
-                + " to controllers.kubelet-serving-approver-controller.server-nodes")
+                + " to "
+                + SECTION
+                + "server-nodes")
         : Optional.empty();
   }
 }

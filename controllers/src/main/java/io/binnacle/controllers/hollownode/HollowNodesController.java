@@ -56,7 +56,8 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   /// @param pool the addresses of pods on nodes without a range of their own
-  HollowNodesController(HollowNodesSettings settings, AddressRange pool, PluginContext context) {
+  HollowNodesController(HollowNodesSettings settings, AddressRange pool, PluginContext context)
+      throws SpiException {
     this.settings = settings;
     this.nodes = context.informer(HollowNode.NODES);
     this.realNodes = new RealNodes(nodes);
@@ -83,7 +84,8 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
             new PodAddresses(pool, allPods),
             objects,
             clock);
-    this.kubelet = new HollowKubelet(cluster, new KubeletAccess(context.client(), clock), clock);
+    this.kubelet =
+        new HollowKubelet(cluster, KubeletAccess.of(context, settings.clientCaFile()), clock);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
+import java.nio.file.Path;
+import java.util.Optional;
 import io.binnacle.spi.Default;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,8 @@ import java.util.Map;
 ///   true in new `dev` clusters
 /// @param runCommands whether Pods that may finish run the commands that the simulated shell knows,
 ///   such as `exit 42`; true in new `dev` clusters
+/// @param clientCaFile CAs whose client certificates the kubelet accepts, in addition to the
+///   cluster CA; defaults to `--client-ca-file`
 public record HollowNodesSettings(
     @Default("0") int count,
     Map<String, String> labels,
@@ -29,7 +33,8 @@ public record HollowNodesSettings(
     @Default("0") int port,
     @Default("false") boolean yieldToRealNodes,
     @Default("false") boolean requireReferences,
-    @Default("false") boolean runCommands) {
+    @Default("false") boolean runCommands,
+    Optional<Path> clientCaFile) {
   public HollowNodesSettings {
     labels = Map.copyOf(labels);
     zones = List.copyOf(zones);

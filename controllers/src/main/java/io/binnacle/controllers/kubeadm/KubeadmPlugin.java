@@ -11,7 +11,7 @@ public final class KubeadmPlugin implements Plugin {
   public List<ControllerFactory<?>> controllers() {
     return List.of(
         new OptionalControllerFactory<>(
-            "kubeadm-controller", KubeadmSettings.class, KubeadmController::new),
+            "kubeadm-controller", KubeadmSettings.class, KubeadmController::of),
         new OptionalControllerFactory<>(
             "addon-controller",
             AddonSettings.class,

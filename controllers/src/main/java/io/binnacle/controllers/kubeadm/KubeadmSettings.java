@@ -1,5 +1,6 @@
 package io.binnacle.controllers.kubeadm;
 
+import java.nio.file.Path;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
@@ -12,12 +13,15 @@ import java.util.Optional;
 /// @param serviceClusterIpRange the server's range or ranges of Service addresses
 /// @param imageRepository the repository from which nodes pull Kubernetes images
 /// @param kubelet KubeletConfiguration fields for joining nodes, merged over the defaults
+/// @param rootCaFile the CA bundle for `cluster-info`; defaults to that of
+///   `root-ca-certificate-publisher-controller`, or else to the cluster CA
 record KubeadmSettings(
     String controlPlaneEndpoint,
     Optional<String> clusterCidr,
     @Default(ClusterConfiguration.DEFAULT_SERVICE_RANGE) String serviceClusterIpRange,
     @Default(ClusterConfiguration.DEFAULT_REPOSITORY) String imageRepository,
-    Optional<ObjectValue> kubelet) {
+    Optional<ObjectValue> kubelet,
+    Optional<Path> rootCaFile) {
 
   KubeadmSettings {
     var _ =

@@ -71,6 +71,10 @@ public record Manifest(ObjectValue object) {
     return ObjectMeta.key(object);
   }
 
+  public boolean exists(ControllerClient client) throws ApiFailure {
+    return client.fetch(resource(), key(), "").isPresent();
+  }
+
   /// Creates the object, or restores the fields that the manifest sets. Other fields stay, and so
   /// does `spec.replicas`, which administrators and autoscalers change.
   public void apply(ControllerClient client) throws ApiFailure {

@@ -1,5 +1,10 @@
 package io.binnacle.controllers.certificate;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.time.Instant;
+import io.binnacle.apimachinery.address.IpAddress;
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
 import static io.binnacle.controllers.cluster.TestCluster.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,14 +26,51 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KubeletServingPolicyTest {
   private static final String SUBJECT = "O=system:nodes,CN=system:node:n1";
 
+  private static final String EARLIER = "2029-01-01T00:00:00Z";
+  private static final String ALLOW_LIST_START = "2030-01-01T00:00:00Z";
+  private static final String LATER = "2031-01-01T00:00:00Z";
+
   /// A cluster with the Nodes `n1` and `n2`, in which `n1` reports the given addresses.
-  private record FakeCluster(List<String> addresses) implements KubeletServingPolicy.Cluster {
+  ///
+  /// @param services the Services, as YAML
+  private record FakeCluster(List<String> addresses, String created, List<String> services)
+      implements KubeletServingPolicy.Cluster {
+    FakeCluster(List<String> addresses, String created) {
+      this(
+          addresses,
+          created,
+          List.of(
+              """
+          metadata: {name: vault, namespace: shop}
+          spec: {externalIPs: [10.0.0.50]}
+          status: {loadBalancer: {ingress: [{ip: 10.0.0.51}]}}
+          """));
+    }
+
     @Override
     public Optional<ObjectValue> node(String name) {
-      List<Value> items =
-          addresses.stream().<Value>map(host -> ObjectValue.of("address", Value.of(host))).toList();
-      return Optional.of(ObjectValue.empty().withAt(new ListValue(items), "status", "addresses"))
+      List<Value> items = new ArrayList<>();
+      for (String host : addresses) {
+        String type = IpAddress.parse(host).isPresent() ? "InternalIP" : "Hostname";
+        items.add(ObjectValue.of("address", Value.of(host)).with("type", Value.of(type)));
+      }
+      return Optional.of(
+              parse("metadata: {name: n1, creationTimestamp: '%s'}".formatted(created))
+                  .withAt(new ListValue(items), "status", "addresses"))
           .filter(_ -> name.equals("n1"));
+    }
+
+    @Override
+    public List<ObjectValue> servicesWith(String host) {
+      return services.stream()
+          .map(yaml -> parse(yaml))
+          .filter(service -> HostNames.ofService(service).contains(host))
+          .toList();
+    }
+
+    @Override
+    public Optional<Instant> allowListStart() {
+      return Optional.of(Instant.parse(ALLOW_LIST_START));
     }
 
     @Override
@@ -55,7 +97,7 @@ class KubeletServingPolicyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"DNS=n1", "DNS=N1.example.com", "DNS=n1.shop", "IP=10.0.0.1", "IP=fd00:0::1"})
+  @CsvSource({"DNS=n1", "DNS=N1.", "IP=10.0.0.1", "IP=fd00:0::1"})
   void allowsTheAddressesOfTheNode(String name) throws Exception {
     assertThat(objectionToClaimed(name, Set.of())).isEmpty();
   }
@@ -67,6 +109,7 @@ class KubeletServingPolicyTest {
     "DNS=hook.system.svc, name of a Service",
     "DNS=hook.system.svc.cluster.local, name of a Service",
     "DNS=web.shop, name of a Service",
+    "DNS=10-244-1-5.team.pod.cluster.local, name of a Pod",
     "DNS=localhost, loopback",
     "DNS=*.example.com, single host",
     "DNS=10.96.0.1, single host",
@@ -113,14 +156,115 @@ class KubeletServingPolicyTest {
             ObjectValue.of("spec", parse(spec)));
 
     KubeletServingPolicy policy =
-        new KubeletServingPolicy(new FakeCluster(List.of("n1")), Set.of());
+        new KubeletServingPolicy(new FakeCluster(List.of("n1"), LATER), settings("{}"));
     assertThat(policy.objection(request).orElseThrow()).contains(why);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          DNS=login.example.org | {}                                     | not the Node's name
+          DNS=n1.example.com    | {}                                     | not the Node's name
+          DNS=n1.example.com    | names: ['{node}.Example.com']          |
+          DNS=n3.example.com    | names: ['{node}.example.com']          | not the Node's name
+          DNS=a.b.example.com   | names: ['*.example.com']               |
+          DNS=anexample.com     | names: ['*.example.com']               | not the Node's name
+          DNS=vault             | {}                                     | not the Node's name
+          DNS=vault             | names: [vault]                         | Service shop/vault
+          IP=203.0.113.7        | {}                                     | not in an allowed range
+          IP=203.0.113.7        | ranges: [203.0.113.0/24]               |
+          IP=10.0.0.1           | {ranges: [10.1.0.0/16], strict: true}  | not in an allowed range
+          IP=10.244.1.5         | ranges: [10.244.0.0/16]                | Pod range
+          IP=10.0.0.50          | {}                                     | Service shop/vault
+          IP=10.0.0.51          | ranges: [10.0.0.0/24]                  | Service shop/vault
+          IP=10.0.0.50          | ranges: [10.0.0.50]                    |
+          IP=10.96.0.1          | ranges: [10.96.0.1]                    | Service range
+          IP=10.0.0.1           | manual: true                           | auto-approve is false
+          """)
+  void approvesOnlyWhatIsOnTheAllowList(String name, String settings, @Nullable String why)
+      throws Exception {
+    assertObjection(objection(name, List.of(), LATER, settings), why);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          DNS=n1.ec2.internal   |          | {}           |
+          IP=203.0.113.7        |          | {}           |
+          IP=2001:db8::7        | 10.0.0.1 | {}           |
+          IP=10.0.0.50          |          | {}           |
+          IP=10.0.0.50          | 10.0.0.1 | {}           | Service shop/vault
+          IP=203.0.113.7        | 10.0.0.1 | {}           | not in an allowed range
+          IP=203.0.113.7        |          | strict: true | not in an allowed range
+          IP=10.0.0.100         |          | {}           | server-nodes
+          DNS=login.example.org |          | {}           | not the Node's name
+          """)
+  void aNodeFromBeforeTheAllowListKeepsItsOrdinaryNames(
+      String name, @Nullable String firstAddress, String settings, @Nullable String why)
+      throws Exception {
+    assertObjection(
+        objection(name, firstAddress == null ? List.of() : List.of(firstAddress), EARLIER, settings), why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2030-06-01T00:00:00Z, Service shop/n1", "2031-06-01T00:00:00Z,"})
+  void aNameBelongsToTheNodeOrServiceThatHadItFirst(String created, @Nullable String why)
+      throws Exception {
+    String service =
+        "metadata: {name: n1, namespace: shop, creationTimestamp: '%s'}".formatted(created);
+    FakeCluster cluster = new FakeCluster(List.of("n1"), LATER, List.of(service));
+    assertObjection(
+        new KubeletServingPolicy(cluster, settings("{}"))
+            .objection(request(SUBJECT, List.of("DNS=n1"))),
+        why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"names: ['*']", "names: ['a.*.com']", "names: [10.0.0.1]", "ranges: [10.0.0.0/33]"})
+  void rejectsAnInvalidAllowList(String yaml) {
+    assertThatThrownBy(() -> settings(yaml)).hasMessageStartingWith("allowed-");
+  }
+
+  private static void assertObjection(Optional<String> objection, @Nullable String why) {
+    if (why == null) {
+      assertThat(objection).isEmpty();
+    } else {
+      assertThat(objection.orElse("approved")).contains(why);
+    }
+  }
+
+  private static ServingSettings settings(String yaml) {
+    ObjectValue given = parse(yaml);
+    return new ServingSettings(
+        !given.flag("manual"),
+        given.texts("names"),
+        given.texts("ranges"),
+        !given.flag("strict"),
+        !given.flag("strict"),
+        Optional.of("10.244.0.0/16"),
+        given.texts("serverNodes"),
+        List.of());
   }
 
   private static Optional<String> objectionToClaimed(String name, Set<String> serverNodes)
       throws Exception {
-    FakeCluster cluster = new FakeCluster(List.of("n1", name.substring(name.indexOf('=') + 1)));
-    return new KubeletServingPolicy(cluster, serverNodes)
+    return objection(
+        name,
+        List.of(),
+        LATER,
+        "{names: ['*.example.com'], serverNodes: %s}".formatted(serverNodes));
+  }
+
+  /// Returns the objection to a name that `n1` reports after its `otherAddresses`.
+  private static Optional<String> objection(
+      String name, List<String> otherAddresses, String created, String settings) throws Exception {
+    List<String> addresses = new ArrayList<>(otherAddresses);
+    addresses.addAll(List.of("n1", name.substring(name.indexOf('=') + 1)));
+    return new KubeletServingPolicy(new FakeCluster(addresses, created), settings(settings))
         .objection(request(SUBJECT, List.of("DNS=n1", name)));
   }
 

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.cluster;
 
+import io.binnacle.spi.ObjectReader.Following;
+import io.binnacle.spi.ObjectReader.Observer;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.cluster.maintenance.MaintenanceOptions;
@@ -130,6 +132,11 @@ public final class TestCluster implements AutoCloseable {
   /// Sends requests as an administrator. Its reads are `fetch` and `fetchAll` alone.
   public ControllerClient client() {
     return client;
+  }
+
+  /// Returns the API's port on 127.0.0.1, where every client is an administrator.
+  public int port() {
+    return server.address().getPort();
   }
 
   /// Handles a request of an administrator.

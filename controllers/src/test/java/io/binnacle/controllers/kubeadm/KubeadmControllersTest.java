@@ -1,5 +1,10 @@
 package io.binnacle.controllers.kubeadm;
 
+import io.binnacle.spi.value.Value;
+import java.nio.file.Files;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Order;
 import static io.binnacle.controllers.cluster.TestCluster.call;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.parse;
@@ -23,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubeadmControllersTest {
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
   private static final GroupVersionResource DEPLOYMENTS =
@@ -38,11 +44,14 @@ class KubeadmControllersTest {
 
   @BeforeAll
   static void start() throws Exception {
+    Path bundle = Files.writeString(directory.resolve("bundle.crt"), "old");
     cluster =
         TestCluster.start(
             directory,
             Map.of(
-                "kubeadm-controller", parse("control-plane-endpoint: api"),
+                "kubeadm-controller",
+                    parse("control-plane-endpoint: api")
+                        .with("root-ca-file", Value.of(bundle.toString())),
                 "addon-controller", parse("{control-plane-endpoint: api, addons: [coredns]}")));
     eventually("CoreDNS is installed", () -> find(DEPLOYMENTS, COREDNS).isPresent());
   }
@@ -53,9 +62,11 @@ class KubeadmControllersTest {
   }
 
   @Test
+  @Order(1)
   void hasThePermissionsToCreateAllObjects() {
     KubeadmSettings settings =
-        new KubeadmSettings("api", Optional.empty(), "10.96.0.0/16", "r.io", Optional.empty());
+        new KubeadmSettings(
+            "api", Optional.empty(), "10.96.0.0/16", "r.io", Optional.empty(), Optional.empty());
     for (Manifest manifest : JoinManifests.of(settings)) {
       String resource = manifest.object().text("kind").orElseThrow().toLowerCase(Locale.ROOT) + "s";
       GroupVersionResource type =
@@ -67,22 +78,44 @@ class KubeadmControllersTest {
   }
 
   @Test
-  void followsTheCaBundleAndKeepsSignatures() {
+  void followsOnlyTheFileOfTheCaBundleAndKeepsSignatures() throws Exception {
     var _ =
         cluster.create(
             CONFIG_MAPS,
-            "{metadata: {name: kube-root-ca.crt, namespace: kube-system}, data: {ca.crt: old}}");
-    eventually("cluster-info exists", () -> find(CONFIG_MAPS, CLUSTER_INFO).isPresent());
-    patch(CONFIG_MAPS, CLUSTER_INFO, "data: {jws-kubeconfig-abcdef: signature}");
+            "{metadata: {name: kube-root-ca.crt, namespace: kube-system}, data: {ca.crt: forged}}");
+    patch(
+        CONFIG_MAPS, CLUSTER_INFO, "data: {jws-kubeconfig-abcdef: signature, kubeconfig: forged}");
+    assertThat(publishedClusters()).isEqualTo(clustersWith("b2xk"));
 
-    patch(CONFIG_MAPS, new ObjectKey("kube-system", "kube-root-ca.crt"), "data: {ca.crt: new}");
+    Files.writeString(directory.resolve("bundle.crt"), "new");
 
+    eventually("it has the new bundle", () -> publishedClusters().equals(clustersWith("bmV3")));
+    assertThat(find(CONFIG_MAPS, CLUSTER_INFO).orElseThrow().text("data", "jws-kubeconfig-abcdef"))
+        .contains("signature");
+  }
+
+  private static List<ObjectValue> publishedClusters() {
     ObjectValue info = find(CONFIG_MAPS, CLUSTER_INFO).orElseThrow();
-    assertThat(info.text("data", "jws-kubeconfig-abcdef")).contains("signature");
-    assertThat(parse(info.text("data", "kubeconfig").orElseThrow()).objects("clusters"))
-        .containsExactly(
-            parse(
-                "{name: '', cluster: {server: 'https://api:6443', certificate-authority-data: bmV3}}"));
+    return parse(info.text("data", "kubeconfig").orElseThrow()).objects("clusters");
+  }
+
+  private static List<ObjectValue> clustersWith(String bundle) {
+    return List.of(
+        parse(
+            "{name: '', cluster: {server: 'https://api:6443', certificate-authority-data: %s}}"
+                .formatted(bundle)));
+  }
+
+  @Test
+  void aDeletedApprovalBindingStaysDeleted() {
+    var bindings =
+        new GroupVersionResource("rbac.authorization.k8s.io", "v1", "clusterrolebindings");
+    cluster.delete(bindings, "kubeadm:node-autoapprove-bootstrap", "");
+    cluster.delete(bindings, "kubeadm:kubelet-bootstrap", "");
+
+    assertThat(cluster.find(bindings, "kubeadm:kubelet-bootstrap")).isPresent();
+    cluster.assertResyncWritesNothing();
+    assertThat(cluster.find(bindings, "kubeadm:node-autoapprove-bootstrap")).isEmpty();
   }
 
   @Test

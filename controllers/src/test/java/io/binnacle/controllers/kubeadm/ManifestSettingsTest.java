@@ -69,7 +69,8 @@ class ManifestSettingsTest {
                 Optional.empty(),
                 RANGE,
                 REGISTRY,
-                Optional.of(parse("{maxPods: 50, authentication: {webhook: {cacheTTL: 1s}}}"))));
+                Optional.of(parse("{maxPods: 50, authentication: {webhook: {cacheTTL: 1s}}}")),
+                Optional.empty()));
 
     ObjectValue kubelet = parse(data(manifests, "kubelet"));
     assertThat(kubelet.integer("maxPods")).contains(50L);

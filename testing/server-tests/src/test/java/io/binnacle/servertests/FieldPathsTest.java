@@ -41,8 +41,7 @@ class FieldPathsTest {
           "io.binnacle.apimachinery.patch.JsonPatch",
           // metrics.k8s.io and the other APIs of metrics, which extension API servers serve.
           "io.binnacle.controllers.autoscaler.MetricsApis",
-          // A kubeconfig and a KubeletConfiguration.
-          "io.binnacle.controllers.certificate.AddressOwnerLookup",
+          // A KubeletConfiguration.
           "io.binnacle.controllers.kubeadm.JoinManifests",
           // KubeSchedulerConfiguration and the arguments of its plugins.
           "io.binnacle.controllers.scheduler.configuration.",

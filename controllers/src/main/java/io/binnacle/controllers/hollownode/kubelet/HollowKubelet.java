@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.HttpRequest;
@@ -40,7 +41,7 @@ public final class HollowKubelet implements RequestHandler {
   public void handle(HttpExchange exchange) throws IOException, InterruptedException {
     HttpRequest request = exchange.request();
     List<String> path = List.of(request.path().substring(1).split("/", -1));
-    List<ObjectValue> nodes = cluster.nodesAt(exchange.port());
+    List<ObjectValue> nodes = addressedNodes(exchange);
     boolean isPortForward = path.size() >= 3 && path.getFirst().equals("portForward");
     Optional<ObjectValue> pod =
         isPortForward || path.size() >= 4
@@ -71,6 +72,15 @@ public final class HollowKubelet implements RequestHandler {
     } else {
       answerAboutNodes(exchange, nodes);
     }
+  }
+
+  /// Returns the nodes at the port, or only the one for which the API server's proxy has authorized
+  /// its user.
+  private List<ObjectValue> addressedNodes(HttpExchange exchange) {
+    Optional<String> proxied = exchange.request().header(KubeletHost.NODE_HEADER);
+    return cluster.nodesAt(exchange.port()).stream()
+        .filter(node -> proxied.map(ObjectMeta.name(node)::equals).orElse(true))
+        .toList();
   }
 
   private static boolean isOnAny(ObjectValue pod, List<ObjectValue> nodes) {

@@ -1,12 +1,15 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import io.binnacle.spi.PluginContext;
+import java.util.stream.Stream;
 import io.binnacle.controllers.hollownode.https.HttpRequest;
 import io.binnacle.controllers.hollownode.tls.ClientCertificateAuthenticator;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -20,26 +23,36 @@ import java.util.Optional;
 
 /// Authenticates and authorizes requests to the kubelet, as kubelets do: by client certificates or
 /// TokenReviews, then by SubjectAccessReviews for the subresources of the node. Thread-safe.
-public record KubeletAccess(ControllerClient client, Clock clock) {
+///
+/// @param certificates has the CAs in the server's own files. Their published copy in a ConfigMap
+///   is no substitute, since users may be allowed to edit it.
+public record KubeletAccess(
+    ControllerClient client, Supplier<ClientCertificateAuthenticator> certificates, Clock clock) {
   private static final GroupVersionResource TOKEN_REVIEWS =
       new GroupVersionResource("authentication.k8s.io", "v1", "tokenreviews");
   private static final GroupVersionResource ACCESS_REVIEWS =
       new GroupVersionResource("authorization.k8s.io", "v1", "subjectaccessreviews");
-  private static final ObjectKey AUTHORITIES =
-      new ObjectKey("kube-system", "extension-apiserver-authentication");
   private static final String BEARER = "bearer ";
+
+  /// Trusts the cluster CA and the CAs in `clientCaFile`, and follows changes of their files.
+  public static KubeletAccess of(PluginContext context, Optional<Path> clientCaFile)
+      throws SpiException {
+    List<Path> files =
+        Stream.concat(
+                context.serverKeys().map(keys -> keys.resolve("ca.crt")).stream(),
+                clientCaFile.stream())
+            .toList();
+    return new KubeletAccess(
+        context.client(),
+        context.watchFiles(files, () -> ClientCertificateAuthenticator.read(files)),
+        context.clock());
+  }
 
   /// Returns the user of a request; empty if it has no valid credentials.
   Optional<UserInfo> authenticate(HttpRequest request) throws SpiException {
     if (!request.certificates().isEmpty()) {
       Optional<UserInfo> user =
-          client
-              .get(GroupVersionResource.core("configmaps"), AUTHORITIES)
-              .flatMap(map -> map.text("data", "client-ca-file"))
-              .flatMap(
-                  bundle ->
-                      new ClientCertificateAuthenticator(bundle)
-                          .authenticate(request.certificates(), clock.instant()));
+          certificates.get().authenticate(request.certificates(), clock.instant());
       if (user.isPresent()) {
         return user;
       }

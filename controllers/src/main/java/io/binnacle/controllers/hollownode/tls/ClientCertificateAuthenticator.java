@@ -1,6 +1,8 @@
 package io.binnacle.controllers.hollownode.tls;
 
-import io.binnacle.apimachinery.crypto.Certificates;
+import java.nio.file.Path;
+import io.binnacle.spi.SpiException;
+import io.binnacle.files.PemFile;
 import io.binnacle.apimachinery.crypto.DistinguishedName;
 import io.binnacle.spi.model.UserInfo;
 import java.security.GeneralSecurityException;
@@ -20,10 +22,23 @@ import javax.security.auth.x500.X500Principal;
 
 /// Authenticates clients by their certificates.
 ///
-/// @param bundle the certificates of the authorities that sign those of clients, as PEM
-public record ClientCertificateAuthenticator(String bundle) {
+/// @param authorities the CAs that sign the certificates of clients
+public record ClientCertificateAuthenticator(List<X509Certificate> authorities) {
   private static final String CLIENT_AUTHENTICATION = "1.3.6.1.5.5.7.3.2";
   private static final String ANY_USAGE = "2.5.29.37.0";
+
+  public ClientCertificateAuthenticator {
+    authorities = List.copyOf(authorities);
+  }
+
+  /// Reads the CAs from PEM files.
+  public static ClientCertificateAuthenticator read(List<Path> files) throws SpiException {
+    List<X509Certificate> authorities = new ArrayList<>();
+    for (Path file : files) {
+      authorities.addAll(PemFile.read(file).certificates());
+    }
+    return new ClientCertificateAuthenticator(authorities);
+  }
 
   /// Returns the user of a certificate: the common name is the name of the user, the organizations
   /// are the groups.
@@ -41,7 +56,7 @@ public record ClientCertificateAuthenticator(String bundle) {
       }
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
       Set<TrustAnchor> anchors =
-          Certificates.parse(bundle).stream()
+          authorities.stream()
               .map(authority -> new TrustAnchor(authority, null))
               .collect(Collectors.toSet());
       PKIXParameters parameters = new PKIXParameters(anchors);

@@ -1,5 +1,13 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.spi.value.Value;
+import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Clock;
+import java.util.List;
+import io.binnacle.transport.tls.Pki;
+import java.nio.file.Files;
+import io.binnacle.spi.model.ObjectKey;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -179,6 +187,29 @@ class HollowKubeletTest {
       HttpResponse<String> response = stranger.get("/pods");
       assertThat(response.statusCode()).isEqualTo(401);
       assertThat(response.body()).isEqualTo("Unauthorized");
+    }
+  }
+
+  @Test
+  void aCaThatIsOnlyInTheConfigMapIsNotTrusted() throws Exception {
+    Path foreign = Files.createDirectory(directory.resolve("foreign"));
+    var _ = Pki.open(foreign, List.of(), Clock.systemUTC());
+    ClientCertificates.write(foreign, directory.resolve("eve"), "O=system:masters,CN=eve");
+    String bundle =
+        Files.readString(foreign.resolve("ca.crt"))
+            + Files.readString(directory.resolve("pki/ca.crt"));
+    var _ =
+        cluster
+            .client()
+            .patch(
+                GroupVersionResource.core("configmaps"),
+                new ObjectKey("kube-system", "extension-apiserver-authentication"),
+                "",
+                Patch.merge(
+                    ObjectValue.empty().withAt(Value.of(bundle), "data", "client-ca-file")));
+
+    try (KubeletClient eve = KubeletClient.of(port("hollow-0"), directory.resolve("eve"))) {
+      assertThat(eve.get("/containerLogs/default/web/main").statusCode()).isEqualTo(401);
     }
   }
 }

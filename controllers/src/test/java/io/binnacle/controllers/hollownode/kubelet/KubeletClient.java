@@ -74,10 +74,13 @@ public final class KubeletClient implements AutoCloseable {
     return new KubeletClient(port, keys.getKeyManagers());
   }
 
-  public HttpResponse<String> get(String path) throws Exception {
-    return client.send(
-        HttpRequest.newBuilder(URI.create("https://" + address + path)).build(),
-        BodyHandlers.ofString());
+  /// @param headers names and values in turn
+  public HttpResponse<String> get(String path, String... headers) throws Exception {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("https://" + address + path));
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    return client.send(request.build(), BodyHandlers.ofString());
   }
 
   /// Returns as soon as the response's headers have arrived.

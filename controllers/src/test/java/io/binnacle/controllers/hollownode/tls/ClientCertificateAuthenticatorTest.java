@@ -41,7 +41,7 @@ class ClientCertificateAuthenticatorTest {
             ClientCertificates.keyPair().getPublic(),
             /* isAuthority= */ false);
     Optional<UserInfo> found =
-        new ClientCertificateAuthenticator(ClientCertificates.pem("CERTIFICATE", root.getEncoded()))
+        new ClientCertificateAuthenticator(List.of(root))
             .authenticate(List.of(client), Instant.now());
     assertThat(found.map(known -> known.name() + " " + String.join(" ", known.groups())))
         .isEqualTo(Optional.ofNullable(user));
@@ -62,8 +62,7 @@ class ClientCertificateAuthenticatorTest {
         ClientCertificates.sign(name, current.getPrivate(), "CN=jane", key, false);
     X509Certificate forged = ClientCertificates.sign(name, old.getPrivate(), "CN=jane", key, false);
     ClientCertificateAuthenticator authenticator =
-        new ClientCertificateAuthenticator(
-            ClientCertificates.pem("CERTIFICATE", root.getEncoded()));
+        new ClientCertificateAuthenticator(List.of(root));
 
     assertThat(authenticator.authenticate(List.of(client, cross), Instant.now())).isPresent();
     assertThat(authenticator.authenticate(List.of(forged, cross), Instant.now())).isEmpty();

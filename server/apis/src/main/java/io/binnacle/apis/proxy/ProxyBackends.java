@@ -1,5 +1,6 @@
 package io.binnacle.apis.proxy;
 
+import io.binnacle.kernel.exchange.Header;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -64,7 +65,9 @@ public record ProxyBackends(
     if (!isForKubelet || !ownKubelets.servesKubeletAt(kubelet.host(), kubelet.port())) {
       requireAllowed(kubelet.host());
     }
-    return isForKubelet ? kubelet : workloadAt(backend, kubelet.host(), backend.port());
+    return isForKubelet
+        ? kubelet.withHeaders(List.of(new Header(KubeletHost.NODE_HEADER, backend.name())))
+        : workloadAt(backend, kubelet.host(), backend.port());
   }
 
   /// A port of a pod, by default the first that it declares.

@@ -155,8 +155,13 @@ final class ControllerSettings {
                 .sections(ExtensionPoint.CONTROLLERS)
                 .at(HOLLOW_NODES, "count")
                 .isPresent();
-    return ObjectValue.of("count", Value.of(count))
-        .with("yield-to-real-nodes", Value.of(!isRequested));
+    ObjectValue settings =
+        ObjectValue.of("count", Value.of(count))
+            .with("yield-to-real-nodes", Value.of(!isRequested));
+    return configuration
+        .path(Setting.CLIENT_CA_FILE)
+        .map(file -> settings.with("client-ca-file", Value.of(file.toString())))
+        .orElse(settings);
   }
 
   private int hollowNodes() {

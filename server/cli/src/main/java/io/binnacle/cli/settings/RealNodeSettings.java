@@ -18,6 +18,7 @@ import java.util.Set;
 public final class RealNodeSettings {
   private static final String KUBEADM = "kubeadm-controller";
   private static final String ADDON = "addon-controller";
+  private static final String SERVING_APPROVER = "kubelet-serving-approver-controller";
   private static final String NODE_IPAM = "node-ipam-controller";
 
   /// The controllers that `--real-nodes` adds to the default ones.
@@ -27,7 +28,7 @@ public final class RealNodeSettings {
           ADDON,
           "bootstrap-signer-controller",
           "token-cleaner-controller",
-          "kubelet-serving-approver-controller");
+          SERVING_APPROVER);
 
   /// The default controller that `--real-nodes` removes.
   static final String SIMULATED_LOAD_BALANCER = "service-lb-controller";
@@ -118,7 +119,9 @@ public final class RealNodeSettings {
       throws ConfigurationException {
     return switch (controller) {
       case NODE_IPAM -> ranges(configuration).with("allocate-node-cidrs", Value.of(true));
-      case KUBEADM -> clusterSection(configuration);
+      case KUBEADM -> kubeadmSection(configuration);
+      case SERVING_APPROVER ->
+          ObjectValue.of("cluster-cidr", Value.of(configuration.text(Setting.CLUSTER_CIDR)));
       case ADDON ->
           clusterSection(configuration)
               .with(
@@ -126,6 +129,17 @@ public final class RealNodeSettings {
                   new ListValue(addons(configuration).stream().<Value>map(Value::of).toList()));
       default -> ObjectValue.empty();
     };
+  }
+
+  /// Nodes trust the same CAs as pods.
+  private static ObjectValue kubeadmSection(Configuration configuration)
+      throws ConfigurationException {
+    ObjectValue section = clusterSection(configuration);
+    return configuration
+        .sections(ExtensionPoint.CONTROLLERS)
+        .at("root-ca-certificate-publisher-controller", "root-ca-file")
+        .map(file -> section.with("root-ca-file", file))
+        .orElse(section);
   }
 
   private static ObjectValue ranges(Configuration configuration) {

@@ -1,5 +1,7 @@
 package io.binnacle.transport.outbound;
 
+import java.util.List;
+import io.binnacle.kernel.exchange.Header;
 import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.transport.tls.OutboundTls;
 
@@ -8,7 +10,20 @@ import io.binnacle.transport.tls.OutboundTls;
 /// @param secure whether to use TLS
 /// @param host a name or an IP address, without brackets
 /// @param type what listens there, which determines how its certificate is verified
-public record Destination(boolean secure, String host, int port, OutboundTls.Backend type) {
+/// @param headers headers that the [Proxy] sends in place of the client's of the same names
+public record Destination(
+    boolean secure, String host, int port, OutboundTls.Backend type, List<Header> headers) {
+  public Destination {
+    headers = List.copyOf(headers);
+  }
+
+  public Destination(boolean secure, String host, int port, OutboundTls.Backend type) {
+    this(secure, host, port, type, List.of());
+  }
+
+  public Destination withHeaders(List<Header> replacements) {
+    return new Destination(secure, host, port, type, replacements);
+  }
 
   public String scheme() {
     return secure ? "https" : "http";

@@ -1,5 +1,6 @@
 package io.binnacle.transport.outbound;
 
+import java.util.stream.Stream;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -29,7 +30,7 @@ public final class Proxy {
             destination,
             UrlPath.escape(path),
             query,
-            ProxyHeaders.forUpgrade(request),
+            ProxyHeaders.replace(ProxyHeaders.forUpgrade(request), destination.headers()),
             UPGRADE_TIMEOUT);
     OutboundResponse response;
     try {
@@ -66,7 +67,9 @@ public final class Proxy {
             destination,
             escaped,
             request.query().text(),
-            ProxyHeaders.replace(ProxyHeaders.forRequest(request), List.of(forwardedUri)),
+            ProxyHeaders.replace(
+                ProxyHeaders.forRequest(request),
+                Stream.concat(Stream.of(forwardedUri), destination.headers().stream()).toList()),
             request.body().stream(),
             length(request),
             OutboundClient.IDLE_TIMEOUT);
