@@ -60,6 +60,11 @@ public final class FileOwnershipCheck {
         && !new Entry(entry).hasTrustedOwner();
   }
 
+  /** Returns whether a user other than the current one and root owns a file or a symlink itself. */
+  public static boolean isOwnedByAnotherUser(Path entry) throws IOException {
+    return hasUnixPermissions(entry) && !new Entry(entry).hasTrustedOwner();
+  }
+
   private static boolean hasUnixPermissions(Path path) {
     return path.getFileSystem().supportedFileAttributeViews().contains("unix");
   }

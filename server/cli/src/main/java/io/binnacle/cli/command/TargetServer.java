@@ -1,5 +1,6 @@
 package io.binnacle.cli.command;
 
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
@@ -31,7 +32,8 @@ public final class TargetServer {
     }
     Path ownKubeconfig = adminKubeconfig(configuration);
     if (Files.exists(ownKubeconfig)) {
-      return ApiClient.ofGenerated(ownKubeconfig);
+      return ApiClient.ofGenerated(
+          DirectoryTrust.dataDirectory(configuration).resolve(ADMIN_KUBECONFIG));
     }
     List<Path> kubeconfigsFromVariable = kubeconfigsInVariable(environment);
     if (kubeconfigsFromVariable.isEmpty()) {

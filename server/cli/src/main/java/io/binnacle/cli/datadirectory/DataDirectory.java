@@ -1,5 +1,7 @@
 package io.binnacle.cli.datadirectory;
 
+import io.binnacle.cli.ownership.DirectoryTrust;
+import java.nio.file.LinkOption;
 import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.files.DurableDirectory;
@@ -68,6 +70,11 @@ public final class DataDirectory implements AutoCloseable {
   ///   written, or when it is to be ephemeral and has other data
   public static DataDirectory open(Path path, boolean ephemeral, String source)
       throws StartException {
+    DirectoryTrust.requireNoForeignLinks(path);
+    // Even in the user's own directory, which may come from an archive or a cloned repository.
+    if (Files.isSymbolicLink(path.resolve(LOCK))) {
+      throw new StartException(ErrorKind.CALLER, path.resolve(LOCK) + ": is a symlink; remove it");
+    }
     FileChannel channel;
     try {
       DurableDirectory.make(path, ReadAccess.OWNER);
@@ -76,7 +83,8 @@ public final class DataDirectory implements AutoCloseable {
               path.resolve(LOCK),
               StandardOpenOption.CREATE,
               StandardOpenOption.READ,
-              StandardOpenOption.WRITE);
+              StandardOpenOption.WRITE,
+              LinkOption.NOFOLLOW_LINKS);
     } catch (IOException e) {
       throw unusable(source, path, e);
     }

@@ -1,5 +1,6 @@
 package io.binnacle.cli.datadirectory;
 
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.server.lifecycle.StartException;
@@ -20,7 +21,7 @@ public final class DataDirectoryCheck {
     if (ephemeral && !configuration.isSet(Setting.DATA_DIR)) {
       return;
     }
-    Path path = Path.of(configuration.text(Setting.DATA_DIR));
+    Path path = DirectoryTrust.dataDirectory(configuration);
     String source = configuration.sourceOf(Setting.DATA_DIR);
     try {
       requireUsable(path);

@@ -1,5 +1,6 @@
 package io.binnacle.cli.datadirectory;
 
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.settings.EnabledExtensions;
@@ -58,7 +59,7 @@ public final class StoppedStore implements AutoCloseable {
   /// @throws SpiException when the data directory has no store, or is in use
   public static StoppedStore open(Configuration configuration, PluginRegistry plugins)
       throws SpiException {
-    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    Path data = DirectoryTrust.dataDirectory(configuration);
     String source = configuration.sourceOf(Setting.DATA_DIR);
     new StagedRestore(data).requireNotInterrupted();
     // Before the lock, which would create a misspelt directory and empty an ephemeral one.

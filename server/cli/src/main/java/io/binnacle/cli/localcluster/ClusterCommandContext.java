@@ -1,5 +1,8 @@
 package io.binnacle.cli.localcluster;
 
+import java.util.Optional;
+import io.binnacle.cli.ownership.DirectoryTrust;
+import io.binnacle.launcher.FileOwnershipCheck;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.configuration.Configuration;
@@ -25,6 +28,7 @@ public record ClusterCommandContext(
   LocalCluster existingCluster() throws IOException, SpiException {
     LocalCluster cluster = cluster();
     home.requireExists(cluster);
+    DirectoryTrust.requireNoForeignLinks(cluster.directory());
     return cluster;
   }
 
@@ -32,6 +36,23 @@ public record ClusterCommandContext(
   LocalCluster lockedCluster() throws IOException, SpiException {
     home.lock(cluster(), environment);
     return existingCluster();
+  }
+
+  /// Returns the definition of a cluster, without what another user could have added to it to run
+  /// code or to reach this user's files.
+  ClusterDefinition definition(LocalCluster cluster) throws IOException, SpiException {
+    ClusterDefinition stored = ClusterDefinition.read(cluster);
+    Optional<String> weakness = FileOwnershipCheck.findWeakness(cluster.definitionFile());
+    if (weakness.isEmpty()) {
+      return stored;
+    }
+    List<String> ignored = stored.outsideReferences();
+    if (!ignored.isEmpty()) {
+      environment.warn(
+          "ignoring the %s of %s, because another user can modify it: %s"
+              .formatted(String.join(", ", ignored), cluster, weakness.get()));
+    }
+    return stored.withoutOutsideReferences(cluster);
   }
 
   /// Rejects server flags, which every command accepts, where they would be silently ignored.

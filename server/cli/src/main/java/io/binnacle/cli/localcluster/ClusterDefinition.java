@@ -63,6 +63,41 @@ record ClusterDefinition(
         settings, workingDirectory, configFile, jvmOptions, kubeconfig, revision);
   }
 
+  /// Returns the names of the parts that [#withoutOutsideReferences] removes.
+  List<String> outsideReferences() {
+    List<String> names = new ArrayList<>();
+    if (!jvmOptions.isEmpty()) {
+      names.add("JVM options");
+    }
+    if (!configFile.isEmpty()) {
+      names.add("--config");
+    }
+    if (kubeconfig.isPresent()) {
+      names.add("kubeconfig");
+    }
+    settings.keySet().stream()
+        .filter(ClusterDefinition::namesFiles)
+        .map(Setting::flag)
+        .sorted()
+        .forEach(names::add);
+    return names;
+  }
+
+  /// Returns the definition without JVM options and paths.
+  ClusterDefinition withoutOutsideReferences(LocalCluster cluster) {
+    Map<Setting, String> kept = new HashMap<>(settings);
+    kept.keySet().removeIf(ClusterDefinition::namesFiles);
+    return new ClusterDefinition(
+        kept, cluster.directory(), "", List.of(), Optional.empty(), restoredRevision);
+  }
+
+  private static boolean namesFiles(Setting setting) {
+    return switch (setting) {
+      case MANIFESTS, SERVICE_ACCOUNT_KEY_FILE, TLS_SNI_CERT_KEY -> true;
+      default -> setting.kind() == Setting.Kind.PATH;
+    };
+  }
+
   /// Returns the ports that the server listens on.
   Map<Setting, Integer> ports() {
     Map<Setting, Integer> ports = new EnumMap<>(Setting.class);

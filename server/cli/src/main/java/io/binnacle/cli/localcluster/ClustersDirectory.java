@@ -1,5 +1,6 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
@@ -56,13 +57,17 @@ public final class ClustersDirectory implements AutoCloseable {
   }
 
   /// Creates the directory if necessary.
-  static ClustersDirectory open(Path location) throws IOException {
+  static ClustersDirectory open(Path location) throws IOException, SpiException {
+    DirectoryTrust.requireTrustedPath(location);
     DurableDirectory.make(location, ReadAccess.OWNER);
     Path directory = location.toRealPath();
     return new ClustersDirectory(
         directory,
         FileChannel.open(
-            directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+            directory.resolve(".lock"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE,
+            LinkOption.NOFOLLOW_LINKS));
   }
 
   /// @param name a valid name

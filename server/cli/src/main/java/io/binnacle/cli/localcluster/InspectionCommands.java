@@ -1,5 +1,6 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.Parameter;
@@ -45,7 +46,8 @@ public final class InspectionCommands {
       String port = UNKNOWN;
       String context = UNKNOWN;
       try {
-        ClusterDefinition definition = ClusterDefinition.read(cluster);
+        DirectoryTrust.requireNoForeignLinks(cluster.directory());
+        ClusterDefinition definition = request.definition(cluster);
         port = definition.settings().getOrDefault(Setting.SECURE_PORT, UNKNOWN);
         context = definition.kubeconfig().isPresent() ? cluster.context().name() : UNKNOWN;
         nodes = Long.toString(HollowNodeCount.of(definition.configuration(cluster)));

@@ -49,7 +49,7 @@ public final class LifecycleCommands {
     try {
       startServer(request, cluster, definition);
       if (kubeconfig.isPresent()) {
-        UserKubeconfigs.add(cluster, kubeconfig.get(), /* select= */ true);
+        UserKubeconfigs.add(cluster, kubeconfig.get(), /* select= */ true, request.environment());
       }
     } catch (IOException | SpiException e) {
       boolean _ = server.stop();
@@ -67,7 +67,7 @@ public final class LifecycleCommands {
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags();
     LocalCluster cluster = request.lockedCluster();
-    ClusterDefinition definition = ClusterDefinition.read(cluster);
+    ClusterDefinition definition = request.definition(cluster);
     if (Files.exists(cluster.incompleteMarker())) {
       throw SpiException.misconfigured(
           "the creation of " + cluster + " was interrupted; run " + cluster.command("create"));
@@ -96,7 +96,7 @@ public final class LifecycleCommands {
       throw new ConfigurationException(NODES.name(), "is required; specify the number of nodes");
     }
     LocalCluster cluster = request.lockedCluster();
-    ClusterDefinition before = ClusterDefinition.read(cluster);
+    ClusterDefinition before = request.definition(cluster);
     Configuration configuration = before.configuration(cluster);
     if (HollowNodeCount.inSection(configuration).isPresent()) {
       throw new ConfigurationException(
@@ -105,7 +105,7 @@ public final class LifecycleCommands {
     }
     int count = request.configuration().number(Setting.NODES);
     ClusterDefinition after = before.with(Setting.NODES, Integer.toString(count));
-    after.write(cluster);
+    ClusterDefinition.read(cluster).with(Setting.NODES, Integer.toString(count)).write(cluster);
     BackgroundServer server = new BackgroundServer(cluster);
     if (!after.equals(before) && server.stop()) {
       resume(request, cluster, after);
@@ -136,7 +136,7 @@ public final class LifecycleCommands {
     Optional<Path> kubeconfig = Optional.empty();
     try {
       if (cluster.exists()) {
-        kubeconfig = ClusterDefinition.read(cluster).kubeconfig();
+        kubeconfig = request.definition(cluster).kubeconfig();
       }
     } catch (SpiException e) {
       request.environment().warn(cluster.definitionFile() + ": is damaged; deleting it anyway");
@@ -168,7 +168,7 @@ public final class LifecycleCommands {
       ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition)
       throws SpiException, InterruptedException {
     Configuration configuration = definition.configuration(cluster);
-    try (ApiClient client = ApiClient.of(cluster.adminKubeconfig())) {
+    try (ApiClient client = ApiClient.ofGenerated(cluster.adminKubeconfig())) {
       if (!HollowNodeCount.await(client, configuration)) {
         request
             .environment()
@@ -185,7 +185,8 @@ public final class LifecycleCommands {
       ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition) {
     try {
       if (definition.kubeconfig().isPresent()) {
-        UserKubeconfigs.add(cluster, definition.kubeconfig().get(), /* select= */ false);
+        UserKubeconfigs.add(
+            cluster, definition.kubeconfig().get(), /* select= */ false, request.environment());
       }
     } catch (SpiException e) {
       request.environment().warn("the context was not updated: " + e.getMessage());
@@ -194,7 +195,7 @@ public final class LifecycleCommands {
 
   private static void printReady(ClusterCommandContext request, LocalCluster cluster)
       throws SpiException {
-    try (ApiClient client = ApiClient.of(cluster.adminKubeconfig())) {
+    try (ApiClient client = ApiClient.ofGenerated(cluster.adminKubeconfig())) {
       request.print(cluster + " is ready at " + client.server());
     }
   }

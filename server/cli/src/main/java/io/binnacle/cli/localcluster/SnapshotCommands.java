@@ -49,7 +49,7 @@ public final class SnapshotCommands {
           ErrorKind.UNAVAILABLE, cluster + " is stopped; run " + cluster.command("start"));
     }
     DurableDirectory.make(cluster.snapshots(), ReadAccess.OWNER);
-    try (ApiClient client = ApiClient.of(cluster.adminKubeconfig())) {
+    try (ApiClient client = ApiClient.ofGenerated(cluster.adminKubeconfig())) {
       BackupCommand.download(client, file);
     }
     request.print("saved snapshot \"" + name + "\" of " + cluster);
@@ -63,7 +63,7 @@ public final class SnapshotCommands {
     String name = name(request);
     LocalCluster cluster = request.lockedCluster();
     VerifiedBackup backup = VerifiedBackup.read(existingFile(cluster, name), Optional.empty());
-    ClusterDefinition before = ClusterDefinition.read(cluster);
+    ClusterDefinition before = request.definition(cluster);
     // Counting from the snapshot alone would repeat revisions if it is restored twice.
     long revision =
         Math.max(before.restoredRevision(), backup.revision()) + RestoreCommand.DEFAULT_BUMP;
@@ -71,7 +71,7 @@ public final class SnapshotCommands {
     Configuration configuration = definition.configuration(cluster);
     boolean wasRunning;
     try (PluginRegistry plugins = PluginFolder.load(configuration, request.environment())) {
-      definition.write(cluster);
+      ClusterDefinition.read(cluster).withRestoredRevision(revision).write(cluster);
       wasRunning = new BackgroundServer(cluster).stop();
       try (StoppedStore store = StoppedStore.open(configuration, plugins)) {
         store.overwrite(

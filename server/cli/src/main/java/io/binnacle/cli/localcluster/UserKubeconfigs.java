@@ -1,5 +1,9 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.files.FileErrors;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Set;
+import java.io.IOException;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.cli.client.KubeconfigEditor;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
@@ -64,7 +68,8 @@ record UserKubeconfigs(List<Path> files) {
   /// Adds a cluster's context to a file, or updates it.
   ///
   /// @param select whether it becomes the current context
-  static void add(LocalCluster cluster, Path file, boolean select) throws SpiException {
+  static void add(LocalCluster cluster, Path file, boolean select, CommandEnvironment environment)
+      throws SpiException {
     ManagedKubeconfigContext context = cluster.context();
     EDITOR.edit(
         file,
@@ -73,6 +78,21 @@ record UserKubeconfigs(List<Path> files) {
           ObjectValue added = context.addTo(kubeconfig, cluster.adminKubeconfig());
           return select ? context.select(added) : added;
         });
+    if (isReadableByOthers(file)) {
+      environment.warn(
+          "other users can read %s, which has the administrator's key for %s; restrict it with chmod 600"
+              .formatted(file, cluster));
+    }
+  }
+
+  private static boolean isReadableByOthers(Path file) throws SpiException {
+    try {
+      Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+      return permissions.contains(PosixFilePermission.GROUP_READ)
+          || permissions.contains(PosixFilePermission.OTHERS_READ);
+    } catch (IOException e) {
+      throw SpiException.misconfigured(file + ": cannot be read: " + FileErrors.reason(e));
+    }
   }
 
   /// Removes a context from these files and from the one that it was added to.

@@ -34,7 +34,9 @@ final class MaintenanceSettings {
                 configuration.duration(Setting.BACKUP_INTERVAL),
                 configuration.number(Setting.BACKUP_KEEP),
                 key(configuration),
-                includesKeys(configuration) ? Optional.of(data) : Optional.empty(),
+                includesKeys(configuration)
+                    ? Optional.of(SettingsRecorder.recoveryFiles(configuration, data))
+                    : Optional.empty(),
                 hook,
                 Backup::readEntries)));
   }

@@ -1,5 +1,7 @@
 package io.binnacle.cli.settings;
 
+import io.binnacle.cluster.backup.RecoveryFileSource;
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.configuration.Topic;
@@ -67,6 +69,22 @@ public final class SettingsRecorder {
           .addKeyValue("reason", FileErrors.reason(e, data))
           .log("cannot record the settings; backups do not include them until the next restart");
     }
+  }
+
+  /// Returns the source of a backup's keys and settings. The record in a directory that another
+  /// user can modify may name any file, so it adds no outside file to those in `configuration`.
+  public static RecoveryFileSource recoveryFiles(Configuration configuration, Path data)
+      throws ConfigurationException {
+    Set<String> configured = Set.copyOf(files(settings(configuration)).values());
+    return new RecoveryFileSource(
+        data, file -> configured.contains(file.toString()) || DirectoryTrust.mayRead(data, file));
+  }
+
+  /// Whether a restored server inherits a setting.
+  public static boolean isRecorded(Setting setting) {
+    return !setting.isSecret()
+        && !OMITTED.contains(setting)
+        && !EtcdStoreSettings.ALL.contains(setting);
   }
 
   /// Returns the paths in the value of a setting; none if it is not a path or a list of paths.

@@ -1,5 +1,14 @@
 package io.binnacle.cli.localcluster;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.time.Clock;
+import io.binnacle.cli.command.CommandEnvironment;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.binnacle.transport.tls.Pki;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
@@ -95,5 +104,68 @@ class StoredClusterTest {
         .content()
         .contains("kind: Config")
         .doesNotContain("shop");
+  }
+
+  private void letOthersModify() throws IOException {
+    Files.setPosixFilePermissions(
+        cluster.directory(), PosixFilePermissions.fromString("rwxrwxrwx"));
+  }
+
+  @Test
+  void aDefinitionThatOthersCanModifyGivesNoJvmOptionsOrPaths() throws Exception {
+    ClusterDefinition stored =
+        ClusterDefinition.read(cluster)
+            .with(Setting.BACKUP_HOOK, "/bin/hook")
+            .with(Setting.MANIFESTS, "/etc");
+    stored.write(cluster);
+    letOthersModify();
+
+    CommandRun scale =
+        CommandRun.of(
+            home, Map.of("HOME", home.toString()), "cluster", "scale", "--name=shop", "--nodes=2");
+
+    assertThat(scale.status()).isZero();
+    assertThat(scale.err())
+        .contains("ignoring the JVM options, kubeconfig, --backup-hook, --manifests of cluster");
+    assertThat(ClusterDefinition.read(cluster)).isEqualTo(stored.with(Setting.NODES, "2"));
+    assertThat(stored.withoutOutsideReferences(cluster))
+        .isEqualTo(
+            new ClusterDefinition(
+                Map.of(Setting.NODES, "3", Setting.SECURE_PORT, "20328"),
+                cluster.directory(),
+                "",
+                List.of(),
+                Optional.empty(),
+                stored.restoredRevision()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"logs", "start"})
+  void aLogThatOthersCanRedirectIsNotUsed(String command) throws Exception {
+    Files.delete(cluster.log());
+    Files.createSymbolicLink(cluster.log(), home.resolve(".kube/config"));
+    letOthersModify();
+
+    CommandRun run =
+        CommandRun.of(home, Map.of("HOME", home.toString()), "cluster", command, "--name=shop");
+
+    assertThat(run.err()).contains(cluster.log() + ": is a symlink");
+    assertThat(run.out()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rw-------, false", "rw-r-----, true", "rw-r--r--, true"})
+  void warnsIfOthersCanReadTheAdministratorsKey(String mode, boolean warns) throws Exception {
+    Pki.open(cluster.data().resolve("pki"), List.of(), Clock.systemUTC())
+        .writeAdminKubeconfig(cluster.adminKubeconfig(), "https://127.0.0.1:1", Optional.empty());
+    Path file = home.resolve(".kube/config");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(err, true, StandardCharsets.UTF_8);
+
+    UserKubeconfigs.add(
+        cluster, file, /* select= */ true, new CommandEnvironment(stream, stream, Map.of(), home));
+
+    assertThat(err.toString(StandardCharsets.UTF_8).contains("chmod 600")).isEqualTo(warns);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.cluster.backup;
 
+import java.util.function.Predicate;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.spi.value.Bytes;
@@ -24,18 +25,22 @@ public final class RecoveryFileCollector {
 
   private final Map<String, Bytes> files = new TreeMap<>();
   private final List<String> skipped = new ArrayList<>();
+  private final Predicate<Path> isAllowed;
   private int totalBytes;
 
   /// @param skipped the files that are left out, each as `PATH: REASON`
   public record Result(RecoveryFiles files, List<String> skipped) {}
 
-  private RecoveryFileCollector() {}
+  private RecoveryFileCollector(Predicate<Path> isAllowed) {
+    this.isAllowed = isAllowed;
+  }
 
   /// Reads until two results are equal, since a renewal or rotation may be replacing the files.
-  public static Result collect(Path data) throws IOException {
-    Result previous = new RecoveryFileCollector().read(data);
+  public static Result collect(RecoveryFileSource source) throws IOException {
+    Path data = source.data();
+    Result previous = new RecoveryFileCollector(source.isAllowed()).read(data);
     for (int i = 1; i < MAX_READS; i++) {
-      Result current = new RecoveryFileCollector().read(data);
+      Result current = new RecoveryFileCollector(source.isAllowed()).read(data);
       if (current.equals(previous)) {
         return current;
       }
@@ -61,6 +66,10 @@ public final class RecoveryFileCollector {
     try {
       if (!name.equals(RecoveryFiles.PKI) && !RecoveryFiles.isAllowedName(name)) {
         skipped.add(path + ": the name has unsupported characters or is too long");
+      } else if (Files.exists(path) && !isAllowed.test(path)) {
+        skipped.add(
+            path
+                + ": it is outside the data directory, which another user can modify; run the command as that user, or with the server's --config or flags");
       } else if (Files.isDirectory(path)) {
         for (Path child : DurableDirectory.list(path)) {
           String childName = child.getFileName().toString();

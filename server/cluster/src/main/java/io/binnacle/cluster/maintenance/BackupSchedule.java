@@ -1,5 +1,6 @@
 package io.binnacle.cluster.maintenance;
 
+import io.binnacle.cluster.backup.RecoveryFileSource;
 import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
@@ -24,7 +25,7 @@ public record BackupSchedule(
     Duration interval,
     int keep,
     Optional<BackupKey> key,
-    Optional<Path> keysFrom,
+    Optional<RecoveryFileSource> keysFrom,
     Optional<BackupHook> hook,
     SnapshotFormat snapshots) {
   /// Reads the entries of a snapshot, whose format the kernel does not know.

@@ -140,7 +140,8 @@ class RecoveryFilesTest {
     new RecordedSettings(Map.of(), Map.of("restored-config/a", gone), List.of(), Map.of())
         .writeTo(data);
 
-    RecoveryFileCollector.Result result = RecoveryFileCollector.collect(data);
+    RecoveryFileCollector.Result result =
+        RecoveryFileCollector.collect(new RecoveryFileSource(data, _ -> true));
 
     assertThat(result.files().files()).containsOnlyKeys("pki/etcd/ca.key", "pki/sa.key");
     assertThat(result.skipped()).hasSize(3).contains(gone + ": no such file");
@@ -159,7 +160,7 @@ class RecoveryFilesTest {
     assertThat(RecordedSettings.read(data)).contains(SETTINGS);
 
     Files.writeString(file, "{");
-    assertThat(RecoveryFileCollector.collect(data).skipped())
+    assertThat(RecoveryFileCollector.collect(new RecoveryFileSource(data, _ -> true)).skipped())
         .anyMatch(problem -> problem.startsWith(file.toString()));
   }
 }

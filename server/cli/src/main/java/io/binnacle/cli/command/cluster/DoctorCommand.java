@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.cluster;
 
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.Arguments;
@@ -39,7 +40,10 @@ public final class DoctorCommand {
       Configuration configuration, Arguments arguments, CommandEnvironment environment, Clock clock)
       throws SpiException {
     boolean isJson = FormatFlag.isJson(arguments);
-    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    Path data =
+        configuration.isSet(Setting.KUBECONFIG)
+            ? Path.of(configuration.text(Setting.DATA_DIR))
+            : DirectoryTrust.dataDirectory(configuration);
     boolean isLocal = !configuration.isSet(Setting.KUBECONFIG) && DirectoryChecks.hasData(data);
     boolean isStopped = isLocal && !DataDirectory.isLocked(data);
     DirectoryChecks directory = new DirectoryChecks(configuration, environment, clock.instant());

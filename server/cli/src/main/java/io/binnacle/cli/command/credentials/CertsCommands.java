@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.configuration.Configuration;
@@ -58,7 +59,7 @@ public final class CertsCommands {
   }
 
   private static Path directory(Configuration configuration) throws StartException {
-    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    Path data = DirectoryTrust.dataDirectory(configuration);
     if (!Files.exists(data.resolve("pki").resolve("ca.crt"))) {
       throw new StartException(
           ErrorKind.CALLER,

@@ -1,11 +1,11 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.kernel.plugin.ConfigurationException;
@@ -61,7 +61,7 @@ public final class EtcdClientCertificateCommand implements Command {
     }
     Path output = arguments.path(OUT_DIR);
     EtcdPki.writeClient(
-        Path.of(configuration.text(Setting.DATA_DIR)).resolve("pki"),
+        DirectoryTrust.dataDirectory(configuration).resolve("pki"),
         name,
         organizations(arguments.get(OBJECTS)),
         DurationFlag.read(arguments),

@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.configuration.Configuration;
@@ -19,7 +20,7 @@ public final class KubeconfigCommand {
 
   public static int run(Configuration configuration, CommandEnvironment environment)
       throws StartException {
-    Path file = TargetServer.adminKubeconfig(configuration);
+    Path file = DirectoryTrust.dataDirectory(configuration).resolve(TargetServer.ADMIN_KUBECONFIG);
     try {
       environment.out().print(Files.readString(file));
       environment.out().flush();

@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.data;
 
+import io.binnacle.cli.settings.SettingsRecorder;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandEnvironment;
@@ -107,13 +108,14 @@ public final class BackupCommand {
   /// Returns nothing unless the data directory selects the server: any other may belong to another
   /// cluster.
   private static Optional<RecoveryFileCollector.Result> collectLocalFiles(
-      Configuration configuration) throws BackupException {
+      Configuration configuration) throws SpiException {
     Path own = TargetServer.adminKubeconfig(configuration);
     Path data = Path.of(configuration.text(Setting.DATA_DIR));
     try {
       Path used = configuration.path(Setting.KUBECONFIG).orElse(own);
       return Files.exists(own) && Files.exists(used) && Files.isSameFile(own, used)
-          ? Optional.of(RecoveryFileCollector.collect(data))
+          ? Optional.of(
+              RecoveryFileCollector.collect(SettingsRecorder.recoveryFiles(configuration, data)))
           : Optional.empty();
     } catch (IOException e) {
       throw BackupException.of(data.toString(), e);

@@ -111,12 +111,7 @@ public final class RestoreCommand {
     Map<String, String> overrides = new HashMap<>(SettingsRecorder.settings(configuration));
     overrides.put(Setting.STORE.key(), store.name());
     overrides.put(Setting.DATA_DIR.key(), data.toAbsolutePath().toString());
-    List<String> kept =
-        new RestoredFiles(backup.recoveryFiles().get(), data).stage(staging, overrides);
-    return kept.isEmpty()
-        ? List.of()
-        : List.of(
-            data + ": kept existing files that differ from the backup: " + String.join(", ", kept));
+    return new RestoredFiles(backup.recoveryFiles().get(), data).stage(staging, overrides);
   }
 
   private static void printFiles(RecoveryFiles files, Path data, CommandEnvironment environment) {

@@ -1,16 +1,13 @@
 package io.binnacle.cli.command.data;
 
-import io.binnacle.apimachinery.codec.YamlWriter;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.settings.SettingsRecorder;
-import io.binnacle.cluster.backup.RecordedSettings;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.transport.tls.AuthorityHash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,14 +40,26 @@ final class RestoredFiles {
   /// Writes the files that the data directory lacks to a staging directory.
   ///
   /// @param overrides the settings that replace the recorded ones, by configuration key
-  /// @return the existing files that differ from the backup's
+  /// @return warnings
   /// @throws SpiException if the data directory has the CA of another cluster
   List<String> stage(Path staging, Map<String, String> overrides) throws IOException, SpiException {
     requireSameCa();
     Map<String, Bytes> files = new TreeMap<>(backup.files());
-    backup
-        .settings()
-        .ifPresent(recorded -> files.put(CONFIGURATION_FILE, configuration(recorded, overrides)));
+    // No server saves a file of that name, and a forged one could have any settings.
+    files.keySet().removeIf(CONFIGURATION_FILE::equalsIgnoreCase);
+    List<String> warnings = new ArrayList<>();
+    if (backup.settings().isPresent()) {
+      RestoredSettings settings =
+          RestoredSettings.of(backup.settings().get().settings(), overrides, this::restoredPath);
+      files.put(CONFIGURATION_FILE, Bytes.utf8(settings.text()));
+      for (String key : settings.disabled().keySet()) {
+        warnings.add(
+            "did not enable the setting "
+                + FieldError.quote(key)
+                + ", which could run code; if you trust it, uncomment it in "
+                + data.resolve(CONFIGURATION_FILE));
+      }
+    }
     if (Files.exists(data.resolve(CA))) {
       // The existing keys are in their own phase of a rotation, or have completed it.
       files.remove(ROTATION);
@@ -67,7 +76,11 @@ final class RestoredFiles {
         kept.add(file.getKey());
       }
     }
-    return kept;
+    if (!kept.isEmpty()) {
+      warnings.add(
+          data + ": kept existing files that differ from the backup: " + String.join(", ", kept));
+    }
+    return warnings;
   }
 
   private void requireSameCa() throws IOException, SpiException {
@@ -87,34 +100,10 @@ final class RestoredFiles {
     }
   }
 
-  /// Returns a configuration file with the recorded settings, which refers to the restored files.
-  private Bytes configuration(RecordedSettings recorded, Map<String, String> overrides) {
-    Map<String, String> settings = new TreeMap<>(recorded.settings());
-    for (Setting setting : Setting.values()) {
-      List<String> paths =
-          SettingsRecorder.paths(setting, settings.getOrDefault(setting.key(), "")).stream()
-              .map(
-                  path ->
-                      nameOf(backup, setting, path)
-                          .map(name -> data.toAbsolutePath().resolve(name).toString())
-                          .orElse(path))
-              .toList();
-      if (!paths.isEmpty()) {
-        settings.put(setting.key(), setting.join(paths));
-      }
-    }
-    overrides.forEach(
-        (key, value) -> {
-          // An unchanged path must keep referring to the restored file.
-          if (!value.isEmpty() && !value.equals(recorded.settings().get(key))) {
-            settings.put(key, value);
-          }
-        });
-    ObjectValue.Builder yaml = ObjectValue.builder();
-    settings.forEach(yaml::put);
-    return Bytes.utf8(
-        "# The settings of the server that was backed up. Check its addresses before you start.\n"
-            + YamlWriter.text(yaml.build()));
+  private String restoredPath(Setting setting, String path) {
+    return nameOf(backup, setting, path)
+        .map(name -> data.toAbsolutePath().resolve(name).toString())
+        .orElse(path);
   }
 
   /// Returns the name in the backup of a file that a setting refers to; empty if it is not there.

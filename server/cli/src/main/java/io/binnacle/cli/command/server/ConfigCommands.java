@@ -53,15 +53,16 @@ public final class ConfigCommands {
     if (setting.isSecret() && !value.text().isEmpty()) {
       return HiddenPasswords.HIDDEN;
     }
+    String text =
+        setting.label().startsWith("URL") ? HiddenPasswords.inUrls(value.text()) : value.text();
     return switch (setting.kind()) {
-      case PORT, BOOLEAN, COUNT, NUMBER, RATE -> value.text();
+      case PORT, BOOLEAN, COUNT, NUMBER, RATE -> text;
       case LIST, HOSTS, REPEATED ->
           "["
-              + String.join(
-                  ", ", setting.split(value.text()).stream().map(ConfigCommands::quoted).toList())
+              + String.join(", ", setting.split(text).stream().map(ConfigCommands::quoted).toList())
               + "]";
       case TEXT, HOST, PATH, CIDR, LEVEL, LOG_FORMAT, DURATION, DURATION_FROM_ZERO, BYTES ->
-          quoted(value.text());
+          quoted(text);
     };
   }
 

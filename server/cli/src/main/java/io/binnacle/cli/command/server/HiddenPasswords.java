@@ -6,15 +6,25 @@ import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.regex.Pattern;
 
-/// Hides the passwords in a plugin's configuration section before it is printed: the value of a key
-/// or URL parameter that ends in `password`, and the password before the host of a URL.
+/// Hides the passwords in the configuration before it is printed: the value of a key or URL
+/// parameter that ends in `password`, and the password before the host of a URL.
 final class HiddenPasswords {
   static final String HIDDEN = "(hidden)";
 
   private static final Pattern IN_PARAMETER = Pattern.compile("(?i)(password=)[^&]+");
   private static final Pattern BEFORE_HOST = Pattern.compile("(://[^:/?@]*+:)[^/?]+(?=@)");
 
+  /// Starts at a URL of a list, and may span commas until the next scheme.
+  private static final Pattern IN_URL_LIST =
+      Pattern.compile("((?:^|,)\\s*+(?:\\w+://)?+[^:/,@]*+:)(?:(?!,\\s*\\w+://).)+(?=@)");
+
   private HiddenPasswords() {}
+
+  /// Hides the passwords in URLs that are separated by commas. They may be invalid, as one with an
+  /// unescaped slash in its password is.
+  static String inUrls(String urls) {
+    return hide(IN_URL_LIST, hide(IN_PARAMETER, urls));
+  }
 
   static Value in(Value value) {
     return switch (value) {

@@ -24,6 +24,22 @@ class ConfigCommandsTest {
     assertThat(CommandRun.of(folder, "config", "print").out()).contains("token: \"\"");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --etcd-servers=https://a:1,https://ann:s3cret@b:2 | "https://a:1", "https://ann:(hidden)@b:2"
+          --etcd-servers=https://ann:s3/s3,s3@s3@b:2        | "https://ann:(hidden)@b:2"
+          --etcd-servers=ann:s3cret@b:2                     | "ann:(hidden)@b:2"
+          --join=https://ann:s3cret@b:2                     | "https://ann:(hidden)@b:2"
+          """)
+  void printHidesPasswordsInUrls(String flag, String printed) {
+    assertThat(CommandRun.of(folder, "config", "print", flag).out())
+        .contains(printed)
+        .doesNotContain("s3");
+  }
+
   @Test
   void printHidesPasswordsInSections() throws Exception {
     Path file =

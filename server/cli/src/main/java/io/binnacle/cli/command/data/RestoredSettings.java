@@ -1,0 +1,80 @@
+package io.binnacle.cli.command.data;
+
+import java.util.Map;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import io.binnacle.cli.configuration.Setting;
+import java.util.TreeMap;
+import io.binnacle.apimachinery.codec.YamlWriter;
+import io.binnacle.cli.settings.SettingsRecorder;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.function.BiFunction;
+
+/// The configuration file that `restore` writes. Whoever has a backup's key can forge its settings,
+/// so those that could run code become comments.
+///
+/// @param active the values by configuration key
+/// @param disabled the values that are written as comments
+record RestoredSettings(Map<String, String> active, Map<String, String> disabled) {
+  /// @param recorded the backup's settings
+  /// @param overrides the settings of the command, which the user has chosen
+  /// @param restoredPath returns where a file of a setting is after the restore
+  static RestoredSettings of(
+      Map<String, String> recorded,
+      Map<String, String> overrides,
+      BiFunction<Setting, String, String> restoredPath) {
+    Map<String, String> active = new TreeMap<>();
+    Map<String, String> disabled = new TreeMap<>(recorded);
+    for (Setting setting : Setting.values()) {
+      String key = setting.key();
+      String saved = recorded.getOrDefault(key, "");
+      String chosen = overrides.getOrDefault(key, "");
+      boolean isInherited = recorded.containsKey(key) && isSafe(setting, saved);
+      // An unchanged path must keep referring to the restored file.
+      if (isInherited && (chosen.isEmpty() || chosen.equals(saved))) {
+        List<String> paths =
+            SettingsRecorder.paths(setting, saved).stream()
+                .map(path -> restoredPath.apply(setting, path))
+                .toList();
+        active.put(key, paths.isEmpty() ? saved : setting.join(paths));
+      } else if (!chosen.isEmpty()) {
+        active.put(key, chosen);
+      }
+    }
+    disabled.keySet().removeAll(active.keySet());
+    return new RestoredSettings(active, disabled);
+  }
+
+  private static boolean isSafe(Setting setting, String value) {
+    return switch (setting) {
+      case BACKUP_HOOK, PLUGINS_DIR -> value.isEmpty();
+      // Requests would append their text to a file such as ~/.profile, which a shell runs.
+      case AUDIT_LOG_PATH -> value.matches("|-|/dev/std(out|err)|.*\\.(log|jsonl?)");
+      // Among the others is `kubeconfig`, whose exec plugin the commands would run.
+      default -> SettingsRecorder.isRecorded(setting);
+    };
+  }
+
+  String text() {
+    String text =
+        "# The settings of the server that was backed up. Check its addresses before you start.\n"
+            + yaml(active);
+    if (disabled.isEmpty()) {
+      return text;
+    }
+    // YAML has more line breaks than String.lines().
+    return Stream.of(yaml(disabled).split("\\R"))
+        .collect(
+            Collectors.joining(
+                "\n# ",
+                text + "\n# These settings could run code. Enable them only if you trust them.\n# ",
+                "\n"));
+  }
+
+  private static String yaml(Map<String, String> settings) {
+    ObjectValue.Builder yaml = ObjectValue.builder();
+    settings.forEach(yaml::put);
+    return YamlWriter.text(yaml.build());
+  }
+}

@@ -1,0 +1,71 @@
+package io.binnacle.cli.command.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Map;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.binnacle.cluster.backup.RecoveryFiles;
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.cluster.backup.RecordedSettings;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
+import io.binnacle.cli.configuration.ConfigurationFile;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestoredFilesTest {
+  @TempDir private Path data;
+  @TempDir private Path staging;
+
+  private List<String> restore(Map<String, String> saved, Map<String, String> flags)
+      throws Exception {
+    RecordedSettings settings = new RecordedSettings(saved, Map.of(), List.of(), Map.of());
+    return new RestoredFiles(new RecoveryFiles(Map.of(), Optional.of(settings)), data)
+        .stage(staging, flags);
+  }
+
+  private Path file() {
+    return staging.resolve(RestoredFiles.CONFIGURATION_FILE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backup-hook, /bin/hook",
+    "plugins-dir, /tmp/plugins",
+    "kubeconfig, /tmp/exec.yaml",
+    "audit-log-path, /root/.profile",
+    "storage, jdbc:postgresql://db?socketFactory=x"
+  })
+  void aSettingThatCouldRunCodeBecomesAComment(String key, String value) throws Exception {
+    List<String> warnings = restore(Map.of("name", "a", key, value), Map.of());
+
+    assertThat(ConfigurationFile.read(file()).content().names()).containsExactly("name");
+    assertThat(file()).content().contains("\n# " + key + ": ", value);
+    assertThat(warnings).singleElement().asString().contains(key, "could run code");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r", "\u0085", "\u2028"})
+  void aValueCannotLeaveItsComment(String lineBreak) throws Exception {
+    restore(Map.of("name", "a", "plugins-dir", "x" + lineBreak + "backup-hook: y"), Map.of());
+    assertThat(ConfigurationFile.read(file()).content().names()).containsExactly("name");
+  }
+
+  @Test
+  void ordinarySettingsAndTheUsersOwnFlagsApply() throws Exception {
+    Map<String, String> saved = Map.of("plugins-dir", "/p", "audit-log-path", "/var/log/audit.log");
+    assertThat(restore(saved, Map.of("plugins-dir", "/p"))).isEmpty();
+    assertThat(ConfigurationFile.read(file()).content().names())
+        .containsExactlyInAnyOrderElementsOf(saved.keySet());
+  }
+
+  @Test
+  void aBackupCannotBringItsOwnConfigurationFile() throws Exception {
+    Map<String, Bytes> files =
+        Map.of(RestoredFiles.CONFIGURATION_FILE, Bytes.utf8("backup-hook: x"));
+    new RestoredFiles(new RecoveryFiles(files, Optional.empty()), data).stage(staging, Map.of());
+    assertThat(file()).doesNotExist();
+  }
+}
