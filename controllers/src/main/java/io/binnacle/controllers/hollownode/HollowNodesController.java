@@ -42,6 +42,9 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
   private static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
 
+  /// The ConfigMaps and Secrets that containers started with may take a sixteenth of the heap.
+  private static final int HEAP_PER_REMEMBERED_BYTE = 16;
+
   private final HollowNodesSettings settings;
   private final Informer nodes;
   private final RealNodes realNodes;
@@ -68,7 +71,8 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
     Informer secrets = context.informer(SECRETS);
     ReferencedObjects objects =
         new ReferencedObjects(
-            each -> (each.kind() == Reference.Kind.SECRET ? secrets : configMaps).get(each.key()));
+            each -> (each.kind() == Reference.Kind.SECRET ? secrets : configMaps).get(each.key()),
+            Runtime.getRuntime().maxMemory() / HEAP_PER_REMEMBERED_BYTE);
     Processes processes =
         new Processes(
             settings.runCommands(), objects, pod -> queue.ifPresent(keys -> keys.add(pod)));

@@ -117,6 +117,9 @@ final class HollowPods {
     PodRuntime runtime =
         new PodRuntime(pod, requiresReferences, objects.current(), cluster.processes());
     PodSimulation.Step step = new PodSimulation(pod, hostAddress, address, runtime, now).advance();
+    // The runtime holds the pod's data, and must not outlast the writes below, which block.
+    List<String> mountErrors = runtime.mountErrors();
+    Set<Reference> awaited = runtime.awaited();
     if (PodAdmission.isNew(pod)) {
       reportProblems(pod, address, client);
     }
@@ -131,11 +134,11 @@ final class HollowPods {
     }
     Optional<Instant> repetition =
         events.record(
-            new KubeletEvents(pod, step.pod(), runtime.mountErrors()),
+            new KubeletEvents(pod, step.pod(), mountErrors),
             now,
             event ->
                 client.recordEvent(withType(pod), event.type(), event.reason(), event.message()));
-    if (waiting.set(ObjectMeta.key(pod), runtime.awaited())) {
+    if (waiting.set(ObjectMeta.key(pod), awaited)) {
       return new Result.Again(Duration.ZERO);
     }
     if (step.isOver()) {

@@ -2,6 +2,8 @@ package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.hollownode.reference.Environment;
+import io.binnacle.controllers.hollownode.reference.PodBudget;
+import io.binnacle.controllers.hollownode.reference.PodData;
 import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
 import io.binnacle.controllers.hollownode.reference.Volume;
@@ -18,7 +20,8 @@ import java.util.Set;
 final class PodRuntime {
   private final ObjectValue pod;
   private final boolean requiresReferences;
-  private final Lookup objects;
+  private final PodData data;
+  private final PodBudget ofCommands = new PodBudget();
   private final Processes processes;
   private final Set<Reference> read = new HashSet<>();
   private List<String> mountErrors = List.of();
@@ -28,13 +31,18 @@ final class PodRuntime {
   PodRuntime(ObjectValue pod, boolean requiresReferences, Lookup objects, Processes processes) {
     this.pod = pod;
     this.requiresReferences = new PodRules(pod).requiresReferences().orElse(requiresReferences);
-    this.objects = objects;
+    Lookup recording =
+        reference -> {
+          read.add(reference);
+          return objects.find(reference);
+        };
+    this.data = new PodData(recording, new PodBudget());
     this.processes = processes;
   }
 
   /// Returns whether all volumes can be mounted.
   boolean mountVolumes() {
-    mountErrors = requiresReferences ? Volume.mountErrors(pod, this::find) : List.of();
+    mountErrors = requiresReferences ? Volume.mountErrors(pod, data) : List.of();
     isBlocked |= !mountErrors.isEmpty();
     return mountErrors.isEmpty();
   }
@@ -42,18 +50,13 @@ final class PodRuntime {
   /// Returns why a container cannot be created.
   Optional<String> configError(ObjectValue container) {
     Optional<String> error =
-        requiresReferences ? Environment.error(pod, container, this::find) : Optional.empty();
+        requiresReferences ? Environment.error(pod, container, data) : Optional.empty();
     isBlocked |= error.isPresent();
     return error;
   }
 
-  private Optional<ObjectValue> find(Reference reference) {
-    read.add(reference);
-    return objects.find(reference);
-  }
-
   Optional<Processes.Outcome> outcome(ObjectValue container) {
-    return processes.outcome(pod, container, Instant.EPOCH);
+    return processes.outcome(pod, container, Instant.EPOCH, ofCommands);
   }
 
   /// Returns the exit code of a running container if an attached client has ended it.

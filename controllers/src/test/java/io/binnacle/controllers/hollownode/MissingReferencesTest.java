@@ -2,6 +2,7 @@ package io.binnacle.controllers.hollownode;
 
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
@@ -11,8 +12,10 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -132,6 +135,22 @@ class MissingReferencesTest {
     assertThat(awaitWaiting(name, "ContainerCreating")).isEmpty();
     assertThat(pod(name).text("status", "podIP")).isEmpty();
     assertThat(Conditions.isTrue(pod(name), "PodReadyToStartContainers")).isFalse();
+  }
+
+  @Test
+  void aPodThatMultipliesAConfigMapFailsAlone() {
+    String keys = IntStream.range(0, 5000).mapToObj("k%d: ''"::formatted).collect(joining(", "));
+    var _ = cluster.create(CONFIG_MAPS, "{metadata: {name: keys}, data: {" + keys + "}}");
+    String sources = String.join(", ", Collections.nCopies(100, "{configMap: {name: keys}}"));
+    String imported = "envFrom: [{prefix: %s, configMapRef: {name: keys}}]";
+
+    createPod("variables", imported.formatted("p".repeat(100_000)), "");
+    createPod("files", MOUNT, "volumes: [{name: v, projected: {sources: [" + sources + "]}}]");
+    createPod("ordinary", imported.formatted("p"), "");
+
+    assertThat(awaitWaiting("variables", "CreateContainerConfigError")).contains("exceed 32 MiB");
+    assertThat(awaitEvent("files", "Warning FailedMount")).contains("exceed 32 MiB");
+    awaitReady("ordinary");
   }
 
   @Test

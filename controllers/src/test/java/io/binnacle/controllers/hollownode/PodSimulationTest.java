@@ -31,7 +31,7 @@ class PodSimulationTest {
   }
 
   private static PodSimulation.Step at(int second, ObjectValue pod) {
-    ReferencedObjects objects = new ReferencedObjects(_ -> Optional.empty());
+    ReferencedObjects objects = new ReferencedObjects(_ -> Optional.empty(), 0);
     PodRuntime runtime =
         new PodRuntime(pod, false, objects.current(), new Processes(false, objects, _ -> {}));
     return new PodSimulation(

@@ -51,6 +51,10 @@ public final class HttpExchange {
     Content.Sink.write(response, /* last= */ true, StandardCharsets.UTF_8.encode(body));
   }
 
+  public boolean hasResponded() {
+    return response.isCommitted();
+  }
+
   /// Begins a response of unknown length, which ends when the stream is closed.
   public OutputStream respondInParts(String contentType) {
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);

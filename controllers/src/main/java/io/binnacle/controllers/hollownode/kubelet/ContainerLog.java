@@ -1,5 +1,7 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.controllers.hollownode.reference.PodBudget;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
@@ -14,6 +16,8 @@ import java.util.Optional;
 /// @param end when the container has ended; empty if it runs
 record ContainerLog(
     List<String> text, Instant start, Optional<Duration> interval, Optional<Instant> end) {
+
+  private static final long BYTES_PER_LINE = 56;
 
   /// A line with its time.
   record Line(Instant time, String text) {}
@@ -32,13 +36,18 @@ record ContainerLog(
     return start.map(
         time ->
             new ContainerLog(
-                text(container, time, processes).lines().toList(),
+                lines(text(container, time, processes)),
                 time,
                 container
                     .annotation("log-interval-seconds")
                     .filter(seconds -> seconds.matches("[1-9]\\d{0,5}"))
                     .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds))),
                 Timestamps.parse(status.text(state, "terminated", "finishedAt"))));
+  }
+
+  private static List<String> lines(String text) {
+    RequestMemory.current().reserve(BYTES_PER_LINE * text.lines().count() + 2L * text.length());
+    return text.lines().toList();
   }
 
   private static String text(Container container, Instant start, Processes processes) {
@@ -48,7 +57,7 @@ record ContainerLog(
             () ->
                 container.isMain()
                     ? processes
-                        .outcome(container.pod(), container.spec(), start)
+                        .outcome(container.pod(), container.spec(), start, new PodBudget())
                         .map(Processes.Outcome::output)
                         .filter(output -> !output.isEmpty())
                     : Optional.empty())

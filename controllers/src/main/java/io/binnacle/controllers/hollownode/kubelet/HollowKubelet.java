@@ -2,6 +2,7 @@ package io.binnacle.controllers.hollownode.kubelet;
 
 import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.HttpRequest;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
@@ -28,6 +29,7 @@ public final class HollowKubelet implements RequestHandler {
   private final HollowCluster cluster;
   private final KubeletAccess access;
   private final ContainerUsage usage;
+  private final SessionMemory sessions = new SessionMemory(MemoryBudget.ofProcess());
   private final Clock clock;
 
   public HollowKubelet(HollowCluster cluster, KubeletAccess access, Clock clock) {
@@ -168,16 +170,19 @@ public final class HollowKubelet implements RequestHandler {
             404, PLAIN, "container \"%s\" not found in pod \"%s\"".formatted(name, path.get(2)));
         return;
       }
-      new LogRequest(exchange, () -> findAgain(container.get()), cluster.processes(), clock)
-          .serve(container.get());
+      LogRequest log =
+          new LogRequest(exchange, () -> findAgain(container.get()), cluster.processes(), clock);
+      sessions.run(pod.get(), exchange, () -> log.serve(container.get()));
       return;
     }
     if (container.filter(Container::isRunning).isEmpty()) {
       exchange.respond(500, PLAIN, "container not found (\"" + name + "\")");
       return;
     }
-    new StreamRequest(exchange, () -> findAgain(container.get()), cluster.processes(), clock)
-        .serve(container.get(), operation.equals("attach"));
+    StreamRequest stream =
+        new StreamRequest(exchange, () -> findAgain(container.get()), cluster.processes(), clock);
+    sessions.run(
+        pod.get(), exchange, () -> stream.serve(container.get(), operation.equals("attach")));
   }
 
   private Optional<Container> findAgain(Container container) {

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.HttpRequest;
 import io.binnacle.controllers.hollownode.kubelet.ContainerLog.Line;
@@ -29,6 +30,7 @@ record LogRequest(
   void serve(Container container) throws IOException {
     HttpRequest request = exchange.request();
     String state = request.flag("previous") ? "lastState" : "state";
+    RequestMemory.Scope lines = RequestMemory.current().scope();
     Optional<ContainerLog> log = logOf(container, state);
     if (log.isEmpty()) {
       exchange.respond(400, PLAIN, unavailableMessage(container, state));
@@ -36,7 +38,7 @@ record LogRequest(
     }
     try (OutputStream output = exchange.respondInParts(PLAIN)) {
       if (!request.parameter("stream").equals(Optional.of("Stderr"))) {
-        write(log.get(), container.id(), output);
+        write(log.get(), container.id(), output, lines);
       }
     }
   }
@@ -72,7 +74,12 @@ record LogRequest(
         };
   }
 
-  private void write(ContainerLog first, Optional<String> containerId, OutputStream output)
+  /// @param lines the memory of the log, which is released whenever the log is read again
+  private void write(
+      ContainerLog first,
+      Optional<String> containerId,
+      OutputStream output,
+      RequestMemory.Scope lines)
       throws IOException {
     HttpRequest request = exchange.request();
     ContainerLog log = first;
@@ -94,6 +101,7 @@ record LogRequest(
           || !exchange.await(FOLLOW_INTERVAL)) {
         return;
       }
+      lines.close();
       Optional<ContainerLog> later =
           current
               .get()

@@ -1,8 +1,10 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.hollownode.reference.ContainerFiles;
 import io.binnacle.controllers.hollownode.reference.Environment;
-import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
+import io.binnacle.controllers.hollownode.reference.PodBudget;
+import io.binnacle.controllers.hollownode.reference.PodData;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.ObjectKey;
@@ -51,14 +53,16 @@ public final class Processes {
   /// Returns what the command of a regular container does; empty if it is not simulated.
   ///
   /// @param start the time that `date` prints
-  public Optional<Outcome> outcome(ObjectValue pod, ObjectValue container, Instant start) {
+  /// @param budget if the command needs more, it is not simulated
+  public Optional<Outcome> outcome(
+      ObjectValue pod, ObjectValue container, Instant start, PodBudget budget) {
     boolean hasClient = endsWithClient(pod, container);
     if (!hasClient && !(runsCommands && mayFinish(pod, container))) {
       return Optional.empty();
     }
     List<String> command = command(container);
     Optional<Outcome> outcome =
-        run(pod, container, command.isEmpty() && hasClient ? SHELL : command, start);
+        run(pod, container, command.isEmpty() && hasClient ? SHELL : command, start, budget);
     // The client waits for the end, even of a program that the shell does not know.
     return hasClient && outcome.isEmpty()
         ? Optional.of(new Outcome("", Optional.of(Duration.ZERO), 0, /* readsInput= */ false))
@@ -84,16 +88,20 @@ public final class Processes {
   }
 
   private Optional<Outcome> run(
-      ObjectValue pod, ObjectValue container, List<String> command, Instant start) {
+      ObjectValue pod,
+      ObjectValue container,
+      List<String> command,
+      Instant start,
+      PodBudget budget) {
     if (command.isEmpty() || !Shell.knows(command.getFirst())) {
       return Optional.empty();
     }
     RecordingConsole console = new RecordingConsole();
     // The command runs again for each status and log, which must not show later values of files.
-    Lookup atStart = objects.atStart(pod, container);
-    Shell shell = shellWith(atStart, pod, container, Clock.fixed(start, ZoneOffset.UTC));
-    try {
-      int code = shell.start(expand(pod, container, command), console).orElse(0);
+    PodData atStart = new PodData(objects.atStart(pod, container), budget);
+    try (RequestMemory.Scope _ = RequestMemory.current().scope()) {
+      Shell shell = shellWith(atStart, pod, container, Clock.fixed(start, ZoneOffset.UTC));
+      int code = shell.start(expand(pod, container, command, atStart), console).orElse(0);
       // The input of a terminal never ends, so `cat` with `tty` keeps a container running.
       if (console.wasRead() && (container.flag("stdin") || container.flag("tty"))) {
         return Optional.of(new Outcome("", Optional.empty(), 0, container.flag("stdin")));
@@ -102,20 +110,25 @@ public final class Processes {
           ? Optional.of(
               new Outcome(console.output(), console.duration(), code, /* readsInput= */ false))
           : Optional.empty();
-    } catch (IOException tooMuchOutput) {
+    } catch (IOException | PodBudget.Exceeded tooLarge) {
       return Optional.empty();
     }
   }
 
-  private List<String> expand(ObjectValue pod, ObjectValue container, List<String> command) {
-    Environment environment = new Environment(pod, container, objects.atStart(pod, container));
+  private static List<String> expand(
+      ObjectValue pod, ObjectValue container, List<String> command, PodData data) {
+    Environment environment = new Environment(pod, container, data);
     return command.stream().map(environment::expand).toList();
+  }
+
+  private PodData atStart(ObjectValue pod, ObjectValue container) {
+    return new PodData(objects.atStart(pod, container), new PodBudget());
   }
 
   /// Returns a shell with the variables and files of a container.
   Shell shell(ObjectValue pod, ObjectValue container, Clock clock) {
     return new Shell(
-        new Environment(pod, container, objects.atStart(pod, container)).variables(),
+        new Environment(pod, container, atStart(pod, container)).variables(),
         () -> objects.files(pod, container),
         clock);
   }
@@ -123,7 +136,9 @@ public final class Processes {
   /// Whether a client that attaches with input gets a process that reads it.
   boolean takesInput(Container container, Instant now) {
     return !endsWithClient(container.pod(), container.spec())
-        || outcome(container.pod(), container.spec(), now).filter(Outcome::readsInput).isPresent();
+        || outcome(container.pod(), container.spec(), now, new PodBudget())
+            .filter(Outcome::readsInput)
+            .isPresent();
   }
 
   /// Connects a client to the process of a container until that process exits.
@@ -133,10 +148,13 @@ public final class Processes {
     int code = 0;
     try {
       boolean runsOwnCommand =
-          run(pod, spec, command(spec), clock.instant()).filter(Outcome::readsInput).isPresent();
+          run(pod, spec, command(spec), clock.instant(), new PodBudget())
+              .filter(Outcome::readsInput)
+              .isPresent();
       code =
           (runsOwnCommand
-                  ? shell(pod, spec, clock).start(expand(pod, spec, command(spec)), console)
+                  ? shell(pod, spec, clock)
+                      .start(expand(pod, spec, command(spec), atStart(pod, spec)), console)
                   : shellWithoutObjects(pod, spec, clock).start(SHELL, console))
               .orElse(0);
     } finally {
@@ -152,12 +170,12 @@ public final class Processes {
   /// The real process may be no shell. Permission to attach must then not reveal the Secrets that
   /// only `exec` could read.
   private static Shell shellWithoutObjects(ObjectValue pod, ObjectValue container, Clock clock) {
-    return shellWith(_ -> Optional.empty(), pod, container, clock);
+    return shellWith(new PodData(_ -> Optional.empty(), new PodBudget()), pod, container, clock);
   }
 
   /// Returns a shell whose variables and files all come from the same objects.
   private static Shell shellWith(
-      Lookup objects, ObjectValue pod, ObjectValue container, Clock clock) {
+      PodData objects, ObjectValue pod, ObjectValue container, Clock clock) {
     return new Shell(
         new Environment(pod, container, objects).variables(),
         () -> new ContainerFiles(pod, container, objects, objects),

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.hollownode.kubelet.ShellLine.Command;
 import io.binnacle.controllers.hollownode.reference.ContainerFiles;
 import io.binnacle.controllers.meta.Timestamps;
@@ -172,7 +173,9 @@ final class Shell {
           (command.connector().equals("&&") && lastCode != 0)
               || (command.connector().equals("||") && lastCode == 0);
       if (!isSkipped && !command.words().isEmpty()) {
-        lastCode = run(command.words(), redirected.get());
+        try (RequestMemory.Scope _ = RequestMemory.current().scope()) {
+          lastCode = run(command.words(), redirected.get());
+        }
       }
     }
   }

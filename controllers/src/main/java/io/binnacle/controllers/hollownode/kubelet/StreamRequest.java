@@ -1,8 +1,11 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.HttpRequest;
 import io.binnacle.controllers.hollownode.https.WebSocket;
+import io.binnacle.controllers.hollownode.reference.PodBudget;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -39,34 +42,45 @@ record StreamRequest(
           new RemoteConsole(
               socket, request.flag("output"), request.flag("error"), request.flag("tty"));
       console.begin();
-      if (isAttachment) {
-        if (request.flag("input") && processes.takesInput(container, clock.instant())) {
-          processes.attach(container, console, clock);
-        } else {
-          follow(container, console);
-        }
-        // As with a container runtime, the exit code is only in the status of the pod.
-        console.finish(status(0));
-        return;
+      ObjectValue status;
+      try {
+        status = isAttachment ? attach(container, console) : exec(container, console);
+      } catch (PodBudget.Exceeded | ApiException noMemory) {
+        status = failure(String.valueOf(noMemory.getMessage()));
       }
-      List<String> command = request.parameters("command");
-      console.finish(
-          processes
-              .shell(container.pod(), container.spec(), clock)
-              .start(command, console)
-              .map(StreamRequest::status)
-              .orElseGet(() -> commandNotFound(command)));
+      console.finish(status);
     }
+  }
+
+  private ObjectValue attach(Container container, RemoteConsole console) throws IOException {
+    if (exchange.request().flag("input") && processes.takesInput(container, clock.instant())) {
+      processes.attach(container, console, clock);
+    } else {
+      follow(container, console);
+    }
+    // As with a container runtime, the exit code is only in the status of the pod.
+    return status(0);
+  }
+
+  private ObjectValue exec(Container container, RemoteConsole console) throws IOException {
+    List<String> command = exchange.request().parameters("command");
+    return processes
+        .shell(container.pod(), container.spec(), clock)
+        .start(command, console)
+        .map(StreamRequest::status)
+        .orElseGet(() -> commandNotFound(command));
   }
 
   /// Shows what the container writes from now on, until it ends.
   private void follow(Container container, RemoteConsole console) throws IOException {
+    RequestMemory.Scope lines = RequestMemory.current().scope();
     Optional<ContainerLog> log = log(container);
     long next = log.map(existing -> existing.count(clock.instant())).orElse(0L);
     while (log.isPresent() && console.pause(FOLLOW_INTERVAL)) {
       for (; next < log.get().count(clock.instant()); next++) {
         console.out(log.get().line(next).text() + "\n");
       }
+      lines.close();
       log =
           current
               .get()
@@ -104,9 +118,13 @@ record StreamRequest(
   }
 
   private static ObjectValue commandNotFound(List<String> command) {
-    String message =
-        "error executing command in container: exec: \"%s\": executable file not found in $PATH"
-            .formatted(command.isEmpty() ? "" : command.getFirst());
+    return failure(
+        "exec: \"%s\": executable file not found in $PATH"
+            .formatted(command.isEmpty() ? "" : command.getFirst()));
+  }
+
+  private static ObjectValue failure(String cause) {
+    String message = "error executing command in container: " + cause;
     return ObjectValue.builder()
         .put("metadata", ObjectValue.empty())
         .put("status", "Failure")

@@ -1,15 +1,16 @@
 package io.binnacle.controllers.hollownode.reference;
 
-import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
 import io.binnacle.controllers.hollownode.reference.Volume.File;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,19 +21,24 @@ import java.util.stream.Stream;
 public final class ContainerFiles {
   private static final long READABLE_BY_ALL = 0004;
 
-  private final Map<String, File> files = new TreeMap<>();
+  private final NavigableMap<String, File> files = new TreeMap<>();
   private final Set<String> mountPoints = new HashSet<>();
+  private final PodBudget budget;
   private final boolean readsAllFiles;
 
   /// @param atStart the objects when the container started, since a `subPath` gets no updates
-  /// @param current the objects now
-  public ContainerFiles(ObjectValue pod, ObjectValue container, Lookup atStart, Lookup current) {
+  /// @param current the objects now, with the same budget
+  /// @throws PodBudget.Exceeded if the files are too many or too large
+  public ContainerFiles(ObjectValue pod, ObjectValue container, PodData atStart, PodData current) {
+    this.budget = current.budget();
     // The files belong to root, and the kubelet lets the fsGroup read them.
     this.readsAllFiles =
         isRoot(pod, container) || pod.integer("spec", "securityContext", "fsGroup").isPresent();
     byte[] hostname = (Environment.hostname(pod) + "\n").getBytes(StandardCharsets.UTF_8);
     files.put("/etc/hostname", new File(hostname, READABLE_BY_ALL));
     Environment environment = new Environment(pod, container, atStart);
+    Map<String, ObjectValue> volumes = new HashMap<>();
+    pod.objects("spec", "volumes").forEach(each -> volumes.put(each.text("name").orElse(""), each));
     // Outer mounts come first, since a mount hides what is below its mount point.
     for (ObjectValue mount :
         container.objects("volumeMounts").stream()
@@ -44,12 +50,11 @@ public final class ContainerFiles {
               .map(environment::expand)
               .or(() -> mount.text("subPath"))
               .orElse("");
-      Lookup objects = subPath.isEmpty() ? current : atStart;
-      pod.objects("spec", "volumes").stream()
-          .filter(volume -> volume.text("name").equals(mount.text("name")))
-          .forEach(
-              volume ->
-                  mount(new Volume(pod, volume, objects), normalize(subPath), mountPoint(mount)));
+      ObjectValue volume = volumes.get(mount.text("name").orElse(""));
+      if (volume != null) {
+        PodData data = subPath.isEmpty() ? current : atStart;
+        mount(new Volume(pod, volume, data), normalize(subPath), mountPoint(mount));
+      }
     }
   }
 
@@ -69,11 +74,14 @@ public final class ContainerFiles {
   }
 
   private void mount(Volume volume, String subPath, String mountPoint) {
-    files.keySet().removeIf(path -> isWithin(path, mountPoint));
+    files.remove(mountPoint);
+    // The character after the slash is `0`.
+    files.subMap(mountPoint + "/", mountPoint + "0").clear();
     mountPoints.add(mountPoint);
     for (Map.Entry<String, File> file : volume.files().entrySet()) {
       String path = normalize(file.getKey());
       if (isWithin(path, subPath)) {
+        budget.spend((long) mountPoint.length() + path.length());
         files.put(mountPoint + path.substring(subPath.length()), file.getValue());
       }
     }

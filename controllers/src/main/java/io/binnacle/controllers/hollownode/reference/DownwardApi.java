@@ -18,11 +18,19 @@ final class DownwardApi {
   /// Returns empty for other sources, and for a limit that the container does not set.
   ///
   /// @param source a `valueFrom`, or an item of a `downwardAPI` volume
-  static Optional<String> value(ObjectValue pod, ObjectValue container, ObjectValue source) {
-    return source
-        .text("fieldRef", "fieldPath")
-        .map(path -> field(pod, path))
-        .or(() -> source.object("resourceFieldRef").flatMap(ref -> resource(pod, container, ref)));
+  static Optional<String> value(
+      ObjectValue pod, ObjectValue container, ObjectValue source, PodBudget budget) {
+    Optional<String> value =
+        source
+            .text("fieldRef", "fieldPath")
+            .map(path -> field(pod, path))
+            .or(
+                () ->
+                    source
+                        .object("resourceFieldRef")
+                        .flatMap(ref -> resource(pod, container, ref)));
+    value.ifPresent(text -> budget.spend(text.length()));
+    return value;
   }
 
   private static String field(ObjectValue pod, String path) {

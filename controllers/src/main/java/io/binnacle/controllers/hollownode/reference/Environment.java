@@ -1,13 +1,11 @@
 package io.binnacle.controllers.hollownode.reference;
 
-import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
 import io.binnacle.controllers.hollownode.reference.Reference.Use;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +22,7 @@ public final class Environment {
 
   private final ObjectValue pod;
   private final ObjectValue container;
-  private final Lookup objects;
-  private final Map<Reference, Optional<Map<String, byte[]>>> data = new HashMap<>();
+  private final PodData data;
   private final IdentityHashMap<byte[], String> decoded = new IdentityHashMap<>();
   private final Map<String, String> configured = new LinkedHashMap<>();
   private final List<String> errors = new ArrayList<>();
@@ -34,25 +31,30 @@ public final class Environment {
   /// Omits the variables whose objects or keys are missing.
   ///
   /// @param container the container in the `spec` of the pod
-  public Environment(ObjectValue pod, ObjectValue container, Lookup objects) {
+  /// @throws PodBudget.Exceeded if the variables are too many or too large
+  public Environment(ObjectValue pod, ObjectValue container, PodData data) {
     this.pod = pod;
     this.container = container;
-    this.objects = objects;
+    this.data = data;
     container.objects("envFrom").forEach(this::addAll);
     for (ObjectValue variable : container.objects("env")) {
       variable
           .object("valueFrom")
           .map(this::valueFrom)
           .orElseGet(() -> Optional.of(expand(variable.text("value").orElse(""))))
-          .ifPresent(value -> configured.put(variable.text("name").orElse(""), value));
+          .ifPresent(value -> put("", variable.text("name").orElse(""), value));
     }
   }
 
   /// Returns the message of the `CreateContainerConfigError` of a container, if it has one.
-  public static Optional<String> error(ObjectValue pod, ObjectValue container, Lookup objects) {
-    return uses(pod, container).isEmpty()
-        ? Optional.empty()
-        : new Environment(pod, container, objects).errors.stream().findFirst();
+  public static Optional<String> error(ObjectValue pod, ObjectValue container, PodData data) {
+    try {
+      return uses(pod, container).isEmpty()
+          ? Optional.empty()
+          : new Environment(pod, container, data).errors.stream().findFirst();
+    } catch (PodBudget.Exceeded e) {
+      return Optional.ofNullable(e.getMessage());
+    }
   }
 
   static List<Use> uses(ObjectValue pod, ObjectValue container) {
@@ -83,13 +85,18 @@ public final class Environment {
     Use.in(pod, source, "Ref")
         .flatMap(this::dataOf)
         .orElse(Map.of())
-        .forEach((key, value) -> configured.put(prefix + key, text(value)));
+        .forEach((key, value) -> put(prefix, key, text(value)));
+  }
+
+  private void put(String prefix, String name, String value) {
+    data.budget().spend((long) prefix.length() + name.length());
+    configured.put(prefix + name, value);
   }
 
   private Optional<String> valueFrom(ObjectValue source) {
     Optional<Use> use = Use.in(pod, source, "KeyRef");
     if (use.isEmpty()) {
-      return DownwardApi.value(pod, container, source);
+      return DownwardApi.value(pod, container, source, data.budget());
     }
     String key = use.get().selector().text("key").orElse("");
     Optional<Map<String, byte[]>> values = dataOf(use.get());
@@ -100,8 +107,7 @@ public final class Environment {
   }
 
   private Optional<Map<String, byte[]>> dataOf(Use use) {
-    Optional<Map<String, byte[]>> found =
-        data.computeIfAbsent(use.reference(), each -> objects.find(each).map(each::data));
+    Optional<Map<String, byte[]>> found = data.of(use.reference()).map(PodData.Decoded::variables);
     if (found.isEmpty() && !use.isOptional()) {
       errors.add(use.reference().notFound());
     }

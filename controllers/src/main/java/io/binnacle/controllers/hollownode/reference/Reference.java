@@ -74,11 +74,9 @@ public record Reference(Kind kind, ObjectKey key) {
     return values(object, "data", kind == Kind.SECRET);
   }
 
-  /// Returns the values that can become files, by key.
-  Map<String, byte[]> allData(ObjectValue object) {
-    Map<String, byte[]> all = values(object, "binaryData", /* isBase64= */ true);
-    all.putAll(data(object));
-    return all;
+  /// Returns the values that can become only files, by key.
+  Map<String, byte[]> binaryData(ObjectValue object) {
+    return values(object, "binaryData", /* isBase64= */ true);
   }
 
   private static Map<String, byte[]> values(ObjectValue object, String field, boolean isBase64) {

@@ -5,12 +5,10 @@ import io.binnacle.controllers.hollownode.reference.Reference.Use;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The ConfigMaps and Secrets of pods, now and when each container started: a running container
@@ -22,13 +20,14 @@ public final class ReferencedObjects {
   /// The latest run of each container, by pod and container name.
   private final Map<ObjectKey, Map<String, Run>> runs = new ConcurrentHashMap<>();
 
-  /// Lets replicas share one copy of an object. Guarded by itself.
-  private final Map<ObjectValue, WeakReference<ObjectValue>> copies = new WeakHashMap<>();
+  private final SharedCopies copies;
 
   private record Run(String podUid, long restarts, Map<Reference, Optional<ObjectValue>> objects) {}
 
-  public ReferencedObjects(Lookup current) {
+  /// @param capacity the memory for earlier objects. Beyond it, containers see the current ones
+  public ReferencedObjects(Lookup current, long capacity) {
     this.current = current;
+    this.copies = new SharedCopies(capacity);
   }
 
   public Lookup current() {
@@ -46,8 +45,10 @@ public final class ReferencedObjects {
   /// Returns the files of a container. Those of a deleted object stay.
   public ContainerFiles files(ObjectValue pod, ObjectValue container) {
     Lookup atStart = atStart(pod, container);
+    Lookup latest = each -> current.find(each).or(() -> atStart.find(each));
+    PodBudget budget = new PodBudget();
     return new ContainerFiles(
-        pod, container, atStart, each -> current.find(each).or(() -> atStart.find(each)));
+        pod, container, new PodData(atStart, budget), new PodData(latest, budget));
   }
 
   private Optional<Run> run(ObjectValue pod, ObjectValue container) {
@@ -65,28 +66,35 @@ public final class ReferencedObjects {
     }
     Map<Reference, Optional<ObjectValue>> objects = new HashMap<>();
     for (Use use : uses) {
-      Optional<ObjectValue> object = current.find(use.reference()).map(this::shared);
+      if (objects.containsKey(use.reference())) {
+        continue;
+      }
+      Optional<ObjectValue> object = current.find(use.reference());
+      Optional<ObjectValue> copy =
+          object.flatMap(found -> copies.acquire(found.without("metadata")));
+      if (object.isPresent() && copy.isEmpty()) {
+        break;
+      }
       // A real container would have waited for a required object, so it counts when it appears.
-      if (object.isPresent() || use.isOptional()) {
-        objects.put(use.reference(), object);
+      if (copy.isPresent() || use.isOptional()) {
+        objects.put(use.reference(), copy);
       }
     }
     Map<String, Run> byName = new HashMap<>(runs.getOrDefault(ObjectMeta.key(pod), Map.of()));
-    byName.put(
-        container.text("name").orElse(""),
-        new Run(ObjectMeta.uid(pod), restarts, Map.copyOf(objects)));
+    Run replaced =
+        byName.put(
+            container.text("name").orElse(""),
+            new Run(ObjectMeta.uid(pod), restarts, Map.copyOf(objects)));
     runs.put(ObjectMeta.key(pod), Map.copyOf(byName));
-  }
-
-  private ObjectValue shared(ObjectValue object) {
-    ObjectValue data = object.without("metadata");
-    synchronized (copies) {
-      ObjectValue known = copies.computeIfAbsent(data, WeakReference::new).get();
-      return known == null ? data : known;
-    }
+    Optional.ofNullable(replaced).ifPresent(this::release);
   }
 
   public void forget(ObjectKey pod) {
-    runs.remove(pod);
+    Optional.ofNullable(runs.remove(pod))
+        .ifPresent(byName -> byName.values().forEach(this::release));
+  }
+
+  private void release(Run run) {
+    run.objects().values().forEach(object -> object.ifPresent(copies::release));
   }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.hollownode.reference;
 
 import io.binnacle.apimachinery.error.AggregateError;
-import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
 import io.binnacle.controllers.hollownode.reference.Reference.Use;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The files of a `configMap`, `secret`, `downwardAPI` or `projected` volume. Volumes of other
@@ -28,6 +28,7 @@ public final class Volume {
 
   private final Map<String, File> files = new TreeMap<>();
   private final Set<String> errors = new LinkedHashSet<>();
+  private final PodData data;
   private final long defaultMode;
 
   /// The content and the permission bits of a file.
@@ -35,16 +36,18 @@ public final class Volume {
   record File(byte[] content, long mode) {}
 
   /// @param volume the volume in the `spec` of the pod
-  Volume(ObjectValue pod, ObjectValue volume, Lookup objects) {
+  /// @throws PodBudget.Exceeded if the files are too many or too large
+  Volume(ObjectValue pod, ObjectValue volume, PodData data) {
+    this.data = data;
     this.defaultMode =
         volume.names().stream()
             .flatMap(type -> volume.integer(type, "defaultMode").stream())
             .findFirst()
             .orElse(DEFAULT_MODE);
     for (ObjectValue source : sources(volume)) {
-      Use.in(pod, source, "").ifPresent(use -> project(use, objects));
+      Use.in(pod, source, "").ifPresent(this::project);
       for (ObjectValue item : source.objects("downwardAPI", "items")) {
-        DownwardApi.value(pod, ObjectValue.empty(), item)
+        DownwardApi.value(pod, ObjectValue.empty(), item, data.budget())
             .ifPresent(value -> add(item, value.getBytes(StandardCharsets.UTF_8)));
       }
       source
@@ -55,36 +58,44 @@ public final class Volume {
 
   /// Returns the message of the `FailedMount` Event for each volume that cannot be set up. Like the
   /// kubelet, ignores the volumes that no container mounts.
-  public static List<String> mountErrors(ObjectValue pod, Lookup objects) {
+  public static List<String> mountErrors(ObjectValue pod, PodData data) {
+    Stream<ObjectValue> containers =
+        Stream.of("initContainers", "containers")
+            .flatMap(field -> pod.objects("spec", field).stream());
     List<String> messages = new ArrayList<>();
-    for (ObjectValue volume : pod.objects("spec", "volumes")) {
-      boolean isNeeded =
-          Stream.of("initContainers", "containers")
-              .flatMap(field -> pod.objects("spec", field).stream())
-              .anyMatch(container -> needs(container, volume));
-      Set<String> errors = isNeeded ? new Volume(pod, volume, objects).errors : Set.of();
-      if (!errors.isEmpty()) {
-        messages.add(
-            "MountVolume.SetUp failed for volume \"%s\" : %s"
-                .formatted(volume.text("name").orElse(""), AggregateError.message(errors)));
+    for (ObjectValue volume : neededBy(containers, pod)) {
+      String failure =
+          "MountVolume.SetUp failed for volume \"%s\" : ".formatted(volume.text("name").orElse(""));
+      try {
+        Set<String> errors = new Volume(pod, volume, data).errors;
+        if (!errors.isEmpty()) {
+          messages.add(failure + AggregateError.message(errors));
+        }
+      } catch (PodBudget.Exceeded e) {
+        messages.add(failure + e.getMessage());
+        break;
       }
     }
     return messages;
   }
 
   static List<Use> uses(ObjectValue pod, ObjectValue container) {
-    return pod.objects("spec", "volumes").stream()
-        .filter(volume -> needs(container, volume))
+    return neededBy(Stream.of(container), pod).stream()
         .flatMap(volume -> sources(volume).stream())
         .flatMap(source -> Use.in(pod, source, "").stream())
         .toList();
   }
 
-  private static boolean needs(ObjectValue container, ObjectValue volume) {
-    String name = volume.text("name").orElse("");
-    return !name.startsWith(API_ACCESS)
-        && container.objects("volumeMounts").stream()
-            .anyMatch(each -> each.hasTextAt(name, "name"));
+  private static List<ObjectValue> neededBy(Stream<ObjectValue> containers, ObjectValue pod) {
+    Set<String> mounted =
+        containers
+            .flatMap(container -> container.objects("volumeMounts").stream())
+            .flatMap(mount -> mount.text("name").stream())
+            .filter(name -> !name.startsWith(API_ACCESS))
+            .collect(Collectors.toSet());
+    return pod.objects("spec", "volumes").stream()
+        .filter(volume -> mounted.contains(volume.text("name").orElse("")))
+        .toList();
   }
 
   private static List<ObjectValue> sources(ObjectValue volume) {
@@ -96,21 +107,21 @@ public final class Volume {
     return files;
   }
 
-  private void project(Use use, Lookup objects) {
-    Optional<ObjectValue> object = objects.find(use.reference());
+  private void project(Use use) {
+    Optional<PodData.Decoded> object = data.of(use.reference());
     if (object.isEmpty()) {
       fail(use, use.reference().notFound());
       return;
     }
-    Map<String, byte[]> data = use.reference().allData(object.get());
+    Map<String, byte[]> values = object.get().files();
     List<ObjectValue> items = use.selector().objects("items");
     if (items.isEmpty()) {
-      data.forEach((key, content) -> files.put(key, new File(content, defaultMode)));
+      values.forEach((key, content) -> put(key, new File(content, defaultMode)));
     }
     List<String> missing = new ArrayList<>();
     for (ObjectValue item : items) {
       String key = item.text("key").orElse("");
-      Optional.ofNullable(data.get(key))
+      Optional.ofNullable(values.get(key))
           .ifPresentOrElse(content -> add(item, content), () -> missing.add(key));
     }
     if (!missing.isEmpty()) {
@@ -125,7 +136,11 @@ public final class Volume {
   }
 
   private void add(ObjectValue item, byte[] content) {
-    files.put(
-        item.text("path").orElse(""), new File(content, item.integer("mode").orElse(defaultMode)));
+    put(item.text("path").orElse(""), new File(content, item.integer("mode").orElse(defaultMode)));
+  }
+
+  private void put(String path, File file) {
+    data.budget().spend(path.length());
+    files.put(path, file);
   }
 }

@@ -1,13 +1,17 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.hollownode.kubelet.Processes.Outcome;
+import io.binnacle.controllers.hollownode.reference.PodBudget;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,7 +73,8 @@ class ProcessesTest {
               "colors", TestCluster.parse("{data: {sky: blue}, binaryData: {bin: eA==}}"),
               "login", TestCluster.parse("data: {word: cHc=, unused: bm8=}")));
   private final ReferencedObjects objects =
-      new ReferencedObjects(reference -> Optional.ofNullable(stored.get(reference.key().name())));
+      new ReferencedObjects(
+          reference -> Optional.ofNullable(stored.get(reference.key().name())), 1 << 20);
   private final List<ObjectKey> exited = new ArrayList<>();
   private final Processes processes = new Processes(true, objects, exited::add);
 
@@ -117,6 +123,40 @@ class ProcessesTest {
   }
 
   @Test
+  void aContainerSeesCurrentValuesIfThereWasNoRoomToRememberThem() throws Exception {
+    String large = "x".repeat(300_000);
+    ObjectValue other = POD.withAt(Value.of("other"), "metadata", "name");
+    stored.put("colors", TestCluster.parse("data: {sky: red, large: %s}".formatted(large)));
+    objects.remember(other, MAIN, 0);
+    stored.put("colors", TestCluster.parse("data: {sky: blue, large: %s}".formatted(large)));
+    objects.remember(POD, MAIN, 0);
+    stored.put("colors", TestCluster.parse("data: {sky: gray, large: %s}".formatted(large)));
+    assertThat(exec("echo $X_sky")).isEqualTo("gray");
+
+    objects.forget(new ObjectKey("default", "other"));
+    objects.remember(POD, MAIN, 1);
+    stored.put("colors", TestCluster.parse("data: {sky: black}"));
+    assertThat(exec("echo $X_sky")).isEqualTo("gray");
+  }
+
+  @Test
+  void mountsCannotMultiplyAVolumeWithoutLimit() {
+    String keys = IntStream.range(0, 5000).mapToObj("k%d: ''"::formatted).collect(joining(", "));
+    String mounts =
+        IntStream.range(0, 100)
+            .mapToObj("{name: all, mountPath: /m%d}"::formatted)
+            .collect(joining(", "));
+    stored.put("colors", TestCluster.parse("data: {" + keys + "}"));
+    ObjectValue reader =
+        TestCluster.parse(
+            "{name: reader, restartPolicy: Never, command: [ls], volumeMounts: [" + mounts + "]}");
+
+    assertThatExceptionOfType(PodBudget.Exceeded.class)
+        .isThrownBy(() -> objects.files(POD, reader));
+    assertThat(processes.outcome(POD, reader, Instant.EPOCH, new PodBudget())).isEmpty();
+  }
+
+  @Test
   void theLogOfACommandKeepsTheFilesOfItsStart() {
     ObjectValue reader =
         TestCluster.parse(
@@ -129,7 +169,8 @@ class ProcessesTest {
     objects.remember(POD, reader, 0);
     stored.put("login", TestCluster.parse("data: {word: bmV3}"));
 
-    assertThat(processes.outcome(POD, reader, Instant.EPOCH).map(Outcome::output)).contains("pw");
+    assertThat(processes.outcome(POD, reader, Instant.EPOCH, new PodBudget()).map(Outcome::output))
+        .contains("pw");
   }
 
   private static Container container(String policy, String spec) {
@@ -182,7 +223,7 @@ class ProcessesTest {
     Container container = container(policy, spec);
     assertThat(
             new Processes(runsCommands, objects, exited::add)
-                .outcome(container.pod(), container.spec(), Instant.EPOCH)
+                .outcome(container.pod(), container.spec(), Instant.EPOCH, new PodBudget())
                 .map(ProcessesTest::describe)
                 .orElse("not simulated"))
         .isEqualTo(outcome);

@@ -1,0 +1,40 @@
+package io.binnacle.controllers.hollownode.kubelet;
+
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.HeapSize;
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.controllers.hollownode.https.HttpExchange;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+
+/// Runs the requests for logs, `exec` and `attach` within the memory budget. The API server makes
+/// them for any user, so the pods of a namespace share one limit. Thread-safe.
+record SessionMemory(MemoryBudget budget) {
+  /// The connection to the API server, and the buffers on both sides of it.
+  private static final int SESSION_BYTES = 128 << 10;
+
+  /// Serves one request.
+  @FunctionalInterface
+  interface Session {
+    void serve() throws IOException;
+  }
+
+  void run(ObjectValue pod, HttpExchange exchange, Session session) throws IOException {
+    try (RequestMemory memory = budget.open("pods in " + ObjectMeta.namespace(pod), 0)) {
+      memory.reserveAtOnce(SESSION_BYTES + HeapSize.of(pod, Long.MAX_VALUE));
+      memory.during(
+          () -> {
+            session.serve();
+            return memory;
+          });
+    } catch (ApiException noMemory) {
+      if (exchange.hasResponded()) {
+        throw new IOException(noMemory);
+      }
+      exchange.respond(
+          noMemory.status().code(), "text/plain; charset=utf-8", noMemory.status().message());
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.binnacle.apimachinery.memory;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/// The memory that all requests together may use. Each reserves its part through a [RequestMemory].
+///
+/// A client may hold at most twice as much as it leaves free. So one client gets two thirds of an
+/// idle server's budget, and however much the others hold, some is left for the next one.
+///
+/// Thread-safe. Its monitor also guards the state of its requests.
+public final class MemoryBudget {
+  private static final int HELD_PER_FREE = 2;
+
+  /// Long enough for the requests of a burst to take turns, and short enough for a quick 429.
+  private static final Duration WAIT = Duration.ofSeconds(1);
+
+  /// One client gets a quarter of the heap.
+  private static final MemoryBudget OF_PROCESS =
+      new MemoryBudget(Runtime.getRuntime().maxMemory() / 8 * 3, WAIT);
+
+  private final long capacity;
+  private final Duration wait;
+  private final Map<String, Long> heldByClient = new HashMap<>();
+  private long reserved;
+  private long rejections;
+
+  /// @param wait how long a request waits for memory before it is rejected
+  public MemoryBudget(long capacity, Duration wait) {
+    this.capacity = capacity;
+    this.wait = wait;
+  }
+
+  /// Returns the budget of all servers and endpoints in this process, which share its heap.
+  public static MemoryBudget ofProcess() {
+    return OF_PROCESS;
+  }
+
+  /// Starts the accounting for a request. The caller closes the result.
+  ///
+  /// @param client requests with the same name share one limit
+  /// @param allowance the bytes that the request may use without reserving them, so that small
+  ///   requests succeed while the budget is spent. Something else must limit their number
+  public RequestMemory open(String client, long allowance) {
+    return new RequestMemory(this, client, allowance);
+  }
+
+  public long capacity() {
+    return capacity;
+  }
+
+  /// Returns the most that one request can get.
+  public long largestReservation() {
+    return capacity / (HELD_PER_FREE + 1) * HELD_PER_FREE;
+  }
+
+  public synchronized long reserved() {
+    return reserved;
+  }
+
+  /// Returns how many requests have been rejected.
+  public synchronized long rejections() {
+    return rejections;
+  }
+
+  synchronized void countRejection() {
+    rejections++;
+  }
+
+  /// Changes what a client holds, unless it would exceed its share.
+  ///
+  /// @param bytes negative to release memory
+  synchronized boolean tryAdd(String client, long bytes) {
+    long held = heldByClient.getOrDefault(client, 0L) + bytes;
+    if (bytes > 0 && held > HELD_PER_FREE * (capacity - reserved - bytes)) {
+      return false;
+    }
+    reserved += bytes;
+    heldByClient.compute(client, (_, _) -> held == 0 ? null : held);
+    if (bytes < 0) {
+      notifyAll();
+    }
+    return true;
+  }
+
+  /// Waits until some memory is released.
+  ///
+  /// @param since when the request began to wait, by `System.nanoTime()`
+  /// @return false if the request has waited long enough
+  synchronized boolean awaitRelease(long since) {
+    long remaining = wait.toNanos() - (System.nanoTime() - since);
+    try {
+      TimeUnit.NANOSECONDS.timedWait(this, remaining);
+      return remaining > 0;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+}
