@@ -1,5 +1,6 @@
 package io.binnacle.cli.etcd;
 
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.etcd.keyspace.ApiObjects;
 import io.binnacle.etcd.server.EtcdOptions;
 import io.binnacle.etcd.server.EtcdServer;
@@ -42,6 +43,7 @@ public record EtcdEndpointStarter(
             quotaBytes,
             progressInterval,
             dependencies.memoryIsShort(),
+            MemoryBudget.ofProcess(),
             dependencies.meters(),
             dependencies.clock(),
             dependencies.random());

@@ -11,6 +11,7 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
 import java.util.List;
+import java.util.Optional;
 
 /// Answers a query when what it reads has changed since the client's index. Indexes are revisions.
 /// Thread-safe.
@@ -30,9 +31,12 @@ final class BlockingQueries {
     Deadline deadline = Deadline.after(query.maxWait());
     try (ChangeSignal signal = new ChangeSignal(changes, query.range())) {
       while (true) {
-        Result result = keySpace.read(caller, query.consistency(), view -> read(view, query));
-        if (result.index() != query.index() || deadline.passed()) {
-          return result;
+        // While it waits, a query must hold no entries.
+        Optional<Result> result =
+            Optional.of(keySpace.read(caller, query.consistency(), view -> read(view, query)))
+                .filter(read -> read.index() != query.index() || deadline.passed());
+        if (result.isPresent()) {
+          return result.get();
         }
         var _ = signal.await(deadline.remaining());
       }

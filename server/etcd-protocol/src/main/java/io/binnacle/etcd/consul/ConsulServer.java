@@ -6,6 +6,9 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.etcd.auth.AccessControl;
 import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
@@ -52,6 +55,7 @@ public final class ConsulServer implements AutoCloseable {
   private final KeySpace keySpace;
   private final BlockingQueries queries;
   private final BooleanSupplier hasLeader;
+  private final MemoryBudget budget;
   private final HttpsServer server;
   private final AtomicInteger running = new AtomicInteger();
   private final ExecutorService threads =
@@ -68,10 +72,15 @@ public final class ConsulServer implements AutoCloseable {
   }
 
   private ConsulServer(
-      KeySpace keySpace, ChangeDispatcher changes, BooleanSupplier hasLeader, HttpsServer server) {
+      KeySpace keySpace,
+      ChangeDispatcher changes,
+      BooleanSupplier hasLeader,
+      MemoryBudget budget,
+      HttpsServer server) {
     this.keySpace = keySpace;
     this.queries = new BlockingQueries(keySpace, changes);
     this.hasLeader = hasLeader;
+    this.budget = budget;
     this.server = server;
   }
 
@@ -81,7 +90,8 @@ public final class ConsulServer implements AutoCloseable {
       SSLContext tls,
       KeySpace keySpace,
       ChangeDispatcher changes,
-      BooleanSupplier hasLeader)
+      BooleanSupplier hasLeader,
+      MemoryBudget budget)
       throws IOException {
     HttpsServer https = HttpsServer.create(address, 0);
     https.setHttpsConfigurator(
@@ -93,7 +103,7 @@ public final class ConsulServer implements AutoCloseable {
             connection.setSSLParameters(parameters);
           }
         });
-    ConsulServer consul = new ConsulServer(keySpace, changes, hasLeader, https);
+    ConsulServer consul = new ConsulServer(keySpace, changes, hasLeader, budget, https);
     https.setExecutor(consul.threads);
     https.createContext("/", consul::handle);
     https.start();
@@ -105,11 +115,14 @@ public final class ConsulServer implements AutoCloseable {
   }
 
   private void handle(HttpExchange exchange) throws IOException {
-    try (exchange) {
+    HttpsExchange secure = (HttpsExchange) exchange;
+    int concurrent = running.incrementAndGet();
+    try (exchange;
+        RequestMemory memory = ClientIdentity.of(secure.getSSLSession()).openMemory(budget)) {
       Response response =
-          running.incrementAndGet() > MAX_QUERIES
+          concurrent > MAX_QUERIES
               ? Response.text(429, "too many blocking queries")
-              : answerOrRefuse((HttpsExchange) exchange);
+              : memory.during(() -> answerOrRefuse(secure));
       exchange.getResponseHeaders().set("Content-Type", response.contentType());
       exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
       exchange.sendResponseHeaders(
@@ -145,6 +158,8 @@ public final class ConsulServer implements AutoCloseable {
       return answer(exchange, query);
     } catch (IllegalArgumentException e) {
       return Response.text(400, String.valueOf(e.getMessage()));
+    } catch (ApiException noMemory) {
+      return Response.text(429, String.valueOf(noMemory.getMessage()));
     } catch (EtcdException e) {
       return e.status().getCode() == Status.Code.UNAVAILABLE
           ? Response.text(500, String.valueOf(e.getMessage()))
@@ -159,6 +174,7 @@ public final class ConsulServer implements AutoCloseable {
   private Response answer(HttpsExchange exchange, KvQuery query)
       throws IOException, EtcdException, StorageException {
     BlockingQueries.Result result = queries.run(caller(exchange), query);
+    RequestMemory.current().reserveAtOnce(KvJson.heapSize(result.entries()));
     var headers = exchange.getResponseHeaders();
     headers.set("X-Consul-Index", Long.toString(result.index()));
     headers.set("X-Consul-KnownLeader", Boolean.toString(hasLeader.getAsBoolean()));

@@ -10,6 +10,13 @@ import java.util.stream.Collectors;
 final class KvJson {
   private KvJson() {}
 
+  /// Estimates the memory of a response: base64, in the parts of a text, the text and its bytes.
+  static long heapSize(List<Entry> entries) {
+    return entries.stream()
+        .mapToLong(entry -> 512 + 18L * entry.key().length() + 5L * entry.value().length())
+        .sum();
+  }
+
   static String entries(List<Entry> entries) {
     return entries.stream().map(KvJson::entry).collect(Collectors.joining(",", "[", "]"));
   }

@@ -1,6 +1,8 @@
 package io.binnacle.etcd.keyspace;
 
 import io.binnacle.apimachinery.crypto.DistinguishedName;
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.security.auth.x500.X500Principal;
@@ -38,6 +40,11 @@ public record ClientIdentity(
         objects,
         credential.startsWith(scheme) ? credential.substring(scheme.length()) : credential,
         System.nanoTime());
+  }
+
+  /// Opens memory for a call. All calls with one certificate name share a limit.
+  public RequestMemory openMemory(MemoryBudget budget) {
+    return budget.open("etcd client " + commonName, /* allowance= */ 0);
   }
 
   public ClientIdentity withoutObjects() {

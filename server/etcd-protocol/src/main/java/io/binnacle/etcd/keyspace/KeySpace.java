@@ -1,5 +1,6 @@
 package io.binnacle.etcd.keyspace;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.spi.storage.Change;
@@ -100,7 +101,7 @@ public final class KeySpace {
       throws EtcdException, StorageException {
     Deadline deadline = Deadline.after(REQUEST_TIMEOUT);
     while (true) {
-      try {
+      try (RequestMemory.Scope _ = RequestMemory.current().scope()) {
         return query.run(view(caller, consistency, deadline));
       } catch (StorageException e) {
         if (e.reason() != StorageException.Code.COMPACTED || deadline.passed()) {
@@ -183,7 +184,7 @@ public final class KeySpace {
 
     T run() throws EtcdException, StorageException {
       Outcome<T> outcome = attemptUntilApplied();
-      try {
+      try (RequestMemory.Scope _ = RequestMemory.current().scope()) {
         return outcome.completion().complete(outcome.applied());
       } catch (StorageException e) {
         // No error may say that nothing was applied.
@@ -196,7 +197,7 @@ public final class KeySpace {
 
     private Outcome<T> attemptUntilApplied() throws EtcdException, StorageException {
       while (!deadline.passed()) {
-        try {
+        try (RequestMemory.Scope _ = RequestMemory.current().scope()) {
           Optional<Outcome<T>> outcome = attempt(view(caller, consistency, deadline));
           if (outcome.isPresent()) {
             return outcome.get();

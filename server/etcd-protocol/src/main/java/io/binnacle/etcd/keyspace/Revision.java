@@ -1,5 +1,6 @@
 package io.binnacle.etcd.keyspace;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.message.KeyRanges;
 import io.binnacle.spi.storage.Consistency;
@@ -23,8 +24,15 @@ import java.util.function.UnaryOperator;
 /// The clients' keys at one revision, as one caller sees them. Checks no permissions of users.
 /// Thread-safe.
 ///
-/// Every read may throw `COMPACTED`, when the store has dropped the revision in the meantime.
+/// Every read may throw `COMPACTED`, when the store has dropped the revision in the meantime, and
+/// an `ApiException` if the memory budget has no room for the entries.
 public final class Revision {
+  /// An entry, its message, and what the gateway makes of that.
+  private static final long BYTES_PER_ENTRY = 320;
+
+  private static final int FIRST_PAGE = 64;
+  private static final int LARGEST_PAGE = 16_384;
+
   private final Store store;
   private final long number;
   private final List<KeyRange> deletedRanges;
@@ -83,14 +91,25 @@ public final class Revision {
     if (objects.isPresent() && StoreKeys.OBJECTS.contains(key)) {
       return access == ObjectAccess.NONE
           ? Optional.empty()
-          : store.read(key, options).entry().map(this::object);
+          : store.read(key, options).entry().map(Revision::reserved).map(this::object);
     }
     for (KeyRange deleted : deletedRanges) {
       if (deleted.contains(key)) {
         return Optional.empty();
       }
     }
-    return store.read(StoreKeys.key(key), options).entry().map(StoreKeys::clientEntry);
+    return store
+        .read(StoreKeys.key(key), options)
+        .entry()
+        .map(Revision::reserved)
+        .map(StoreKeys::clientEntry);
+  }
+
+  /// Counts an entry against the memory of the request, until [KeySpace] returns its result.
+  private static Entry reserved(Entry entry) {
+    RequestMemory.current()
+        .reserve(BYTES_PER_ENTRY + entry.key().length() + entry.value().length());
+    return entry;
   }
 
   /// Lists a range in ascending order of keys.
@@ -104,10 +123,16 @@ public final class Revision {
         count += store.count(segment.storeRange(), options);
         continue;
       }
-      int room = limit == 0 ? 0 : limit - entries.size();
-      Page page = store.list(segment.storeRange(), new ListOptions(options, room, keysOnly));
-      page.entries().forEach(entry -> entries.add(segment.toClient().apply(entry)));
-      count += page.entries().size() + page.remaining();
+      Optional<KeyRange> rest = Optional.of(segment.storeRange());
+      // Pages grow, so that a request is rejected before a store has loaded far too much for it.
+      for (int size = FIRST_PAGE; rest.isPresent(); size = Math.min(4 * size, LARGEST_PAGE)) {
+        int room = limit == 0 ? size : Math.min(size, limit - entries.size());
+        Page page = store.list(rest.get(), new ListOptions(options, room, keysOnly));
+        page.entries().forEach(entry -> entries.add(segment.toClient().apply(reserved(entry))));
+        boolean isFull = limit > 0 && entries.size() == limit;
+        count += page.entries().size() + (isFull ? page.remaining() : 0);
+        rest = isFull ? Optional.empty() : page.next().map(segment.storeRange()::from);
+      }
     }
     return new Listing(entries, count);
   }

@@ -2,9 +2,13 @@ package io.binnacle.etcd.rpc;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
+import io.binnacle.etcd.rpc.gateway.Gateway;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.storage.StorageException;
 import io.grpc.Attributes;
@@ -20,7 +24,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -42,19 +45,15 @@ final class CallRunner {
   static final List<String> METADATA_NAMES =
       List.of(TOKEN.name(), AUTHORIZATION.name(), REQUIRE_LEADER.name());
 
-  /// The memory that the requests of running calls may take, and what a call counts besides.
-  private static final long MAX_BYTES_IN_FLIGHT = 128 << 20;
-
-  private static final int CALL_BYTES = 2 << 10;
-
   private final BooleanSupplier hasLeader;
+  private final MemoryBudget budget;
   private final Meters meters;
   private final ThreadFactory threads = Thread.ofVirtual().name("etcd-call").factory();
-  private final AtomicLong bytesInFlight = new AtomicLong();
   private final Set<GrpcCall<?>> streams = ConcurrentHashMap.newKeySet();
 
-  CallRunner(BooleanSupplier hasLeader, Meters meters) {
+  CallRunner(BooleanSupplier hasLeader, MemoryBudget budget, Meters meters) {
     this.hasLeader = hasLeader;
+    this.budget = budget;
     this.meters = meters;
     meters.gauge("streams", streams::size);
   }
@@ -90,21 +89,20 @@ final class CallRunner {
         descriptor,
         (call, headers) -> {
           Listener<Q> listener = new Listener<>(callOf(call, headers), method, count);
-          call.request(1);
-          if (!method.type().clientSendsOneMessage()) {
-            listener.start(0);
-          }
+          call.setOnReadyThreshold(CallMemory.UNSENT_BYTES);
+          listener.admit(call);
           return listener;
         });
   }
 
-  private static <Q> GrpcCall<Q> callOf(ServerCall<Q, MessageLite> call, Metadata headers) {
+  private <Q> GrpcCall<Q> callOf(ServerCall<Q, MessageLite> call, Metadata headers) {
     ClientIdentity caller = Objects.requireNonNull(call.getAttributes().get(CALLER));
     String token = headers.containsKey(TOKEN) ? headers.get(TOKEN) : headers.get(AUTHORIZATION);
     return new GrpcCall<>(
         call,
         token == null ? caller : caller.withToken(token),
-        "true".equals(headers.get(REQUIRE_LEADER)));
+        "true".equals(headers.get(REQUIRE_LEADER)),
+        new CallMemory(budget, caller, Gateway.isJson(call)));
   }
 
   void endStreams(Status status) {
@@ -122,31 +120,64 @@ final class CallRunner {
     private final GrpcCall<Q> call;
     private final Service.Method<Q> method;
     private final Consumer<Status.Code> count;
-    private int requestBytes;
+    private final CallMemory memory;
+    private boolean hasStarted;
+    private boolean isRejected;
 
     Listener(GrpcCall<Q> call, Service.Method<Q> method, Consumer<Status.Code> count) {
       this.call = call;
       this.method = method;
       this.count = count;
+      this.memory = call.memory();
+    }
+
+    void admit(ServerCall<Q, MessageLite> transport) {
+      if (!memory.tryAdmit()) {
+        reject();
+        return;
+      }
+      InboundTracer.listen(
+          bytes -> {
+            if (!memory.tryBuffer(bytes)) {
+              reject();
+            }
+          });
+      transport.request(1);
+      if (!method.type().clientSendsOneMessage()) {
+        start();
+      }
+    }
+
+    private void reject() {
+      isRejected = true;
+      call.stopWaiting(EtcdError.TOO_MANY_REQUESTS.status());
+      start();
     }
 
     @Override
     public void onMessage(Q request) {
-      requestBytes = request.getSerializedSize();
-      call.received(request);
+      if (!isRejected && memory.tryReceive(request)) {
+        call.received(request);
+      } else {
+        reject();
+      }
     }
 
     @Override
     public void onHalfClose() {
       call.halfClosed();
-      if (method.type().clientSendsOneMessage()) {
-        start(requestBytes);
-      }
+      start();
     }
 
     @Override
     public void onCancel() {
       call.stopWaiting(Status.CANCELLED);
+      memory.close();
+    }
+
+    @Override
+    public void onComplete() {
+      memory.close();
     }
 
     @Override
@@ -154,16 +185,19 @@ final class CallRunner {
       call.ready();
     }
 
-    void start(int bytes) {
-      long cost = (long) CALL_BYTES + bytes;
-      boolean isAdmitted = bytesInFlight.addAndGet(cost) <= MAX_BYTES_IN_FLIGHT;
+    /// Starts the call's thread, unless it has one.
+    private void start() {
+      if (hasStarted) {
+        return;
+      }
+      hasStarted = true;
+      boolean isAdmitted = !isRejected;
       Runnable work =
           () -> {
             Status status = Status.INTERNAL;
-            try {
-              status = isAdmitted ? run() : EtcdError.TOO_MANY_REQUESTS.status();
+            try (RequestMemory scoped = memory.work()) {
+              status = isAdmitted ? scoped.during(this::run) : EtcdError.TOO_MANY_REQUESTS.status();
             } finally {
-              bytesInFlight.addAndGet(-cost);
               count.accept(status.getCode());
               call.end(status);
             }
@@ -187,7 +221,10 @@ final class CallRunner {
       } catch (StorageException e) {
         LOG.atDebug().setCause(e).addKeyValue("method", method.name()).log("etcd call failed");
         return EtcdError.of(e).status();
-      } catch (RuntimeException e) {
+      } catch (ApiException noMemory) {
+        return EtcdException.noMemory(noMemory).status();
+      } catch (RuntimeException | OutOfMemoryError e) {
+        // As on the threads of other requests, a full heap fails the call and not the server.
         LOG.atError().setCause(e).addKeyValue("method", method.name()).log("etcd call failed");
         return Status.INTERNAL.withDescription("internal error; see the server log for details");
       } finally {

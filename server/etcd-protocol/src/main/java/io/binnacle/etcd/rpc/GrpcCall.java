@@ -1,6 +1,7 @@
 package io.binnacle.etcd.rpc;
 
 import com.google.protobuf.MessageLite;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
@@ -8,10 +9,12 @@ import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One gRPC call, for code that blocks. One thread receives, and one at a time sends.
@@ -21,9 +24,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <Q> the type of the requests
 public final class GrpcCall<Q> {
+  private static final Duration MEMORY_RETRY = Duration.ofMillis(50);
+
   private final ServerCall<Q, MessageLite> call;
   private final ClientIdentity caller;
   private final boolean requiresLeader;
+  private final CallMemory memory;
 
   /// Held while a response is encoded. The threads that read from the network never take it.
   private final ReentrantLock sending = new ReentrantLock();
@@ -40,10 +46,19 @@ public final class GrpcCall<Q> {
   /// The first reason for the end. The call's own thread then fails too, with a lesser one.
   private volatile Status endStatus = Status.OK;
 
-  GrpcCall(ServerCall<Q, MessageLite> call, ClientIdentity caller, boolean requiresLeader) {
+  GrpcCall(
+      ServerCall<Q, MessageLite> call,
+      ClientIdentity caller,
+      boolean requiresLeader,
+      CallMemory memory) {
     this.call = call;
     this.caller = caller;
     this.requiresLeader = requiresLeader;
+    this.memory = memory;
+  }
+
+  CallMemory memory() {
+    return memory;
   }
 
   public ClientIdentity caller() {
@@ -80,7 +95,45 @@ public final class GrpcCall<Q> {
   }
 
   /// Sends a response of a stream. Waits while the client takes none.
+  ///
+  /// @throws ApiException if the memory budget has no room for the response
   public void send(MessageLite response) throws EtcdException {
+    long cost = memory.costOf(response.getSerializedSize());
+    memory.transfers().reserveAtOnce(cost);
+    awaitReady();
+    write(response);
+    sent(cost);
+  }
+
+  /// Sends responses that are built only when the client takes them and the memory budget has room.
+  /// A stream that must miss nothing waits for that, since meanwhile it holds nothing.
+  ///
+  /// @param bytes about the size of the responses
+  /// @throws ApiException if no budget would have room for them
+  public void sendWhenPossible(long bytes, Supplier<List<? extends MessageLite>> responses)
+      throws EtcdException, InterruptedException {
+    awaitReady();
+    long cost = memory.costOf(bytes);
+    RequestMemory transfers = memory.transfers();
+    while (!transfers.tryReserve(cost)) {
+      transfers.requirePossible(cost);
+      requireOpen();
+      Thread.sleep(MEMORY_RETRY);
+    }
+    for (MessageLite response : responses.get()) {
+      awaitReady();
+      write(response);
+    }
+    sent(cost);
+  }
+
+  /// Sends the only response. Its memory stays reserved until the call is complete.
+  void sendAtOnce(MessageLite response) throws EtcdException {
+    memory.transfers().reserveAtOnce(memory.costOf(response.getSerializedSize()));
+    write(response);
+  }
+
+  private void awaitReady() {
     lock.lock();
     try {
       while (!ended && !call.isReady()) {
@@ -89,10 +142,16 @@ public final class GrpcCall<Q> {
     } finally {
       lock.unlock();
     }
-    sendAtOnce(response);
   }
 
-  void sendAtOnce(MessageLite response) throws EtcdException {
+  private void sent(long cost) {
+    if (cost > 0) {
+      memory.sent(cost);
+      ready();
+    }
+  }
+
+  private void write(MessageLite response) throws EtcdException {
     sending.lock();
     try {
       requireOpen();
@@ -182,7 +241,12 @@ public final class GrpcCall<Q> {
   }
 
   void ready() {
-    update(() -> {});
+    update(
+        () -> {
+          if (call.isReady()) {
+            memory.flushed();
+          }
+        });
   }
 
   private void update(Runnable change) {

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.rpc;
 
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.rpc.gateway.Gateway;
 import io.binnacle.spi.Meters;
@@ -63,10 +64,11 @@ public final class GrpcServer implements AutoCloseable {
       List<Service> services,
       Map<String, Gateway.Probe> probes,
       BooleanSupplier hasLeader,
+      MemoryBudget memory,
       Meters meters) {
     GrpcLogging.redirect();
     this.hasLeader = hasLeader;
-    this.calls = new CallRunner(hasLeader, meters);
+    this.calls = new CallRunner(hasLeader, memory, meters);
     this.services = services.stream().map(calls::define).toList();
     this.gateway = new Gateway(this.services, probes, CallRunner.METADATA_NAMES, jsonDecoder);
     // These threads only decrypt and decode; the other processors run the calls and the store.
@@ -100,6 +102,7 @@ public final class GrpcServer implements AutoCloseable {
             .bossEventLoopGroup(eventLoops)
             .workerEventLoopGroup(eventLoops)
             .directExecutor()
+            .addStreamTracerFactory(InboundTracer.FACTORY)
             .maxInboundMessageSize(Gateway.MAX_MESSAGE_BYTES)
             .permitKeepAliveTime(MIN_PING_INTERVAL.toSeconds(), TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.server;
 
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.etcd.keyspace.ApiObjects;
 import io.binnacle.spi.Meters;
 import java.net.InetSocketAddress;
@@ -24,6 +25,7 @@ import javax.net.ssl.SSLContext;
 ///   for no limit
 /// @param progressInterval how often an idle watch with `progress_notify` is told the revision
 /// @param memoryIsShort while it returns true, requests that add data are refused
+/// @param memory limits the memory of requests and responses
 /// @param random for lease ids, salts and the key of tokens: must be a secure one
 public record EtcdOptions(
     InetSocketAddress address,
@@ -36,6 +38,7 @@ public record EtcdOptions(
     long quotaBytes,
     Duration progressInterval,
     BooleanSupplier memoryIsShort,
+    MemoryBudget memory,
     Meters meters,
     Clock clock,
     RandomGenerator random) {

@@ -89,6 +89,7 @@ public final class EtcdServer implements AutoCloseable {
             services(storage, keySpace, changes, members, options),
             new Probes(keySpace, hasLeader).byPath(),
             hasLeader,
+            options.memory(),
             options.meters());
     InetSocketAddress address;
     Optional<URI> insecureUrl = Optional.empty();
@@ -108,7 +109,9 @@ public final class EtcdServer implements AutoCloseable {
       if (options.consulAddress().isPresent()) {
         InetSocketAddress at = options.consulAddress().get();
         Listening<ConsulServer> server =
-            () -> ConsulServer.start(at, options.tls(), keySpace, changes, hasLeader);
+            () ->
+                ConsulServer.start(
+                    at, options.tls(), keySpace, changes, hasLeader, options.memory());
         consul = Optional.of(listen("--consul-port", at, server));
       }
     } catch (SpiException e) {
@@ -142,7 +145,8 @@ public final class EtcdServer implements AutoCloseable {
     KeyValues keys = new KeyValues(keySpace, storage.maintenance(), leases, alarms, headers);
     return List.of(
         KvService.of(keys),
-        new WatchService(keySpace, changes, headers, options.progressInterval()).service(),
+        new WatchService(keySpace, changes, headers, options.progressInterval(), options.memory())
+            .service(),
         LeaseService.of(leases),
         new ClusterService(keySpace, members, headers).service(),
         new MaintenanceService(keySpace, storage, members, alarms, headers).service(),

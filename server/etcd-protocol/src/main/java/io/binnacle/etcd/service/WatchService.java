@@ -1,5 +1,8 @@
 package io.binnacle.etcd.service;
 
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
@@ -22,7 +25,8 @@ public record WatchService(
     KeySpace keySpace,
     ChangeDispatcher changes,
     ResponseHeaders headers,
-    Duration progressInterval) {
+    Duration progressInterval,
+    MemoryBudget memory) {
   private static final Logger LOG = LoggerFactory.getLogger(WatchService.class);
 
   public Service service() {
@@ -31,9 +35,10 @@ public record WatchService(
   }
 
   private void watch(GrpcCall<WatchRequest> call) throws EtcdException, StorageException {
-    try (WatchStream stream = new WatchStream(keySpace, changes, headers, call.caller())) {
+    try (RequestMemory queued = call.caller().openMemory(memory);
+        WatchStream stream = new WatchStream(keySpace, changes, headers, call.caller(), queued)) {
       var _ = call.onEnd(stream::close);
-      start("etcd-watch-send", call, () -> stream.send(call::send, progressInterval));
+      start("etcd-watch-send", call, () -> stream.send(call::sendWhenPossible, progressInterval));
       start("etcd-watch-catch-up", call, stream::catchUp);
       for (var request = call.receive(); request.isPresent(); request = call.receive()) {
         stream.handle(request.get());
@@ -63,7 +68,9 @@ public record WatchService(
                 call.end(EtcdError.of(e).status());
               } catch (InterruptedException e) {
                 call.end(EtcdError.STOPPED.status());
-              } catch (RuntimeException e) {
+              } catch (ApiException noMemory) {
+                call.end(EtcdException.noMemory(noMemory).status());
+              } catch (RuntimeException | OutOfMemoryError e) {
                 LOG.atError().setCause(e).log("cannot send the events of an etcd watch");
                 call.end(Status.INTERNAL);
               }

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.watch;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.etcd.message.NewerFields;
 import io.binnacle.etcd.message.ResponseHeaders;
 import io.etcd.jetcd.api.WatchResponse;
@@ -16,6 +17,9 @@ final class ResponseQueue {
   /// The memory that the waiting responses may keep.
   private static final long MAX_BYTES = 16 << 20;
 
+  /// What every call reserves covers this much.
+  private static final int UNRESERVED_BYTES = 2 << 10;
+
   /// Events of further revisions are added to a response of up to this size.
   private static final int MAX_COMBINED_BYTES = 256 << 10;
 
@@ -30,12 +34,20 @@ final class ResponseQueue {
   /// A response that is encoded when it is sent.
   sealed interface Pending {
     List<WatchResponse> responses(ResponseHeaders headers);
+
+    /// About the size of the responses.
+    long bytes();
   }
 
   private record Notice(WatchResponse response) implements Pending {
     @Override
     public List<WatchResponse> responses(ResponseHeaders headers) {
       return List.of(response);
+    }
+
+    @Override
+    public long bytes() {
+      return RESPONSE_BYTES;
     }
   }
 
@@ -68,6 +80,11 @@ final class ResponseQueue {
       return responses;
     }
 
+    @Override
+    public long bytes() {
+      return bytes;
+    }
+
     private WatchResponse.Builder emptyResponse(ResponseHeaders headers) {
       return WatchResponse.newBuilder().setHeader(headers.at(revision)).setWatchId(watch.id());
     }
@@ -81,14 +98,35 @@ final class ResponseQueue {
   /// The events whose bytes are counted: they count once, however many watches get them.
   private final Set<WatchEvent> counted = new HashSet<>();
 
+  private final RequestMemory memory;
   private long bytes;
+
+  /// The part of [#bytes] that is reserved, and that of the responses that were taken last.
+  private long reserved;
+
+  private long reservedForTaken;
+  private boolean isOutOfMemory;
+
+  ResponseQueue(RequestMemory memory) {
+    this.memory = memory;
+  }
 
   boolean isEmpty() {
     return waiting.isEmpty();
   }
 
   boolean isFull() {
-    return bytes >= MAX_BYTES;
+    return bytes >= MAX_BYTES || isOutOfMemory;
+  }
+
+  /// The queue takes what has been added in any case, so that its stream goes on. If the budget has
+  /// no room for it, the queue is full.
+  private void reserve() {
+    long missing = bytes - reserved - UNRESERVED_BYTES;
+    if (missing > 0) {
+      isOutOfMemory = !memory.tryReserve(missing);
+      reserved += isOutOfMemory ? 0 : missing;
+    }
   }
 
   /// Adds a response without events. No event that is added later is sent before it.
@@ -98,6 +136,7 @@ final class ResponseQueue {
     if (!open.isEmpty()) {
       open = new HashMap<>();
     }
+    reserve();
   }
 
   void add(WatchSpec watch, long revision, List<WatchEvent> events) {
@@ -115,15 +154,27 @@ final class ResponseQueue {
     }
     response.revision = revision;
     response.bytes += size;
+    reserve();
   }
 
-  /// Removes all responses and returns them in order.
+  /// Removes all responses and returns them in order. [#sent] must follow.
   List<Pending> takeAll() {
     List<Pending> all = waiting;
     waiting = new ArrayList<>();
     open = new HashMap<>();
     counted.clear();
     bytes = 0;
+    reservedForTaken = reserved;
+    reserved = 0;
+    isOutOfMemory = false;
     return all;
+  }
+
+  /// Releases the memory of the responses that were taken.
+  void sent() {
+    if (reservedForTaken > 0) {
+      memory.release(reservedForTaken);
+      reservedForTaken = 0;
+    }
   }
 }

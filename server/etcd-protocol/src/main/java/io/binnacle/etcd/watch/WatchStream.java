@@ -1,6 +1,8 @@
 package io.binnacle.etcd.watch;
 
 import com.google.common.base.CaseFormat;
+import com.google.protobuf.MessageLite;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.View;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /// The watches of one call. One thread gives it the client's requests, a second runs [#send], and a
 /// third [#catchUp].
@@ -43,10 +46,11 @@ public final class WatchStream implements AutoCloseable {
   /// The id in responses that concern no watch, or all.
   private static final long NO_WATCH = -1;
 
-  /// Sends a response, and waits while the client takes none.
+  /// Builds and sends responses of about this size, and waits while the client takes none.
   @FunctionalInterface
   public interface Sink {
-    void send(WatchResponse response) throws EtcdException;
+    void send(long bytes, Supplier<List<? extends MessageLite>> responses)
+        throws EtcdException, InterruptedException;
   }
 
   private final KeySpace keySpace;
@@ -56,7 +60,7 @@ public final class WatchStream implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final java.util.concurrent.locks.Condition changed = lock.newCondition();
   private final java.util.concurrent.locks.Condition mayCatchUp = lock.newCondition();
-  private final ResponseQueue queue = new ResponseQueue();
+  private final ResponseQueue queue;
   private final Map<Long, Watcher> watchers = new HashMap<>();
   private final Set<Watcher> behind = new LinkedHashSet<>();
   private long nextId;
@@ -67,7 +71,9 @@ public final class WatchStream implements AutoCloseable {
       KeySpace keySpace,
       ChangeDispatcher dispatcher,
       ResponseHeaders headers,
-      ClientIdentity caller) {
+      ClientIdentity caller,
+      RequestMemory memory) {
+    this.queue = new ResponseQueue(memory);
     this.keySpace = keySpace;
     this.dispatcher = dispatcher;
     this.headers = headers;
@@ -237,10 +243,9 @@ public final class WatchStream implements AutoCloseable {
         lock.unlock();
       }
       for (ResponseQueue.Pending each : pending) {
-        for (WatchResponse response : each.responses(headers)) {
-          sink.send(response);
-        }
+        sink.send(each.bytes(), () -> each.responses(headers));
       }
+      locked(queue::sent);
       if (nextProgress.passed()) {
         dispatcher.atRevision(revision -> locked(() -> notifyIdleWatchers(revision)));
         nextProgress = Deadline.after(progressInterval);

@@ -2,6 +2,7 @@ package io.binnacle.etcd.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.etcd.keyspace.ApiObjects;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
@@ -34,6 +35,7 @@ final class TestCluster implements AutoCloseable {
   private final List<TestClient> clients = new ArrayList<>();
 
   Optional<ApiObjects> objects = Optional.empty();
+  MemoryBudget memory = MemoryBudget.ofProcess();
   long quotaBytes;
   Duration progressInterval = Duration.ofHours(1);
 
@@ -66,6 +68,7 @@ final class TestCluster implements AutoCloseable {
                 quotaBytes,
                 progressInterval,
                 () -> false,
+                memory,
                 Meters.none(),
                 Clock.systemUTC(),
                 new SecureRandom()));

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.etcd.json.GatewaySchema;
 import io.binnacle.etcd.message.EtcdError;
 import io.grpc.Attributes;
+import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -81,6 +82,11 @@ public final class Gateway {
   /// Serves those streams of a gRPC connection that are not gRPC calls.
   public void serveHttp2(Http2ConnectionHandler grpc, Attributes connection) {
     Http2Streams.install(this, grpc, connection);
+  }
+
+  /// Whether a call came through the gateway.
+  public static boolean isJson(ServerCall<?, ?> call) {
+    return call instanceof JsonServerCall<?, ?>;
   }
 
   /// Rejects new requests.

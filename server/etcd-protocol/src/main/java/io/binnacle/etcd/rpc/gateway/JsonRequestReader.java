@@ -1,6 +1,7 @@
 package io.binnacle.etcd.rpc.gateway;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.etcd.json.GatewaySchema;
 import io.binnacle.etcd.json.JsonFrames;
 import io.binnacle.etcd.json.JsonRequests;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
   /// Leaves room for a message of the largest size in base64.
   static final int MAX_JSON_BYTES = 2 * Gateway.MAX_MESSAGE_BYTES;
+
+  /// More than the largest valid transaction has. Decoding a million takes seconds.
+  static final int MAX_VALUES = 100_000;
 
   /// How long a client can take to send a request, or one message of a stream.
   static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
@@ -206,6 +210,11 @@ final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
 
   /// Any thread can call this.
   private Q decode(byte[] json) throws EtcdException {
+    if (json.length > MAX_VALUES && HeapSize.countValues(json, /* isJson= */ true) > MAX_VALUES) {
+      throw new EtcdException(
+          Status.RESOURCE_EXHAUSTED.withDescription(
+              "the JSON request has more than " + MAX_VALUES + " names and values"));
+    }
     ByteString protobuf = JsonRequests.toProtobuf(json, route.request());
     if (protobuf.size() > Gateway.MAX_MESSAGE_BYTES) {
       throw new EtcdException(

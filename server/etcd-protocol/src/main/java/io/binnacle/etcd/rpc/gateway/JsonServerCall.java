@@ -25,9 +25,6 @@ import java.util.function.IntConsumer;
 /// @param <Q> the type of the requests
 /// @param <R> the type of the responses
 final class JsonServerCall<Q, R> extends ServerCall<Q, R> {
-  /// As gRPC: a stream waits while this much has not been sent.
-  private static final int MAX_UNSENT_BYTES = 32 << 10;
-
   private static final Map<String, String> HEADERS =
       Map.of("content-type", "application/json", "grpc-metadata-content-type", "application/grpc");
 
@@ -37,6 +34,7 @@ final class JsonServerCall<Q, R> extends ServerCall<Q, R> {
   private final IntConsumer onDemand;
   private final Runnable onReady;
   private final AtomicLong unsentBytes = new AtomicLong();
+  private volatile int readyThreshold = 32 << 10;
   private volatile boolean cancelled;
 
   /// Both callbacks run on the event loop.
@@ -114,8 +112,13 @@ final class JsonServerCall<Q, R> extends ServerCall<Q, R> {
   }
 
   @Override
+  public void setOnReadyThreshold(int bytes) {
+    readyThreshold = bytes;
+  }
+
+  @Override
   public boolean isReady() {
-    return unsentBytes.get() < MAX_UNSENT_BYTES;
+    return unsentBytes.get() < readyThreshold;
   }
 
   void markCancelled() {
