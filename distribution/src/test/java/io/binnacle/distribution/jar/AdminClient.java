@@ -18,6 +18,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,13 +33,24 @@ final class AdminClient implements AutoCloseable {
 
   private final HttpClient http;
   private final String server;
+  private final Optional<String> token;
 
-  private AdminClient(HttpClient http, String server) {
+  private AdminClient(HttpClient http, String server, Optional<String> token) {
+    this.token = token;
     this.http = http;
     this.server = server;
   }
 
   static AdminClient of(Path kubeconfig) throws Exception {
+    return of(kubeconfig, Optional.empty());
+  }
+
+  /// Returns a client that sends a token instead of the certificate.
+  static AdminClient withToken(Path kubeconfig, String token) throws Exception {
+    return of(kubeconfig, Optional.of(token));
+  }
+
+  private static AdminClient of(Path kubeconfig, Optional<String> token) throws Exception {
     String text = Files.readString(kubeconfig);
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, NO_PASSWORD);
@@ -56,10 +68,10 @@ final class AdminClient implements AutoCloseable {
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(own, NO_PASSWORD);
     SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+    tls.init(token.isPresent() ? null : keys.getKeyManagers(), trust.getTrustManagers(), null);
     HttpClient http =
         HttpClient.newBuilder().sslContext(tls).connectTimeout(Duration.ofSeconds(60)).build();
-    return new AdminClient(http, value(text, "server"));
+    return new AdminClient(http, value(text, "server"), token);
   }
 
   HttpResponse<String> get(String path) throws Exception {
@@ -85,9 +97,12 @@ final class AdminClient implements AutoCloseable {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(server + path))
-        .timeout(Duration.ofSeconds(60))
-        .header("Accept", "application/json");
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(server + path))
+            .timeout(Duration.ofSeconds(60))
+            .header("Accept", "application/json");
+    token.ifPresent(bearer -> request.header("Authorization", "Bearer " + bearer));
+    return request;
   }
 
   private static byte[] decoded(String text, String key) {

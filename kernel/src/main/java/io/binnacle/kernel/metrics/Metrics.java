@@ -1,5 +1,6 @@
 package io.binnacle.kernel.metrics;
 
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.spi.Meters;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -77,6 +78,11 @@ public final class Metrics implements AutoCloseable {
     new ProcessorMetrics().bindTo(micrometer);
     garbageCollections.bindTo(micrometer);
     ProcessMetrics.register(registry);
+    MemoryBudget budget = MemoryBudget.ofProcess();
+    Meters memory = meters("request-memory");
+    memory.gauge("budget_bytes", budget::capacity);
+    memory.gauge("reserved_bytes", budget::reserved);
+    memory.counter("rejections", budget::rejections);
   }
 
   /// Returns the registry, on which the server's features register their own metrics.

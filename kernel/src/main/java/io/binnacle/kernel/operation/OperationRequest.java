@@ -24,6 +24,7 @@ import io.binnacle.spi.storage.Deadline;
 ///   none. For a Namespace itself: its name
 /// @param name the name in the path (not one taken from a field selector); empty for collections
 /// @param user the user, after impersonation
+/// @param requester the user before impersonation
 /// @param query the decoded parameters
 /// @param headers the headers
 /// @param body the body
@@ -40,6 +41,7 @@ public record OperationRequest(
     String namespace,
     String name,
     UserInfo user,
+    UserInfo requester,
     Query query,
     Headers headers,
     RequestBody body,
@@ -65,6 +67,7 @@ public record OperationRequest(
         namespace,
         name,
         user,
+        requester,
         query,
         headers,
         newBody,

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.read;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.kernel.registry.WatchEvent;
 import io.binnacle.kernel.registry.Watcher;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The body of a watch response: its events, bookmarks every minute if the client allows them, and
 /// the error that ends it, if there is one. Thread-safe as far as [WatchBody] requires.
@@ -30,6 +32,15 @@ final class ActiveWatchBody implements WatchBody {
   /// memory until the client reads them.
   private static final int MAX_BYTES = 32 << 10;
 
+  /// Batches up to this size are part of what every watch reserves.
+  private static final int SMALL_BATCH_BYTES = 8 << 10;
+
+  /// A frame, and the stored object or the other frames with which it is written.
+  private static final int COPIES = 2;
+
+  private static final long MEMORY_RETRY = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final RequestMemory memory = RequestMemory.current();
   private final Watcher watcher;
   private final WatchEncoding.Encoder encoder;
   private final boolean bookmarks;
@@ -45,6 +56,12 @@ final class ActiveWatchBody implements WatchBody {
           /* ended= */ false,
           /* failure= */ Optional.empty());
 
+  /// The memory of the initial events, until the last of them have been taken.
+  private RequestMemory.@Nullable Scope initialEvents;
+
+  /// What is reserved for the frames that [#take] has returned last.
+  private long batchMemory;
+
   private boolean markInitialEventsEnd;
   private long nextBookmark;
   private long lastBookmark;
@@ -58,11 +75,13 @@ final class ActiveWatchBody implements WatchBody {
   ///   events
   ActiveWatchBody(
       Watcher watcher,
+      RequestMemory.Scope initialEvents,
       WatchEncoding.Encoder encoder,
       Duration length,
       boolean bookmarks,
       boolean markInitialEventsEnd) {
     this.watcher = watcher;
+    this.initialEvents = initialEvents;
     this.encoder = encoder;
     this.bookmarks = bookmarks;
     this.markInitialEventsEnd = markInitialEventsEnd;
@@ -89,17 +108,31 @@ final class ActiveWatchBody implements WatchBody {
 
   @Override
   public Batch take() {
+    // The last batch has been written.
+    if (batchMemory > 0) {
+      memory.release(batchMemory);
+      batchMemory = 0;
+    }
+    Batch batch = nextBatch();
+    return batchMemory > 0 && batch.next() == Next.LATER
+        ? new Batch(batch.frames(), Next.MORE)
+        : batch;
+  }
+
+  private Batch nextBatch() {
     boolean polledNow = pending.isEmpty();
     if (polledNow) {
-      polled = watcher.take(MAX_EVENTS);
-      pending.addAll(polled.events());
+      poll();
     }
     List<byte[]> frames = new ArrayList<>(pending.size() + 1);
     int bytes = 0;
-    while (!pending.isEmpty() && bytes < MAX_BYTES) {
+    while (!pending.isEmpty() && bytes < MAX_BYTES && tryReserve(pending.element(), bytes)) {
       byte[] frame = encoder.event(pending.remove());
       frames.add(frame);
       bytes += frame.length;
+    }
+    if (frames.isEmpty() && !pending.isEmpty()) {
+      return awaitMemory();
     }
     if (!pending.isEmpty()) {
       return new Batch(frames, Next.MORE);
@@ -119,6 +152,37 @@ final class ActiveWatchBody implements WatchBody {
       return new Batch(frames, Next.END);
     }
     return new Batch(frames, addBookmarkOrEnd(polled.revision(), frames) ? Next.LATER : Next.END);
+  }
+
+  private void poll() {
+    polled = watcher.take(MAX_EVENTS);
+    pending.addAll(polled.events());
+    if (initialEvents != null && !polled.hasMore()) {
+      initialEvents.close();
+      initialEvents = null;
+    }
+  }
+
+  /// @param earlierBytes the size of the batch so far
+  private boolean tryReserve(WatchEvent event, int earlierBytes) {
+    long bytes = event.object().stored().length();
+    if (earlierBytes + bytes <= SMALL_BATCH_BYTES) {
+      return true;
+    }
+    boolean isReserved = memory.tryReserve(COPIES * bytes);
+    batchMemory += isReserved ? COPIES * bytes : 0;
+    return isReserved;
+  }
+
+  /// The events wait, as they do for a slow client. If the watch ends meanwhile, its client resumes
+  /// after the last event that it has received.
+  private Batch awaitMemory() {
+    scheduledCall = 0;
+    if (end - System.nanoTime() > 0 && watcher.callListenerAfter(MEMORY_RETRY)) {
+      return new Batch(List.of(), Next.LATER);
+    }
+    close();
+    return new Batch(List.of(), Next.END);
   }
 
   /// Adds a bookmark if one is due, and ends the watch when its time is over.

@@ -1,6 +1,8 @@
 package io.binnacle.kernel.read;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.memory.ObjectMemory;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
@@ -36,6 +38,12 @@ public final class GetOperation implements Operation {
             .get(target.definition(), target.key(), version, target.request().deadline())
             .orElseThrow(
                 () -> ApiErrors.notFound(target.definition().address(), target.key().name()));
+    if (format.isPlainJson() && target.view().isWholeObject()) {
+      // The stored JSON, which the store may have to load, and its copy.
+      RequestMemory.current().reserve(2L * object.stored().length());
+    } else {
+      ObjectMemory.reserveToRead(object.stored());
+    }
     return rendering.storedObject(target, target.view(), format, 200, object);
   }
 }

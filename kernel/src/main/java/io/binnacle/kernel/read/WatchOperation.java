@@ -2,6 +2,7 @@ package io.binnacle.kernel.read;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.kernel.negotiation.Negotiation;
@@ -29,6 +30,7 @@ public final class WatchOperation implements Operation {
   /// The longest timeout: longer than any server runs, and in nanoseconds it still fits a `long`.
   private static final long LONGEST_SECONDS = 1L << 32;
 
+  private static final int TOO_MANY_REQUESTS = 429;
   private static final int UNAVAILABLE = 503;
 
   private final ObjectStore store;
@@ -58,6 +60,7 @@ public final class WatchOperation implements Operation {
     if (timeout.isZero()) {
       return response(encoder, new EndedWatchBody(List.of()));
     }
+    RequestMemory.Scope initialEvents = RequestMemory.current().scope();
     try {
       Watcher watcher =
           store.watch(
@@ -70,9 +73,14 @@ public final class WatchOperation implements Operation {
       return response(
           encoder,
           new ActiveWatchBody(
-              watcher, encoder, timeout, options.allowWatchBookmarks(), markInitialEventsEnd));
+              watcher,
+              initialEvents,
+              encoder,
+              timeout,
+              options.allowWatchBookmarks(),
+              markInitialEventsEnd));
     } catch (ApiException refused) {
-      if (refused.status().code() == UNAVAILABLE) {
+      if (refused.status().code() == UNAVAILABLE || refused.status().code() == TOO_MANY_REQUESTS) {
         throw refused;
       }
       // As upstream: the response is 200, with the error as its only event.

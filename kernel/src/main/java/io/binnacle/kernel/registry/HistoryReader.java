@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.ChangeBatch;
@@ -25,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 /// an older revision. One thread calls [#read], then [#events]; the store calls [#changed] and
 /// [#ended] on another.
 final class HistoryReader implements ChangeListener {
+  /// An object's version with its key, its labels and its place in a collection.
+  private static final int BYTES_PER_VERSION = 400;
+
+  private final RequestMemory memory = RequestMemory.current();
   private final String prefix;
   private final StorageConversion conversion;
   private final ObjectFilter filter;
@@ -97,6 +102,7 @@ final class HistoryReader implements ChangeListener {
     List<ObjectVersion> stored = new ArrayList<>();
     for (Event event : relevant) {
       ObjectKey key = keyOf(event);
+      entries(event).forEach(entry -> reserve(entry, conversion, memory));
       entries(event)
           .forEach(
               e ->
@@ -113,6 +119,13 @@ final class HistoryReader implements ChangeListener {
           .eventFor(filter)
           .ifPresent(events::add);
     }
+  }
+
+  /// Reserves the memory of an earlier version, which the cache does not share with the request.
+  /// The store shares its JSON, unless a conversion changes it.
+  static void reserve(Entry entry, StorageConversion conversion, RequestMemory memory) {
+    boolean isShared = conversion.equals(StorageConversion.none());
+    memory.reserve(BYTES_PER_VERSION + (isShared ? 0L : entry.value().length()));
   }
 
   /// Leaves out the changes of objects that cannot be decrypted and that the watch does not select.

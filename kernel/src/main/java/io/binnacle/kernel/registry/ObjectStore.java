@@ -4,6 +4,8 @@ import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.ObjectMemory;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ObjectCommitter.EncodedWrite;
@@ -360,6 +362,7 @@ public final class ObjectStore implements AutoCloseable {
     while (true) {
       UpdateAction action;
       try {
+        current.ifPresent(object -> ObjectMemory.reserveToChange(object.stored()));
         action = change.apply(current);
       } catch (ApiException refused) {
         // The reason may be that the cache is behind: try once more with the newest object.
@@ -579,6 +582,8 @@ public final class ObjectStore implements AutoCloseable {
     RequestTrace.spent(Latency.STORE, began);
     long read = System.nanoTime();
     metrics.of(resource.address()).recordStoreList(page.entries().size(), read - began);
+    RequestMemory memory = RequestMemory.current();
+    page.entries().forEach(entry -> HistoryReader.reserve(entry, objects.conversion(), memory));
     List<ObjectVersion> stored = new ArrayList<>(page.entries().size());
     ImmutableSortedMap<UnreadableObject> unreadable = ImmutableSortedMap.empty();
     for (Entry entry : page.entries()) {

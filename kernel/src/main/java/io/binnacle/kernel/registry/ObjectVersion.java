@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.registry.RepresentationCache.Representations;
 import io.binnacle.spi.model.ObjectKey;
@@ -165,11 +166,25 @@ public final class ObjectVersion implements ObjectHandle {
     return object.withoutAt("metadata", "resourceVersion");
   }
 
-  /// Converts objects from the storage version to the served version, all in one call.
+  /// Converts objects from the storage version to the served version, in as few calls as memory
+  /// allows.
   static List<ObjectVersion> toServed(List<ObjectVersion> stored, StorageConversion conversion) {
     if (conversion.equals(StorageConversion.none()) || stored.isEmpty()) {
       return stored;
     }
+    List<ObjectVersion> served = new ArrayList<>(stored.size());
+    for (List<ObjectVersion> batch : HeapSize.batches(stored, ObjectVersion::heapSize)) {
+      served.addAll(convert(batch, conversion));
+    }
+    return served;
+  }
+
+  private long heapSize() {
+    return HeapSize.ofText(stored.unsafeArray(), /* isJson= */ true);
+  }
+
+  private static List<ObjectVersion> convert(
+      List<ObjectVersion> stored, StorageConversion conversion) {
     List<ObjectValue> before =
         stored.stream().map(object -> withoutResourceVersion(object.value())).toList();
     List<ObjectValue> after = conversion.toServed(before);
@@ -309,6 +324,18 @@ public final class ObjectVersion implements ObjectHandle {
         out.write(json, object.metadataStart, json.length - object.metadataStart);
       }
     }
+  }
+
+  /// Returns what [#writeListItems] writes for the object.
+  public byte[] listItem() {
+    if (metadataStart == StoredJson.OTHER_LAYOUT) {
+      return otherListItem();
+    }
+    byte[] json = stored.unsafeArray();
+    byte[] item = new byte[Math.toIntExact(listItemLength())];
+    int start = StoredJson.putItemStart(revision, item);
+    System.arraycopy(json, metadataStart, item, start, json.length - metadataStart);
+    return item;
   }
 
   private byte[] otherListItem() {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,8 +17,11 @@ final class RepresentationCache {
   /// The part of the heap that all cached values and encodings may take together.
   private static final int PART_OF_HEAP = 16;
 
-  /// How much more memory a value takes than its JSON.
+  /// How much more memory an ordinary value takes than its JSON.
   private static final int VALUE_FACTOR = 3;
+
+  /// Larger objects are measured, since many short values take twenty times their JSON.
+  private static final int MEASURED_BYTES = 32 << 10;
 
   private final SharedLabels labels = new SharedLabels();
   private final WatchTimer timer;
@@ -95,7 +99,8 @@ final class RepresentationCache {
   }
 
   void keepValue(ObjectVersion owner, ObjectValue value) {
-    long size = (long) VALUE_FACTOR * owner.stored().length();
+    int length = owner.stored().length();
+    long size = length < MEASURED_BYTES ? (long) VALUE_FACTOR * length : HeapSize.of(value, limit);
     if (size > limit / 4) {
       return;
     }

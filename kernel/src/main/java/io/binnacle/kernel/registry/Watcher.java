@@ -202,13 +202,16 @@ public final class Watcher implements AutoCloseable {
 
   /// Calls the listener of [#onMore] after a time, even without events. Replaces the time of an
   /// earlier call of this method.
-  public void callListenerAfter(long nanos) {
+  ///
+  /// @return false if the watch has ended, so that there will be no call
+  public boolean callListenerAfter(long nanos) {
     lock.lock();
     try {
       cancelTimer();
       if (!ended) {
         scheduled = timer.runAfter(nanos, listener);
       }
+      return !ended;
     } finally {
       lock.unlock();
     }

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Response;
@@ -20,20 +21,19 @@ import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Writes the page of a list in the negotiated format, from encodings of the objects that responses
 /// share. Thread-safe.
 public final class ListRendering {
-  private static final byte[] COMMA = {','};
-  private static final byte[] NEWLINE = {'\n'};
-  private static final byte[] ROW_END = {'}', ','};
-  private static final byte[] LAST_ROW_END = {'}'};
-  private static final byte[] ITEMS = "\"items\":[".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] ROWS = "\"rows\":[".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] OBJECT = "\"object\":".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] END = "]}\n".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] ROW_END = {'}'};
+
+  /// The reference to an object in a page, with the room that a growing list leaves unused.
+  private static final int BYTES_PER_ITEM = 16;
 
   private final Rendering rendering;
   private final TableRendering tables;
@@ -50,48 +50,102 @@ public final class ListRendering {
   }
 
   private Response encode(RequestTarget target, OutputFormat format, ListPage page) {
+    RequestMemory.current().reserve((long) BYTES_PER_ITEM * page.objects().size());
     if (format.shape().isTable()) {
-      ObjectValue table = tables.ofList(target, format, metadata(page), page.objects());
-      return format.isCompactJson() && TableRendering.includesMetadata(target)
-          ? jsonResponse(tableWithMetadata(target, format.shape(), table, page.objects()))
-          : rendering.value(format, 200, table);
+      return RequestTrace.measure(Latency.TABLE, () -> table(target, format, page));
     }
-    boolean metadataOnly = showsOnlyMetadata(target, format.shape());
+    Shape shape = format.shape();
+    boolean metadataOnly = showsOnlyMetadata(target, shape);
     GroupVersionKind kind =
-        metadataOnly ? listKind(format.shape().metadataKind()) : target.definition().listKind();
+        metadataOnly ? listKind(shape.metadataKind()) : target.definition().listKind();
+    boolean unstructured = target.view().isUnstructured() && !metadataOnly;
+    ListText list =
+        new ListText(
+            ObjectValue.builder()
+                .put("kind", kind.kind())
+                .put("apiVersion", kind.apiVersion())
+                .put("metadata", unstructured ? withContinue(metadata(page)) : metadata(page))
+                .build(),
+            "items");
+    List<ObjectVersion> objects = page.objects();
+    // As upstream: the converted list has `null` instead of an empty array.
+    ObjectValue empty =
+        metadataOnly ? list.head().with("items", NullValue.NULL) : list.withoutItems();
+    Function<ObjectVersion, List<byte[]>> itemMetadata =
+        object -> List.of(encodedMetadata(target, shape, object));
+    Supplier<ContentBody> json =
+        () ->
+            list.compactJson(
+                metadataOnly
+                    ? new EncodedItems(objects, itemMetadata, ListText.COMMA)
+                    : new StoredItems(objects));
     if (format.encoding() == Encoding.PROTOBUF) {
-      List<byte[]> items = new ArrayList<>(page.objects().size());
-      for (ObjectVersion object : page.objects()) {
-        items.add(
-            metadataOnly ? protobuf.metadata(target, object) : protobuf.message(target, object));
-      }
       return protobuf
-          .list(kind, metadata(page), items)
-          .withAuditObject(new AuditObject.Json(() -> json(target, format.shape(), kind, page)));
+          .list(
+              kind,
+              metadata(page),
+              objects,
+              object ->
+                  metadataOnly
+                      ? protobuf.metadata(target, object)
+                      : protobuf.message(target, object))
+          .withAuditObject(
+              objects.isEmpty()
+                  ? Rendering.jsonForAudit(() -> JsonWriter.write(empty))
+                  : new AuditObject.Json(json));
     }
-    ContentBody body = json(target, format.shape(), kind, page);
-    return format.isCompactJson()
-        ? jsonResponse(body)
-        : rendering.value(format, 200, JsonReader.readStored(body.toArray()));
+    Function<ObjectVersion, Value> item =
+        object ->
+            JsonReader.readStored(
+                metadataOnly ? encodedMetadata(target, shape, object) : object.listItem());
+    return objects.isEmpty()
+        ? rendering.value(format, 200, empty)
+        : text(format, list, objects, item, json);
   }
 
-  private static Response jsonResponse(ContentBody body) {
-    return new Response.Content(200, Encoding.JSON.mediaType(), List.of(), body, AuditObject.BODY);
+  private Response table(RequestTarget target, OutputFormat format, ListPage page) {
+    ObjectValue empty = tables.withoutRows(target, format, metadata(page));
+    if (page.objects().isEmpty()) {
+      return rendering.value(format, 200, empty);
+    }
+    UnaryOperator<ObjectValue> printer = tables.rowPrinter(target, format);
+    boolean includesMetadata = TableRendering.includesMetadata(target);
+    Function<ObjectVersion, List<byte[]>> jsonRow =
+        object -> {
+          ObjectValue row = printer.apply(object.value());
+          // Most of a row is its object's metadata, whose encoding responses share.
+          return includesMetadata
+              ? List.of(
+                  leftOpen(row.without("object"), OBJECT),
+                  encodedMetadata(target, format.shape(), object),
+                  ROW_END)
+              : List.of(JsonWriter.write(row));
+        };
+    ListText table = new ListText(empty, "rows");
+    return text(
+        format,
+        table,
+        page.objects(),
+        object -> printer.apply(object.value()),
+        () -> table.compactJson(new EncodedItems(page.objects(), jsonRow, ListText.COMMA)));
   }
 
-  /// A Table in compact JSON. Most of a row is its object's metadata, which is encoded only once.
-  private static ContentBody tableWithMetadata(
-      RequestTarget target, Shape shape, ObjectValue table, List<ObjectVersion> objects) {
-    List<Value> rows = table.items("rows");
-    List<byte[]> chunks = new ArrayList<>(3 * rows.size() + 2);
-    chunks.add(leftOpen(table.without("rows"), ROWS));
-    for (int i = 0; i < rows.size(); i++) {
-      chunks.add(leftOpen(((ObjectValue) rows.get(i)).without("object"), OBJECT));
-      chunks.add(encodedMetadata(target, shape, objects.get(i)));
-      chunks.add(i < rows.size() - 1 ? ROW_END : LAST_ROW_END);
+  /// @param json returns the list in compact JSON
+  private static Response text(
+      OutputFormat format,
+      ListText list,
+      List<ObjectVersion> objects,
+      Function<ObjectVersion, Value> item,
+      Supplier<ContentBody> json) {
+    String mediaType = format.encoding().mediaType();
+    if (format.isCompactJson()) {
+      return new Response.Content(200, mediaType, List.of(), json.get(), AuditObject.BODY);
     }
-    chunks.add(END);
-    return new ContentBody.Chunks(chunks);
+    ContentBody body =
+        format.encoding() == Encoding.YAML
+            ? list.yaml(objects, item)
+            : list.indentedJson(objects, item);
+    return new Response.Content(200, mediaType, List.of(), body, new AuditObject.Json(json));
   }
 
   /// Encodes an object that has members, with the beginning of one more in place of its last brace.
@@ -99,39 +153,6 @@ public final class ListRendering {
     byte[] json = JsonWriter.write(object);
     json[json.length - 1] = ',';
     return ByteArrays.concat(json, nextMember);
-  }
-
-  /// The list in compact JSON.
-  private static ContentBody json(
-      RequestTarget target, Shape shape, GroupVersionKind kind, ListPage page) {
-    boolean metadataOnly = showsOnlyMetadata(target, shape);
-    boolean unstructured = target.view().isUnstructured() && !metadataOnly;
-    ObjectValue head =
-        ObjectValue.builder()
-            .put("kind", kind.kind())
-            .put("apiVersion", kind.apiVersion())
-            .put("metadata", unstructured ? withContinue(metadata(page)) : metadata(page))
-            .build();
-    if (metadataOnly && page.objects().isEmpty()) {
-      // As upstream: the converted list has `null` instead of an empty array.
-      return new ContentBody.Chunks(
-          List.of(JsonWriter.write(head.with("items", NullValue.NULL)), NEWLINE));
-    }
-    byte[] beginning = leftOpen(head, ITEMS);
-    return metadataOnly
-        ? metadataItems(target, shape, beginning, page.objects())
-        : new JsonListBody(beginning, page.objects(), END);
-  }
-
-  private static ContentBody metadataItems(
-      RequestTarget target, Shape shape, byte[] beginning, List<ObjectVersion> objects) {
-    List<byte[]> chunks = new ArrayList<>(2 * objects.size() + 2);
-    for (ObjectVersion object : objects) {
-      chunks.add(chunks.isEmpty() ? beginning : COMMA);
-      chunks.add(encodedMetadata(target, shape, object));
-    }
-    chunks.add(END);
-    return new ContentBody.Chunks(chunks);
   }
 
   private static boolean showsOnlyMetadata(RequestTarget target, Shape shape) {

@@ -2,8 +2,10 @@ package io.binnacle.kernel.rendering;
 
 import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.ProtobufWriter;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.schema.SchemaSet;
 import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
 import io.binnacle.kernel.operation.Metadata;
@@ -12,8 +14,8 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// Writes objects and lists as protobuf, from messages that all responses share. Thread-safe.
 public final class ProtobufRendering {
@@ -59,22 +61,47 @@ public final class ProtobufRendering {
   }
 
   Response.Content object(int code, GroupVersionKind kind, byte[] message) {
-    return response(code, inEnvelope(kind, message.length, List.of(message)));
+    byte[] head = ProtobufWriter.envelopeHead(kind.apiVersion(), kind.kind(), message.length);
+    return new Response.Content(
+        code, Encoding.PROTOBUF.mediaType(), List.of(), List.of(head, message, TAIL));
   }
 
   /// @param metadata the metadata of the list
   /// @param items the messages of the objects
   Response.Content list(GroupVersionKind kind, ObjectValue metadata, List<byte[]> items) {
+    List<byte[]> fields = items.stream().flatMap(item -> itemField(item).stream()).toList();
+    return list(kind, metadata, new ContentBody.Chunks(fields));
+  }
+
+  /// Returns a list of stored objects.
+  Response.Content list(
+      GroupVersionKind kind,
+      ObjectValue metadata,
+      List<ObjectVersion> objects,
+      Function<ObjectVersion, byte[]> message) {
+    return list(
+        kind,
+        metadata,
+        new EncodedItems(objects, object -> itemField(message.apply(object)), ListText.NOTHING));
+  }
+
+  private static List<byte[]> itemField(byte[] message) {
+    return List.of(ProtobufWriter.fieldHead(ITEMS_FIELD, message.length), message);
+  }
+
+  private Response.Content list(GroupVersionKind kind, ObjectValue metadata, ContentBody items) {
     byte[] meta = ProtobufWriter.message(metadata, listMeta);
-    List<byte[]> chunks = new ArrayList<>(2 * items.size() + 2);
-    chunks.add(ProtobufWriter.fieldHead(METADATA_FIELD, meta.length));
-    chunks.add(meta);
-    for (byte[] item : items) {
-      chunks.add(ProtobufWriter.fieldHead(ITEMS_FIELD, item.length));
-      chunks.add(item);
+    byte[] metaHead = ProtobufWriter.fieldHead(METADATA_FIELD, meta.length);
+    long length = metaHead.length + meta.length + items.length();
+    if (length > Integer.MAX_VALUE) {
+      throw ApiErrors.tooLarge("the list is larger than a protobuf message can be; set a limit");
     }
-    int length = chunks.stream().mapToInt(chunk -> chunk.length).sum();
-    return response(200, inEnvelope(kind, length, chunks));
+    byte[] head = ProtobufWriter.envelopeHead(kind.apiVersion(), kind.kind(), (int) length);
+    return new Response.Content(
+        200,
+        Encoding.PROTOBUF.mediaType(),
+        List.of(),
+        new EnclosedBody(ByteArrays.concat(head, metaHead, meta), items, TAIL));
   }
 
   /// Returns a `WatchEvent`, preceded by its length in four bytes. Copies the message once.
@@ -85,18 +112,5 @@ public final class ProtobufRendering {
     byte[] head = ProtobufWriter.watchEventHead(type, objectLength);
     byte[] length = ByteBuffer.allocate(Integer.BYTES).putInt(head.length + objectLength).array();
     return ByteArrays.concat(length, head, envelopeHead, message, TAIL);
-  }
-
-  /// A message in its `runtime.Unknown` envelope.
-  private static List<byte[]> inEnvelope(GroupVersionKind kind, int length, List<byte[]> message) {
-    List<byte[]> chunks = new ArrayList<>(message.size() + 2);
-    chunks.add(ProtobufWriter.envelopeHead(kind.apiVersion(), kind.kind(), length));
-    chunks.addAll(message);
-    chunks.add(TAIL);
-    return chunks;
-  }
-
-  private static Response.Content response(int code, List<byte[]> chunks) {
-    return new Response.Content(code, Encoding.PROTOBUF.mediaType(), List.of(), chunks);
   }
 }

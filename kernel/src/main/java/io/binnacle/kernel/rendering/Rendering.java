@@ -109,7 +109,7 @@ public final class Rendering {
 
   /// A Table without rows.
   public Response emptyTable(RequestTarget target, OutputFormat format) {
-    return value(format, 200, tables.ofList(target, format, ObjectValue.empty(), List.of()));
+    return value(format, 200, tables.withoutRows(target, format, ObjectValue.empty()));
   }
 
   /// A Status for a creation without an object in the response, such as that of a Binding.
@@ -167,7 +167,7 @@ public final class Rendering {
     return new Response.Content(code, Encoding.JSON.mediaType(), List.of(), body, AuditObject.BODY);
   }
 
-  private static AuditObject jsonForAudit(Supplier<byte[]> json) {
+  static AuditObject jsonForAudit(Supplier<byte[]> json) {
     return new AuditObject.Json(() -> new ContentBody.Chunks(List.of(json.get())));
   }
 

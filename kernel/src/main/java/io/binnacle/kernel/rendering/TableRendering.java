@@ -9,16 +9,14 @@ import io.binnacle.kernel.negotiation.OutputFormat;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.operation.RequestTarget;
-import io.binnacle.kernel.registry.ObjectHandle;
-import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Makes `meta.k8s.io Table` objects. Rows are not cached, since they contain the ages of the
 /// objects. Thread-safe.
@@ -35,24 +33,20 @@ public final class TableRendering {
         Latency.TABLE, () -> event(target, format, object, /* columns= */ true));
   }
 
-  /// The table of a list.
+  /// The table of a list, without its rows.
   ///
   /// @param metadata the list's metadata
-  ObjectValue ofList(
-      RequestTarget target,
-      OutputFormat format,
-      ObjectValue metadata,
-      List<ObjectVersion> objects) {
-    return RequestTrace.measure(
-        Latency.TABLE,
-        () ->
-            table(
-                target,
-                format,
-                metadata,
-                /* columns= */ true,
-                ObjectHandle.valuesOf(objects),
-                includeObject(target)));
+  ObjectValue withoutRows(RequestTarget target, OutputFormat format, ObjectValue metadata) {
+    return table(target, format, metadata, /* columns= */ true, List.of(), includeObject(target));
+  }
+
+  /// Returns a function from an object to its row. Ages count until now, so an object always gets
+  /// the same row.
+  UnaryOperator<ObjectValue> rowPrinter(RequestTarget target, OutputFormat format) {
+    TablePrinter printer = printerOf(target);
+    IncludeObject include = includeObject(target);
+    Instant now = clock.instant();
+    return object -> row(printer, format, shown(target, include, object), include, now);
   }
 
   /// Checks the parameter `includeObject` of a watch that returns Tables.
@@ -132,11 +126,14 @@ public final class TableRendering {
       boolean columns,
       List<ObjectValue> objects,
       IncludeObject include) {
-    boolean scale = !target.view().isWholeObject();
-    TablePrinter printer =
-        scale ? target.resource().scalePrinter() : target.resource().tablePrinter();
     List<ObjectValue> shown = objects.stream().map(each -> shown(target, include, each)).toList();
-    return print(printer, format, metadata, columns, shown, include);
+    return print(printerOf(target), format, metadata, columns, shown, include);
+  }
+
+  private static TablePrinter printerOf(RequestTarget target) {
+    return target.view().isWholeObject()
+        ? target.resource().tablePrinter()
+        : target.resource().scalePrinter();
   }
 
   /// @param columns whether to include the column definitions
@@ -148,17 +145,23 @@ public final class TableRendering {
       List<ObjectValue> objects,
       IncludeObject include) {
     Instant now = clock.instant();
-    List<ObjectValue> rows = new ArrayList<>(objects.size());
-    for (ObjectValue object : objects) {
-      ObjectValue row = printer.row(object, include, now);
-      // PartialObjectMetadata has the apiVersion of the Table.
-      rows.add(
-          include == IncludeObject.METADATA
-              ? row.withAt(Value.of(format.shape().metaVersion()), "object", "apiVersion")
-              : row);
-    }
+    List<ObjectValue> rows =
+        objects.stream().map(object -> row(printer, format, object, include, now)).toList();
     return printer
         .table(metadata, rows, columns)
         .with("apiVersion", Value.of(format.shape().metaVersion()));
+  }
+
+  private static ObjectValue row(
+      TablePrinter printer,
+      OutputFormat format,
+      ObjectValue object,
+      IncludeObject include,
+      Instant now) {
+    ObjectValue row = printer.row(object, include, now);
+    // PartialObjectMetadata has the apiVersion of the Table.
+    return include == IncludeObject.METADATA
+        ? row.withAt(Value.of(format.shape().metaVersion()), "object", "apiVersion")
+        : row;
   }
 }

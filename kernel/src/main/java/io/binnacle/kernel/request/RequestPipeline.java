@@ -2,6 +2,8 @@ package io.binnacle.kernel.request;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
@@ -70,6 +72,7 @@ public final class RequestPipeline {
   private final Optional<? extends Auditor> auditor;
   private final ErrorResponses errorResponses;
   private final LimitedRequests limited;
+  private final BudgetedRequests budgeted;
   private final RequestInterceptor interceptor;
   private final RequestTracer tracer;
   private final ServerTime time;
@@ -92,6 +95,7 @@ public final class RequestPipeline {
   /// @param aggregated finds the servers to which requests from the network are passed on
   /// @param paths the handlers of the other paths that are not resources, such as `/metrics`
   /// @param limiter decides when a request is handled
+  /// @param memory limits the memory of requests, except the server's own
   /// @param interceptor called around each request
   /// @param tracer is told of each request that has ended
   /// @param time counts each request as work until it has been handled
@@ -108,6 +112,7 @@ public final class RequestPipeline {
       Optional<? extends Auditor> auditor,
       StatusRendering statuses,
       RequestLimiter limiter,
+      MemoryBudget memory,
       RequestInterceptor interceptor,
       RequestTracer tracer,
       ServerTime time) {
@@ -121,6 +126,7 @@ public final class RequestPipeline {
     this.meter = new RequestMeter(catalog, metrics.requests());
     this.metrics = metrics;
     this.limited = new LimitedRequests(limiter, metrics);
+    this.budgeted = new BudgetedRequests(memory);
     this.auditIds = auditIds;
     this.auditor = auditor;
     this.errorResponses = new ErrorResponses(statuses);
@@ -280,9 +286,14 @@ public final class RequestPipeline {
                 }
               });
         };
-    return isUnlimited(request.info())
-        ? handler.apply(() -> {})
-        : limited.handle(arrivalOf(impersonated, handlers), request.raw(), handler);
+    Supplier<Response> inTurn =
+        () ->
+            isUnlimited(request.info())
+                ? handler.apply(() -> {})
+                : limited.handle(arrivalOf(impersonated, handlers), request.raw(), handler);
+    return handlers.equals(NetworkHandlers.NONE)
+        ? RequestMemory.UNLIMITED.during(inTurn::get)
+        : budgeted.handle(user, withoutCredentials, isLongRunning(request.info()), inTurn);
   }
 
   /// Streams to pods and the like may last for hours, and cost little.
@@ -456,6 +467,7 @@ public final class RequestPipeline {
         info.namespace(),
         info.name(),
         request.user(),
+        request.requester(),
         request.raw().query(),
         request.raw().headers(),
         request.raw().body().withDeadline(deadline),

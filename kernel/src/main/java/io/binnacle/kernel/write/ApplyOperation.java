@@ -1,9 +1,7 @@
 package io.binnacle.kernel.write;
 
-import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
-import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.schema.JsonTypeName;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
@@ -158,7 +156,7 @@ public final class ApplyOperation {
     private ParsedDocument parse() {
       if (body.length > 0 && body[0] == '{') {
         try {
-          ParsedDocument json = JsonReader.parse(body);
+          ParsedDocument json = BodyParser.json(body);
           if (json.strictErrors().isEmpty()) {
             return json;
           }
@@ -167,7 +165,7 @@ public final class ApplyOperation {
         }
       }
       try {
-        return YamlReader.parse(body);
+        return BodyParser.yaml(body);
       } catch (MalformedException malformed) {
         throw ApiErrors.badRequest(
             "error decoding YAML: error converting YAML to JSON: " + malformed.getMessage());

@@ -5,8 +5,6 @@ import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
-import io.binnacle.apimachinery.codec.ProtobufReader;
-import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -339,9 +337,9 @@ public final class ObjectDecoder {
   private static ParsedDocument read(Encoding encoding, byte[] body, StructSchema schema)
       throws MalformedException {
     return switch (encoding) {
-      case JSON -> JsonReader.parse(body);
-      case YAML -> asJson(YamlReader.parse(body));
-      case PROTOBUF -> new ParsedDocument(ProtobufReader.read(body, schema), List.of());
+      case JSON -> BodyParser.json(body);
+      case YAML -> asJson(BodyParser.yaml(body));
+      case PROTOBUF -> BodyParser.protobuf(body, schema);
     };
   }
 

@@ -1,7 +1,6 @@
 package io.binnacle.kernel.write;
 
 import io.binnacle.apimachinery.codec.GoValues;
-import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
@@ -149,7 +148,7 @@ public final class PatchOperation implements Operation {
 
     private static ParsedDocument parse(String type, byte[] body, boolean unvalidated) {
       try {
-        return JsonReader.parse(body);
+        return BodyParser.json(body);
       } catch (MalformedException malformed) {
         String why = String.valueOf(malformed.getMessage());
         // "Invalid JSON Patch" is the error of upstream's library for merge patches too.

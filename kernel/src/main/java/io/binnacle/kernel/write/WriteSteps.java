@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.apply.FieldManager;
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.name.RandomUuids;
@@ -61,9 +62,12 @@ public final class WriteSteps {
   ObjectValue withDefaults(WriteRequest write) {
     RequestTarget target = write.target();
     ObjectValue object = write.submitted().object();
-    return target.view().isWholeObject() && !isUnchangedByApply(write)
-        ? target.strategy().normalize(applyDefaults(write, object))
-        : object;
+    ObjectValue complete =
+        target.view().isWholeObject() && !isUnchangedByApply(write)
+            ? target.strategy().normalize(applyDefaults(write, object))
+            : object;
+    ObjectMemory.reserveFor(complete, write.old());
+    return complete;
   }
 
   /// Whether server-side apply changed nothing but field managers of a custom resource. Such an
@@ -140,7 +144,9 @@ public final class WriteSteps {
   /// made them invalid.
   private ObjectValue runMutatingAdmission(
       AdmissionRequest request, ObjectValue object, OperationRequest origin) {
-    ObjectValue mutated = admission.mutate(request, origin).orElse(object);
+    Optional<ObjectValue> changed = admission.mutate(request, origin);
+    changed.ifPresent(result -> ObjectMemory.reserveFor(result, object));
+    ObjectValue mutated = changed.orElse(object);
     if (ManagedFields.entries(mutated).equals(ManagedFields.entries(object))) {
       return mutated;
     }

@@ -159,6 +159,7 @@ public abstract class EngineClient {
         namespace,
         name,
         UserInfo.of("tester"),
+        UserInfo.of("tester"),
         query,
         raw.headers(),
         raw.body(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.TestVerifiers;
@@ -108,6 +109,7 @@ class RequestPipelineTest {
         Optional.empty(),
         STATUSES,
         limiter,
+        MemoryBudget.ofProcess(),
         RequestInterceptor.NONE,
         RequestTracer.off(),
         ServerTime.system());
@@ -455,6 +457,7 @@ class RequestPipelineTest {
             Optional.empty(),
             STATUSES,
             new MaxInFlightLimits(400, 200),
+            MemoryBudget.ofProcess(),
             RequestInterceptor.NONE,
             RequestTracer.off(),
             ServerTime.system());

@@ -2,6 +2,7 @@ package io.binnacle.server;
 
 import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.aggregation.ApiAggregator;
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.token.IssuerDiscovery;
 import io.binnacle.audit.AuditLog;
@@ -15,6 +16,7 @@ import io.binnacle.discovery.DiscoveryHandler;
 import io.binnacle.discovery.OpenApiHandler;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.access.Impersonation;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.AdmissionObjectConverter;
 import io.binnacle.kernel.health.HealthCheck;
@@ -159,7 +161,12 @@ final class RequestComponentsFactory {
                     .anyMatch(choice -> choice.name().equals(ControllerOptions.HOLLOW_METRICS)),
             server.time());
     Dashboard dashboard =
-        new Dashboard(storage::dashboardStore, server.catalog(), authorization, server.clock());
+        new Dashboard(
+            storage::dashboardStore,
+            server.catalog(),
+            authorization,
+            new Impersonation(authorization, server.metrics().access()),
+            server.clock());
     RequestPipeline pipeline =
         new RequestPipeline(
             authentication,
@@ -177,6 +184,7 @@ final class RequestComponentsFactory {
             auditLog,
             new StatusRendering(server.builtIn().schemas()),
             limits.limiter(),
+            MemoryBudget.ofProcess(),
             server.environment().requests(),
             Tracing.start(
                 server.options().tracingFile(),

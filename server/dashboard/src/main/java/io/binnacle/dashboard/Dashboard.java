@@ -9,6 +9,7 @@ import io.binnacle.dashboard.objects.SummaryCache;
 import io.binnacle.dashboard.objects.UserObjects;
 import io.binnacle.dashboard.objects.VisibleNamespaces;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.access.Impersonation;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;
@@ -35,6 +36,7 @@ public final class Dashboard {
   private final Supplier<DashboardStore> store;
   private final Supplier<ResourceCatalog> catalog;
   private final AuthorizationChain authorization;
+  private final Impersonation impersonation;
   private final Clock clock;
   private final SummaryCache summaries = new SummaryCache();
 
@@ -43,10 +45,12 @@ public final class Dashboard {
       Supplier<DashboardStore> store,
       Supplier<ResourceCatalog> catalog,
       AuthorizationChain authorization,
+      Impersonation impersonation,
       Clock clock) {
     this.store = store;
     this.catalog = catalog;
     this.authorization = authorization;
+    this.impersonation = impersonation;
     this.clock = clock;
   }
 
@@ -62,7 +66,7 @@ public final class Dashboard {
 
   /// Returns a dispatcher that adds the [ObjectViews] to the requests for objects.
   public OperationDispatcher withObjectViews(OperationDispatcher next) {
-    return new ObjectViews(next, store, catalog, this::objectsOf, clock);
+    return new ObjectViews(next, store, catalog, authorization, impersonation, clock);
   }
 
   private Route api(String name, BiFunction<UserObjects, Query, ObjectValue> view) {

@@ -5,11 +5,14 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.health.ObjectStatus;
 import io.binnacle.dashboard.history.RevisionHistory;
 import io.binnacle.dashboard.history.SecretValues;
-import io.binnacle.dashboard.objects.UserObjects;
+import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.access.Impersonation;
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.Response;
@@ -18,8 +21,11 @@ import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.authorization.AccessRequest;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
 import java.util.List;
@@ -31,14 +37,15 @@ import java.util.function.Supplier;
 /// responses to the ordinary request for the object, so its authorization and audit apply.
 ///
 /// - `details`: the object without `managedFields`, its YAML and its health; also for updates
-/// - `history`: its retained revisions
+/// - `history`: its retained revisions, for users who may also list it
 ///
 /// Both hide the values of Secrets unless `showSecrets` is set. Thread-safe.
 record ObjectViews(
     OperationDispatcher next,
     Supplier<DashboardStore> store,
     Supplier<ResourceCatalog> catalog,
-    Function<UserInfo, UserObjects> objectsOfUser,
+    AuthorizationChain authorization,
+    Impersonation impersonation,
     Clock clock)
     implements OperationDispatcher {
   private static final String PARAMETER = "binnacleView";
@@ -76,8 +83,12 @@ record ObjectViews(
     if (!(response instanceof Response.Content content) || content.status() / 100 != 2) {
       return response;
     }
-    ObjectValue object =
-        ManagedFields.withoutEntries(JsonReader.readStored(content.body().toArray()));
+    byte[] json = content.body().toArray();
+    // An update has reserved as much, and must not fail after its commit.
+    if (request.verb() == Verb.GET) {
+      ObjectMemory.reserveToChange(Bytes.wrap(json));
+    }
+    ObjectValue object = ManagedFields.withoutEntries(JsonReader.readStored(json));
     boolean hides = SecretValues.isSecret(request.resource()) && !showsSecrets(request);
     ObjectValue shown = hides ? SecretValues.hide(object) : object;
     Health health =
@@ -118,11 +129,7 @@ record ObjectViews(
     ResourceDefinition definition = resource.definition();
     ObjectKey key =
         new ObjectKey(definition.namespaced() ? request.namespace() : "", request.name());
-    // Through the API, only a watch can still read a deleted object.
-    if (missing.isPresent()
-        && !objectsOfUser.apply(request.user()).may("watch", definition, key.namespace())) {
-      throw missing.get();
-    }
+    requireList(request, key);
     DashboardStore open = store.get();
     ObjectValue history =
         RevisionHistory.read(
@@ -136,5 +143,25 @@ record ObjectViews(
       throw missing.get();
     }
     return Response.json(history);
+  }
+
+  /// In Kubernetes, a list at an earlier resource version reveals earlier values. A get does not.
+  private void requireList(OperationRequest request, ObjectKey key) {
+    GroupVersionResource resource = request.resource();
+    Function<UserInfo, AccessRequest> listBy =
+        user ->
+            new AccessRequest.ResourceAccess(
+                user,
+                "list",
+                resource.group(),
+                resource.version(),
+                resource.resource(),
+                OperationRequest.NO_SUBRESOURCE,
+                key.namespace(),
+                key.name());
+    UserInfo user =
+        impersonation.impersonate(
+            listBy.apply(request.requester()), request.headers(), AuditTrail.NONE);
+    authorization.require(listBy.apply(user));
   }
 }

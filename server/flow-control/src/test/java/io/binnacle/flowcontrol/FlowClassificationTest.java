@@ -3,6 +3,7 @@ package io.binnacle.flowcontrol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.bootstrap.FlowControlObjects;
 import io.binnacle.kernel.access.AuthenticationChain;
@@ -74,6 +75,7 @@ final class FlowClassificationTest {
             Optional.empty(),
             new StatusRendering(catalog.get().schemas()),
             flowControl(),
+            MemoryBudget.ofProcess(),
             RequestInterceptor.NONE,
             RequestTracer.off(),
             ServerTime.system());

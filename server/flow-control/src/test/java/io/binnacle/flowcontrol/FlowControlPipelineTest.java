@@ -5,6 +5,7 @@ import static io.binnacle.kernel.request.TestRequests.unendingRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.TestVerifiers;
@@ -55,6 +56,7 @@ class FlowControlPipelineTest {
               System::nanoTime,
               (_, _) -> {},
               new FlowControlMetrics(metrics.registry(), metrics.inflight())),
+          MemoryBudget.ofProcess(),
           RequestInterceptor.NONE,
           RequestTracer.off(),
           ServerTime.system());

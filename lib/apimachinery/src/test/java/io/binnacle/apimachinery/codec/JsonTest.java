@@ -149,4 +149,12 @@ class JsonTest {
             YamlWriter.text(read("{\"a\":\"yes\",\"b\":\"two\\nlines\",\"c\":\"- x\",\"d\":\"\"}")))
         .isEqualTo("a: \"yes\"\nb: |-\n  two\n  lines\nc: '- x'\nd: \"\"\n");
   }
+
+  @Test
+  void indentationThatWouldDwarfADocumentIsLeftOut() throws Exception {
+    String deep = "[".repeat(500) + "0,".repeat(100_000) + "0" + "]".repeat(500);
+    byte[] json = deep.getBytes(StandardCharsets.UTF_8);
+
+    assertThat(JsonWriter.pretty(JsonReader.read(json))).isEqualTo(json);
+  }
 }

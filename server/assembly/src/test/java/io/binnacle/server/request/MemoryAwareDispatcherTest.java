@@ -47,6 +47,7 @@ class MemoryAwareDispatcherTest {
                 "default",
                 "a",
                 UserInfo.of(user),
+                UserInfo.of(user),
                 Query.none(),
                 new Headers(Map.of("content-length", List.of("2"))),
                 () -> new byte[length],

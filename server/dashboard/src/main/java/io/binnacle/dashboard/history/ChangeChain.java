@@ -1,5 +1,6 @@
 package io.binnacle.dashboard.history;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.dashboard.objects.Dependents;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
@@ -114,6 +115,7 @@ public final class ChangeChain {
     }
     isTruncated = steps.size() == MAX_STEPS || bytes > MAX_BYTES;
     if (!isTruncated) {
+      RequestMemory.current().reserve(RetainedChanges.bytesOf(event) + object.get().heapSize());
       depths.put(object.get().uid(), depth.get());
       steps.add(new Step(revision, event, object.get(), depth.get()));
       bytes += RetainedChanges.bytesOf(event);

@@ -1,5 +1,7 @@
 package io.binnacle.dashboard.history;
 
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.registry.UnreadableValue;
 import io.binnacle.kernel.time.CooperativeYield;
@@ -27,10 +29,11 @@ public final class RetainedChanges {
   private final StorageBackend storage;
   private final RevisionTimes times;
 
-  /// Receives the changes in order, on the thread of a subscription.
+  /// Receives the changes in order, on the thread of a subscription, with the request's memory.
   @FunctionalInterface
   interface Reader {
     /// @return false to stop
+    /// @throws ApiException to fail the request
     boolean read(long revision, Event event);
   }
 
@@ -83,7 +86,9 @@ public final class RetainedChanges {
     private final long last;
     private final Reader reader;
     private final CountDownLatch done = new CountDownLatch(1);
+    private final RequestMemory memory = RequestMemory.current();
     private volatile @Nullable StorageException failure;
+    private volatile @Nullable ApiException rejection;
     private int events;
 
     Replay(long last, Reader reader) {
@@ -102,6 +107,10 @@ public final class RetainedChanges {
         Thread.currentThread().interrupt();
         throw new StorageException(StorageException.Code.TIMEOUT, "interrupted", e);
       }
+      ApiException rejected = rejection;
+      if (rejected != null) {
+        throw rejected;
+      }
       StorageException cause = failure;
       if (cause != null) {
         throw cause;
@@ -116,10 +125,13 @@ public final class RetainedChanges {
           if (done.getCount() > 0
               && batch.revision() <= last
               && isReadable(event)
-              && !reader.read(batch.revision(), event)) {
+              && !memory.during(() -> reader.read(batch.revision(), event))) {
             done.countDown();
           }
         }
+      } catch (ApiException e) {
+        rejection = e;
+        done.countDown();
       } catch (RuntimeException damaged) {
         ended(
             Optional.of(
@@ -149,7 +161,7 @@ public final class RetainedChanges {
     return entries(event).mapToLong(entry -> entry.value().length()).sum();
   }
 
-  private static Stream<Entry> entries(Event event) {
+  static Stream<Entry> entries(Event event) {
     return Stream.concat(event.previous().stream(), entryAfter(event).stream());
   }
 

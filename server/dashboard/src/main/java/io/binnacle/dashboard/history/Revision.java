@@ -3,6 +3,8 @@ package io.binnacle.dashboard.history;
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.memory.ObjectMemory;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.value.ListValue;
@@ -22,11 +24,15 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
   /// After this many bytes of a revision's diff, the other changes are only counted.
   private static final int MAX_DIFF_BYTES = 64 << 10;
 
+  /// A diff is kept as a value, and copied while the response is encoded.
+  private static final long DIFF_COPIES = 6;
+
   /// How much of a diff is returned.
   ///
   /// @param valueLength in characters
   record Detail(int changes, int valueLength, boolean hidesSecretValues) {}
 
+  /// Parses both versions, within the memory budget.
   static Revision of(long number, Event event) {
     return new Revision(
         number,
@@ -35,6 +41,7 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
   }
 
   private static ObjectValue parse(Entry entry) {
+    ObjectMemory.reserveToChange(entry.value());
     return JsonReader.readStored(entry.value().unsafeArray());
   }
 
@@ -81,6 +88,7 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
       shown.add(change.toJson(detail.valueLength()));
       bytes += JsonWriter.write(shown.getLast()).length;
     }
+    RequestMemory.current().reserve(DIFF_COPIES * bytes);
     return shown;
   }
 

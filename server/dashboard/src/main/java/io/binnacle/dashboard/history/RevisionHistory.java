@@ -1,5 +1,8 @@
 package io.binnacle.dashboard.history;
 
+import io.binnacle.apimachinery.memory.HeapSize;
+import io.binnacle.apimachinery.memory.ObjectMemory;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.registry.ObjectStore;
@@ -31,9 +34,16 @@ public final class RevisionHistory {
     long bytes() {
       return RetainedChanges.bytesOf(event);
     }
+
+    long heapSize() {
+      return RetainedChanges.entries(event)
+          .mapToLong(entry -> HeapSize.ofText(entry.value().unsafeArray(), /* isJson= */ true))
+          .sum();
+    }
   }
 
   private final Deque<Change> newest = new ArrayDeque<>();
+  private final RequestMemory memory = RequestMemory.current();
   private long bytes;
   private long lastDropped;
 
@@ -58,9 +68,12 @@ public final class RevisionHistory {
             MAX_VALUE_LENGTH,
             SecretValues.isSecret(definition.address()) && !showsSecretValues);
     List<Value> revisions = new ArrayList<>();
-    for (Revision revision : history.served(resource.storageConversion())) {
-      CooperativeYield.giveWay();
-      revisions.add(revision.toJson(changes.timeOf(revision.number()), detail));
+    for (List<Change> batch : HeapSize.batches(List.copyOf(history.newest), Change::heapSize)) {
+      ObjectMemory.reserveToRead(batch.stream().mapToLong(Change::heapSize).sum());
+      for (Revision revision : served(batch, resource.storageConversion())) {
+        CooperativeYield.giveWay();
+        revisions.add(revision.toJson(changes.timeOf(revision.number()), detail));
+      }
     }
     return ObjectValue.builder()
         .put("revisions", new ListValue(revisions))
@@ -71,27 +84,27 @@ public final class RevisionHistory {
   private boolean add(long revision, Event event) {
     if (event instanceof Event.Put put && put.created()) {
       newest.clear();
+      memory.release(bytes);
       bytes = 0;
       lastDropped = 0;
     }
     Change change = new Change(revision, event);
+    memory.reserve(change.bytes());
     newest.addLast(change);
     bytes += change.bytes();
     while (newest.size() > MAX_REVISIONS || (bytes > MAX_BYTES && newest.size() > 1)) {
       Change dropped = newest.removeFirst();
+      memory.release(dropped.bytes());
       bytes -= dropped.bytes();
       lastDropped = dropped.revision();
     }
     return true;
   }
 
-  /// Converts all versions together, so that a conversion webhook is called once.
-  private List<Revision> served(StorageConversion conversion) {
+  /// Converts the versions together, so that a conversion webhook is called once for a batch.
+  private static List<Revision> served(List<Change> batch, StorageConversion conversion) {
     List<Revision> stored =
-        newest.stream().map(change -> Revision.of(change.revision(), change.event())).toList();
-    if (stored.isEmpty()) {
-      return stored;
-    }
+        batch.stream().map(change -> Revision.of(change.revision(), change.event())).toList();
     Iterator<ObjectValue> versions =
         conversion
             .toServed(

@@ -38,8 +38,14 @@ public record ObjectSummary(
   /// Validation does not limit the fields of owner references.
   private static final int MAX_OWNER_FIELD_LENGTH = 512;
 
+  private static final int BYTES_PER_OWNER = 256;
+
   /// An owner reference.
-  public record Owner(GroupVersionKind kind, String name, String uid) {}
+  public record Owner(GroupVersionKind kind, String name, String uid) {
+    private int length() {
+      return kind.group().length() + kind.kind().length() + name.length() + uid.length();
+    }
+  }
 
   /// @param stored the object as JSON
   public static ObjectSummary of(ResourceDefinition resource, ObjectKey key, Bytes stored) {
@@ -67,6 +73,11 @@ public record ObjectSummary(
 
   private static String field(ObjectValue reference, String name) {
     return Excerpt.of(reference.text(name).orElse(""), MAX_OWNER_FIELD_LENGTH);
+  }
+
+  /// Estimates the memory of the parts that a client can make large.
+  public long heapSize() {
+    return owners.stream().mapToLong(owner -> BYTES_PER_OWNER + 2L * owner.length()).sum();
   }
 
   /// Returns what a link to the object needs, and its health.

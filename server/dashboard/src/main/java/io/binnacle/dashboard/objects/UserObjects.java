@@ -1,6 +1,7 @@
 package io.binnacle.dashboard.objects;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -31,6 +32,9 @@ import java.util.function.Predicate;
 /// Confined to the request's thread.
 public final class UserObjects {
   private static final String AUDIT_ANNOTATION = "dashboard.binnacle.io/resources";
+
+  /// The references that a view keeps to the summary of an object.
+  private static final int BYTES_PER_OBJECT = 64;
 
   private final UserInfo user;
   private final AuthorizationChain authorization;
@@ -119,7 +123,9 @@ public final class UserObjects {
     List<ObjectSummary> objects = new ArrayList<>();
     for (ObjectVersion object : store.cachedReadable(resource, namespace)) {
       CooperativeYield.giveWayAt(objects.size());
-      objects.add(summaries.get(resource, object));
+      ObjectSummary summary = summaries.get(resource, object);
+      RequestMemory.current().reserve(BYTES_PER_OBJECT + summary.heapSize());
+      objects.add(summary);
     }
     if (!objects.isEmpty()) {
       audit(resource);

@@ -129,7 +129,7 @@ final class RequestReader {
   }
 
   private static byte[] readLimited(HttpServletRequest request, int limit, ClientWait wait) {
-    try (InputStream stream = request.getInputStream()) {
+    try (InputStream stream = new BudgetedInputStream(request.getInputStream())) {
       // As in Go, a chunked body has no declared length, whatever its Content-Length header says.
       long declared =
           request.getHeader("Transfer-Encoding") == null ? request.getContentLengthLong() : -1;

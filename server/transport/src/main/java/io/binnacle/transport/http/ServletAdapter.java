@@ -17,6 +17,10 @@ final class ServletAdapter {
   /// kube-apiserver's limit on the headers of a request, in bytes.
   static final int LARGEST_HEADERS = 1 << 20;
 
+  /// As in Go. Parameters are parsed before authentication, and take far more memory than their
+  /// text.
+  private static final int MOST_PARAMETERS = 10_000;
+
   private static final int HEADERS_TOO_LARGE = 431;
 
   /// kube-apiserver's response with `--shutdown-send-retry-after`, but with the delay that it names
@@ -61,7 +65,7 @@ final class ServletAdapter {
     }
     try {
       Headers headers = RequestReader.headers(request);
-      if (size(headers) > LARGEST_HEADERS) {
+      if (size(headers) > LARGEST_HEADERS || hasTooManyParameters(request)) {
         response.setStatus(HEADERS_TOO_LARGE);
         return;
       }
@@ -89,6 +93,13 @@ final class ServletAdapter {
     writer.writeHead(request, response, SHUTTING_DOWN);
     reader.discardRest(request, deadline);
     writer.writeBody(request, response, SHUTTING_DOWN, deadline);
+  }
+
+  private static boolean hasTooManyParameters(HttpServletRequest request) {
+    String query = request.getQueryString();
+    return query != null
+        && query.length() >= MOST_PARAMETERS
+        && query.chars().filter(character -> character == '&').count() >= MOST_PARAMETERS;
   }
 
   private static long size(Headers headers) {

@@ -13,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -116,6 +117,18 @@ class HttpServerTest {
       assertThat(new String(told, StandardCharsets.UTF_8)).isEqualTo("still there\n");
       assertThat(client.send(served.request("/").build(), BodyHandlers.ofString()).body())
           .isEqualTo("ok");
+    }
+  }
+
+  @Test
+  void aQueryWithTooManyParametersIs431() throws Exception {
+    try (ServedFixture served = serve(_ -> text("ok"))) {
+      HttpClient client = served.client(Version.HTTP_1_1);
+      HttpRequest most = served.request("/?" + "a&".repeat(9_999) + "a").build();
+      HttpRequest tooMany = served.request("/?" + "a&".repeat(10_000) + "a").build();
+
+      assertThat(client.send(most, BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+      assertThat(client.send(tooMany, BodyHandlers.discarding()).statusCode()).isEqualTo(431);
     }
   }
 

@@ -114,9 +114,11 @@ class DashboardAccessTest {
     "viewer, /binnacle/ui/api/graph?resource=nodes&namespace=team&name=private-node, 400",
     "viewer, /binnacle/ui/api/chain?resource=deployments.apps&name=private/app, 400",
     "viewer, /binnacle/ui/api/problems?namespace=team/, 400",
-    "getter, /apis/apps/v1/namespaces/team/deployments/app?binnacleView=history, 200",
+    "getter, /apis/apps/v1/namespaces/team/deployments/app?binnacleView=history, 403",
+    "viewer, /apis/apps/v1/namespaces/team/deployments/app?binnacleView=history, 200",
+    "viewer, /api/v1/namespaces/team?binnacleView=history, 403",
     "viewer, /apis/apps/v1/namespaces/private/deployments/app?binnacleView=history, 403",
-    "viewer, /api/v1/namespaces/team/nodes/private-node?binnacleView=history, 404",
+    "viewer, /api/v1/namespaces/team/nodes/private-node?binnacleView=history, 403",
     "viewer, /apis/apps/v1/namespaces/team/deployments/app/scale?binnacleView=history, 400",
     "viewer, /apis/apps/v1/namespaces/team/deployments?binnacleView=details, 400"
   })
@@ -194,27 +196,63 @@ class DashboardAccessTest {
         {'metadata': {'name': 'deputy'}, 'roleRef': {'kind': 'ClusterRole', 'name': 'deputy'},
          'subjects': [{'kind': 'ServiceAccount', 'namespace': 'team', 'name': 'deputy'}]}
         """);
-    create(TEAM + "serviceaccounts", "{'metadata': {'name': 'deputy'}}");
+    String[] headers = {"Authorization", bearer("deputy"), "Impersonate-User", "viewer"};
+    String chain = API + "chain?resource=deployments.apps&namespace=team&name=app";
+    assertThat(server.send("GET", "/binnacle/ui", "", headers).statusCode()).isEqualTo(200);
+    assertThat(server.send("GET", chain, "", headers).body())
+        .contains("Forbidden", "cannot impersonate resource");
+  }
+
+  @Test
+  void historyNeedsAnImpersonationThatMayList() throws Exception {
+    String rbac = "/apis/rbac.authorization.k8s.io/v1/";
+    for (String verb : List.of("get", "list")) {
+      create(
+          rbac + "clusterroles",
+          """
+          {'metadata': {'name': 'may-%1$s'}, 'rules': [
+            {'apiGroups': ['authentication.k8s.io'], 'resources': ['users'],
+             'verbs': ['impersonate:user-info']},
+            {'apiGroups': ['apps'], 'resources': ['deployments'],
+             'verbs': ['impersonate-on:user-info:get', 'impersonate-on:user-info:%1$s']}]}
+          """
+              .formatted(verb));
+      create(
+          rbac + "clusterrolebindings",
+          """
+          {'metadata': {'name': 'may-%1$s'}, 'roleRef': {'kind': 'ClusterRole', 'name': 'may-%1$s'},
+           'subjects': [{'kind': 'ServiceAccount', 'namespace': 'team', 'name': 'may-%1$s'}]}
+          """
+              .formatted(verb));
+    }
+    String app = "/apis/apps/v1/namespaces/team/deployments/app";
+    String[] mayGet = {"Authorization", bearer("may-get"), "Impersonate-User", "viewer"};
+    String[] mayList = {"Authorization", bearer("may-list"), "Impersonate-User", "viewer"};
+
+    assertThat(server.send("GET", app, "", mayGet).statusCode()).isEqualTo(200);
+    assertThat(server.send("GET", app + HISTORY, "", mayGet).body())
+        .contains("Forbidden", "impersonate-on:user-info:list");
+    assertThat(server.send("GET", app + HISTORY, "", mayList).statusCode()).isEqualTo(200);
+  }
+
+  /// Creates a ServiceAccount, and returns its `Authorization` header.
+  private static String bearer(String name) throws Exception {
+    create(TEAM + "serviceaccounts", "{'metadata': {'name': '%s'}}".formatted(name));
     String issued =
         server
             .send(
                 "POST",
-                TEAM + "serviceaccounts/deputy/token",
+                TEAM + "serviceaccounts/" + name + "/token",
                 "{}",
                 "Authorization",
                 "Bearer " + ADMIN,
                 "Content-Type",
                 "application/json")
             .body();
-    String token =
-        JsonReader.readStored(issued.getBytes(StandardCharsets.UTF_8))
+    return "Bearer "
+        + JsonReader.readStored(issued.getBytes(StandardCharsets.UTF_8))
             .text("status", "token")
             .orElseThrow();
-    String[] headers = {"Authorization", "Bearer " + token, "Impersonate-User", "viewer"};
-    String chain = API + "chain?resource=deployments.apps&namespace=team&name=app";
-    assertThat(server.send("GET", "/binnacle/ui", "", headers).statusCode()).isEqualTo(200);
-    assertThat(server.send("GET", chain, "", headers).body())
-        .contains("Forbidden", "cannot impersonate resource");
   }
 
   private static String uid(String path) throws Exception {
@@ -236,13 +274,13 @@ class DashboardAccessTest {
     String path = TEAM + "secrets/db";
     create(TEAM + "secrets", "{'metadata': {'name': 'db'}, 'data': {'old': 'b2xk'}}");
     assertThat(server.send("DELETE", path, "")).isEqualTo(200);
-    assertThat(get("getter", path + HISTORY).statusCode()).isEqualTo(404);
+    assertThat(get("getter", path + HISTORY).statusCode()).isEqualTo(403);
     assertThat(body("viewer", path + HISTORY)).contains("deleted").doesNotContain("b2xk");
 
     create(TEAM + "secrets", "{'metadata': {'name': 'db'}, 'data': {'new': 'bmV3'}}");
     assertThat(body("getter", path + "?binnacleView=details")).doesNotContain("bmV3");
-    assertThat(body("getter", path + HISTORY)).doesNotContain("bmV3");
-    assertThat(body("getter", path + HISTORY + "&showSecrets=true"))
+    assertThat(body("viewer", path + HISTORY)).doesNotContain("bmV3");
+    assertThat(body("viewer", path + HISTORY + "&showSecrets=true"))
         .contains("bmV3")
         .doesNotContain("b2xk", "deleted");
   }
