@@ -37,6 +37,12 @@ public final class AuditMetrics {
     events.inc();
   }
 
+  /// Exports the count of a part's lost events as 0. Prometheus sees no increase in the first
+  /// sample of a series.
+  void register(String plugin) {
+    errors.initLabelValues(plugin);
+  }
+
   /// Counts events that were lost.
   ///
   /// @param plugin which part lost them: `log`, `webhook`, `buffered`, `truncate` or a sink's name

@@ -19,6 +19,7 @@ final class LostEvents {
   LostEvents(String plugin, AuditMetrics metrics) {
     this.plugin = plugin;
     this.metrics = metrics;
+    metrics.register(plugin);
   }
 
   void add(int count, String reason) {

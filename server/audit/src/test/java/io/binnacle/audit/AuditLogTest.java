@@ -383,6 +383,14 @@ class AuditLogTest {
     assertThat(lost("log")).isEqualTo(2);
   }
 
+  @Test
+  void theCountOfLostEventsIsExportedBeforeTheFirstLoss() throws Exception {
+    try (AuditLog _ = toStandardOutput()) {
+      assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8))
+          .contains("apiserver_audit_error_total{plugin=\"log\"} 0");
+    }
+  }
+
   private AuditLog toStandardOutput() throws Exception {
     BatchOptions blocking = new BatchOptions(Mode.BLOCKING, 1, 1, Duration.ZERO, Throttle.NONE);
     LogOptions legacy = new LogOptions("-", new Rotation(0, 0, 0, false), true, blocking, WHOLE);
