@@ -51,9 +51,14 @@ public final class StorageErrors {
   /// Nothing was applied. A failure that will last has no `Retry-After` header: client-go would
   /// repeat the request ten times, and kubectl would seem to hang.
   private static ApiException unavailable(StorageException failure) {
-    return ApiErrors.unavailable(
-        "the store is unavailable: " + failure.getMessage(),
-        failure.isLasting() ? ApiErrors.NO_RETRY_AFTER : RETRY_SECONDS);
+    ApiException error =
+        ApiErrors.unavailable(
+            "the store is unavailable: " + failure.getMessage(),
+            failure.isLasting() ? ApiErrors.NO_RETRY_AFTER : RETRY_SECONDS);
+    // An error with a cause is logged, which a shutdown does not deserve.
+    return failure.reason() == StorageException.Code.CLOSED
+        ? error
+        : new ApiException(error.status(), failure);
   }
 
   /// Returns the error for requests while the watch cache is loading, when an empty response would

@@ -21,6 +21,7 @@ final class ErrorResponses {
       List.of(new Header("X-Content-Type-Options", "nosniff"));
 
   private final StatusRendering rendering;
+  private final FailedRequestLog failedRequests = new FailedRequestLog(System::nanoTime);
 
   ErrorResponses(StatusRendering rendering) {
     this.rendering = rendering;
@@ -29,11 +30,7 @@ final class ErrorResponses {
   /// @param audit is told of unexpected errors
   Response of(Throwable failure, RawRequest request, String auditId, AuditTrail audit) {
     if (failure instanceof ApiException apiException) {
-      if (apiException.status().code() >= 500
-          && apiException.getCause() != null
-          && !PluginFailureLog.hasReported(apiException)) {
-        LOG.atError().setCause(apiException).addKeyValue("auditId", auditId).log("request failed");
-      }
+      failedRequests.log(apiException, "auditId", auditId);
       return of(apiException, request);
     }
     audit.panicked();

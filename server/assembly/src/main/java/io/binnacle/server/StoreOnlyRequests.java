@@ -9,6 +9,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthEndpoint;
 import io.binnacle.kernel.rendering.StatusRendering;
+import io.binnacle.kernel.request.FailedRequestLog;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.server.storage.StartupErrors;
 import io.binnacle.spi.model.Status;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
 final class StoreOnlyRequests implements RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(StoreOnlyRequests.class);
 
+  private final FailedRequestLog failedRequests = new FailedRequestLog(System::nanoTime);
   private final ClientCertificates certificates;
   private final PathHandler healthAndMetrics;
   private final PathHandler processPaths;
@@ -94,9 +96,7 @@ final class StoreOnlyRequests implements RequestHandler {
           .or(() -> processPaths.answer(request))
           .orElseGet(() -> answerByStore(request));
     } catch (ApiException e) {
-      if (e.status().code() >= 500 && e.getCause() != null) {
-        LOG.atError().setCause(e).addKeyValue("path", request.path()).log("request failed");
-      }
+      failedRequests.log(e, "path", request.path());
       return failure(e, request);
     } catch (RuntimeException e) {
       LOG.atError().setCause(e).log("request failed with an unexpected error");
