@@ -16,19 +16,37 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no leader, so writes fail"
           action: "Start the members that are down, or fix the network. A majority of the members must be able to reach each other."
+      - alert: WritesFail
+        # Without a leader, NoLeader fires instead.
+        expr: |
+          sum by (instance, reason) (increase(binnacle_storage_write_failures_total[2m])) > 0
+            and on (instance) binnacle_storage_writable == 0
+            and on (instance) binnacle_storage_has_leader == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot write to its store ({{ $labels.reason }})"
+          action: "Run binnacle doctor on that server to see the cause."
       - alert: StoreFull
         expr: binnacle_storage_quota_reached == 1
         labels: {severity: critical}
         annotations:
-          summary: "The store has reached its quota and rejects new data"
-          action: "Delete objects, or raise --storage-quota together with the heap size."
+          summary: "The store is full and rejects new data"
+          action: "Run binnacle doctor to see which limit is reached. Delete objects, or raise that limit."
       - alert: StoreNearlyFull
-        expr: binnacle_storage_used_bytes / binnacle_storage_quota_bytes > 0.8
+        expr: binnacle_storage_used_bytes / (binnacle_storage_quota_bytes > 0) > 0.8
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "The store is {{ $value | humanizePercentage }} full"
           action: "Use apiserver_storage_objects to find the growing resource before writes are rejected."
+      - alert: StoreDegraded
+        expr: binnacle_doctor_findings{check="store", severity="warning"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The store of {{ $labels.instance }} reports a problem"
+          action: "Run binnacle doctor on that server to see the problem."
       - alert: SlowDisk
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m]))) > 0.5
         for: 10m

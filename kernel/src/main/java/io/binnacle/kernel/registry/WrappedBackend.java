@@ -8,7 +8,9 @@ import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -51,6 +53,11 @@ public record WrappedBackend(StorageBackend backend, Store store) implements Sto
   @Override
   public StorageHealth health() {
     return backend.health();
+  }
+
+  @Override
+  public List<StorageProblem> problems() {
+    return backend.problems();
   }
 
   @Override

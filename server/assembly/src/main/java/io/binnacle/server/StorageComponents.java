@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.server.context.ServerContext;
 import io.binnacle.server.encryption.ConfiguredEncryption;
@@ -31,7 +32,9 @@ record StorageComponents(
       throws SpiException {
     ServerOptions options = server.options();
     boolean existed = !options.ephemeral() && OfflineStore.exists(options.dataDirectory());
-    StorageBackend backend = origin.createStore(server);
+    StorageBackend backend =
+        new MonitoredBackend(
+            origin.createStore(server), server.metrics().meters("storage"), System::nanoTime);
     FeatureSettings features = FeatureSettings.of(options);
     Supplier<Encryption> encryption = ConfiguredEncryption.start(server);
     ServerStorage storage =

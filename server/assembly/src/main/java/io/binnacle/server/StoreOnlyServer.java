@@ -5,6 +5,7 @@ import io.binnacle.server.storage.StoreServices;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.join.JoinHandler;
 import io.binnacle.cluster.join.StoredJoinTokens;
+import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.encryption.Encryption;
@@ -134,7 +135,8 @@ final class StoreOnlyServer implements NodeServer {
     runningParts.add(CertificateRenewalTask.start(options, metrics.meters("certificate")));
     background.start("file-watcher", fileWatcher::run);
 
-    StorageBackend backend = createStore();
+    StorageBackend backend =
+        new MonitoredBackend(createStore(), metrics.meters("storage"), System::nanoTime);
     ServerCertificates certificates = keys.certificates();
     ServerRotation rotation = new ServerRotation(backend, options.dataDirectory(), clock);
     HealthcheckMetrics sliMetrics = new HealthcheckMetrics();

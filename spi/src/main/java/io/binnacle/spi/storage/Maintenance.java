@@ -80,6 +80,20 @@ public interface Maintenance {
         StorageException.Code.UNSUPPORTED, "this store cannot replace a cluster");
   }
 
+  /// Repairs a store that has gone back in time, such as a database that was restored with its own
+  /// tools. Raises the revision without changing an entry, and compacts all history, so that no
+  /// revision is used twice and all watches fail with `COMPACTED`. Atomic. Called instead of
+  /// [StorageBackend#start].
+  ///
+  /// @param revisionBump what to add to the highest revision that this server knows of; positive
+  /// @return the new revision
+  /// @throws StorageException `MEMBER` while servers use the store; `UNSUPPORTED` by default
+  /// @since 1.4
+  default long bumpRevision(long revisionBump) throws StorageException {
+    throw new StorageException(
+        StorageException.Code.UNSUPPORTED, "this store cannot raise its revision in place");
+  }
+
   /// Returns the sizes, revisions and latencies of the store.
   StorageStatus status() throws StorageException;
 

@@ -59,6 +59,18 @@ public interface StorageBackend extends Lifecycle {
   /// The health of the store. Never blocks and never throws: readiness probes call it.
   StorageHealth health();
 
+  /// The current problems that need more explanation than [#health] can give, or that do not affect
+  /// it. Never blocks and never throws: a store finds them in the background.
+  ///
+  /// A store need not report that its commits fail. The server notices that, and shows the message
+  /// of the last [StorageException] as the cause.
+  ///
+  /// @return by default none
+  /// @since 1.4
+  default List<StorageProblem> problems() {
+    return List.of();
+  }
+
   /// The optional capabilities of this store.
   Set<Capability> capabilities();
 

@@ -51,7 +51,14 @@ public final class Doctor {
       try {
         var _ = survey.run();
       } catch (StorageException e) {
-        findings.add(storeFailure("cannot request new reports from the other servers", e));
+        findings.add(
+            Check.STORE
+                .critical(
+                    "cannot write to the store to request the other servers' reports: "
+                        + e.getMessage(),
+                    "fix that cause, and check again")
+                .about("survey")
+                .onServer(self));
       }
     }
     return examine().diagnosis().with(findings);
@@ -75,9 +82,10 @@ public final class Doctor {
       }
     } catch (StorageException e) {
       isComplete = false;
-      findings.add(storeFailure("cannot read the reports of the other servers", e));
+      findings.add(unreadableReports(e));
     }
-    findings.addAll(StoreChecks.of(health, roster, storage.membership().isPresent()));
+    findings.addAll(
+        StoreChecks.of(health, storage.problems(), roster, storage.membership().isPresent()));
     return new Examination(
         roster, new Diagnosis(List.copyOf(roster.all()), findings), clocks, isComplete);
   }
@@ -107,14 +115,14 @@ public final class Doctor {
             "server "
                 + server
                 + " does not report, so its clock, settings and resources are unknown: it runs"
-                + " release 0.2.0 or earlier, is starting, or is overloaded",
-            "upgrade that server, or read its log")
+                + " release 0.2.0 or earlier, is starting, is overloaded, or cannot write to the store",
+            "upgrade that server, or run \"binnacle doctor\" there")
         .onServer(server);
   }
 
-  private static Finding storeFailure(String what, StorageException cause) {
+  private static Finding unreadableReports(StorageException cause) {
     return Check.UNKNOWN_SERVER.warning(
-        what + ": " + cause.getMessage(),
+        "cannot read the reports of the other servers: " + cause.getMessage(),
         "check again when the store is available, or run \"binnacle doctor\" on each server");
   }
 }

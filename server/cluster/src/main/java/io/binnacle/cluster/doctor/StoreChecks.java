@@ -2,6 +2,7 @@ package io.binnacle.cluster.doctor;
 
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,7 +21,8 @@ final class StoreChecks {
 
   private StoreChecks() {}
 
-  static List<Finding> of(StorageHealth health, Roster roster, boolean isReplicated) {
+  static List<Finding> of(
+      StorageHealth health, List<StorageProblem> problems, Roster roster, boolean isReplicated) {
     List<Finding> findings = new ArrayList<>();
     List<Member> voters =
         roster.members().stream().filter(member -> member.role() != Member.Role.LEARNER).toList();
@@ -32,7 +34,7 @@ final class StoreChecks {
           Check.QUORUM.critical(
               health.message() + "; this member has not caught up since it started",
               QUORUM_REMEDY));
-    } else if (!health.readable() || !health.writable() || !health.message().isEmpty()) {
+    } else if (isUnexplained(health, problems)) {
       findings.add(
           Check.STORE
               .critical(
@@ -42,6 +44,7 @@ final class StoreChecks {
                   "read this server's log; if the store is a database, check that it is reachable")
               .onServer(roster.self()));
     }
+    problems.forEach(problem -> findings.add(finding(problem).onServer(roster.self())));
     for (Member member : roster.members()) {
       if (!member.reachable()) {
         findings.add(unreachable(member));
@@ -57,6 +60,17 @@ final class StoreChecks {
               "the cluster has two voters, so it stops if either fails", "add a third server"));
     }
     return findings;
+  }
+
+  private static boolean isUnexplained(StorageHealth health, List<StorageProblem> problems) {
+    boolean hasComplaint = !health.writable() || !health.message().isEmpty();
+    return !health.readable()
+        || (hasComplaint && problems.stream().noneMatch(StorageProblem::critical));
+  }
+
+  private static Finding finding(StorageProblem problem) {
+    Severity severity = problem.critical() ? Severity.CRITICAL : Severity.WARNING;
+    return Check.STORE.finding(severity, problem.message(), problem.remedy()).about(problem.id());
   }
 
   private static Finding noQuorum(StorageHealth health, List<Member> voters) {

@@ -5,6 +5,7 @@ import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.StorageStatus;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,7 +52,8 @@ public final class StoreMetrics {
     metrics.statusGauge(meters, "disk_bytes", StorageStatus::bytesOnDisk);
     metrics.statusGauge(meters, "used_bytes", quota::usedBytes);
     meters.gauge("quota_bytes", quota::bytes);
-    metrics.statusGauge(meters, "quota_reached", status -> quota.isReached(status) ? 1 : 0);
+    metrics.statusGauge(
+        meters, "quota_reached", status -> quota.isReached(status) || hasNoSpace(storage) ? 1 : 0);
     metrics.statusGauge(meters, "fsync_seconds", status -> status.fsync().toNanos() / 1e9);
     metrics.statusGauge(meters, "commit_seconds", status -> status.commit().toNanos() / 1e9);
     metrics.healthGauge(meters, "readable", StorageHealth::readable);
@@ -59,6 +61,11 @@ public final class StoreMetrics {
     metrics.healthGauge(meters, "has_leader", StorageHealth::leader);
     meters.gauge("is_leader", () -> isLeader(storage) ? 1 : 0);
     meters.gauge("lag_seconds", () -> storage.health().lag().toNanos() / 1e9);
+  }
+
+  private static boolean hasNoSpace(StorageBackend storage) {
+    return storage.problems().stream()
+        .anyMatch(problem -> problem.id().equals(StorageProblem.NO_SPACE));
   }
 
   /// Whether this server leads the store; always true for a store of one server.

@@ -97,7 +97,7 @@ class ChecksTest {
             "a",
             List.of(member("a", 9, true), member("b", 9_000, true), member("c", 9_999, false)),
             names);
-    assertThat(texts(StoreChecks.of(StorageHealth.serving(), degraded, true)))
+    assertThat(texts(StoreChecks.of(StorageHealth.serving(), List.of(), degraded, true)))
         .containsExactly(
             "warning: member b is 9000 log entries behind the leader",
             "warning: member c is unreachable at c:2380");
@@ -107,15 +107,18 @@ class ChecksTest {
             "a",
             List.of(member("a", 0, true), member("b", 0, false), member("c", 0, false)),
             names);
-    assertThat(texts(StoreChecks.of(StorageHealth.down("no leader"), alone, true)))
+    assertThat(texts(StoreChecks.of(StorageHealth.down("no leader"), List.of(), alone, true)))
         .contains("critical: no leader: 1 of 3 voters are reachable, and 2 are needed");
-    assertThat(texts(StoreChecks.of(StorageHealth.down("no database"), Roster.alone("a"), false)))
+    assertThat(
+            texts(
+                StoreChecks.of(
+                    StorageHealth.down("no database"), List.of(), Roster.alone("a"), false)))
         .containsExactly("critical: the store reports: no database");
   }
 
   @Test
   void aMemberThatDoesNotKnowTheOthersYetStillReportsTheLostQuorum() {
-    assertThat(StoreChecks.of(StorageHealth.down("no leader"), Roster.alone("a"), true))
+    assertThat(StoreChecks.of(StorageHealth.down("no leader"), List.of(), Roster.alone("a"), true))
         .extracting(Finding::check)
         .containsExactly("quorum");
   }

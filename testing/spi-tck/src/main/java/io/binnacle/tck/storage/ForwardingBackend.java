@@ -8,7 +8,9 @@ import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -61,6 +63,11 @@ public class ForwardingBackend extends ForwardingStore implements StorageBackend
   @Override
   public StorageHealth health() {
     return delegate.health();
+  }
+
+  @Override
+  public List<StorageProblem> problems() {
+    return delegate.problems();
   }
 
   @Override
