@@ -18,6 +18,7 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +47,7 @@ final class EtcdBackend implements StorageBackend, Checkable {
   private final HistoryCompaction compaction;
   private final List<Thread> tasks = new CopyOnWriteArrayList<>();
   private volatile @Nullable Session session;
-  private boolean closed;
+  private volatile boolean closed;
 
   EtcdBackend(EtcdPlugin.Config config, PluginContext context) {
     this.config = config;
@@ -105,13 +106,25 @@ final class EtcdBackend implements StorageBackend, Checkable {
     // Before the election, because counting may take longer than this server's lease lasts.
     opened.usage().follow(opened.store());
     try {
-      opened.election().renew();
+      joinElection(opened);
       directory.save(self, keyspace.store());
     } catch (StorageException e) {
       opened.usage().stop();
       throw e;
     }
     return opened;
+  }
+
+  /// A server must start while etcd is full, so that clients can delete objects. It joins the
+  /// election when there is space again.
+  private static void joinElection(Session opened) throws StorageException {
+    try {
+      opened.election().renew();
+    } catch (StorageException e) {
+      if (e.reason() != Code.NO_SPACE) {
+        throw e;
+      }
+    }
   }
 
   private synchronized void adopt(Session opened) throws StorageException {
@@ -234,9 +247,16 @@ final class EtcdBackend implements StorageBackend, Checkable {
   @Override
   public StorageHealth health() {
     Session current = session;
-    return current == null
-        ? StorageHealth.down("the store has not started")
-        : current.election().health();
+    if (current == null) {
+      return StorageHealth.down("the store has not started");
+    }
+    return closed ? StorageHealth.down("the store is closed") : current.health().health();
+  }
+
+  @Override
+  public List<StorageProblem> problems() {
+    Session current = session;
+    return current == null || closed ? List.of() : current.health().problems();
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
-import io.binnacle.spi.storage.StorageHealth;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,19 +34,27 @@ final class LeaderElection {
   private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(1);
   private static final int MAX_DELETED_KEYS = 100;
 
+  /// Before 3.5.28 and 3.6.9, a member that was paused can answer a linearizable read from its old
+  /// state. Each read goes to the next member.
+  private static final int READS_TO_CONFIRM_LOSS = 3;
+
   private final EtcdClient client;
   private final Keyspace keyspace;
   private final KeyLayout layout;
   private final ServerIdentity self;
   private final long leaseId;
 
-  private volatile Renewal renewal = new Renewal(List.of(), Deadline.after(Duration.ZERO));
+  private volatile Renewal renewal = Renewal.none();
   private volatile String failure = "etcd does not respond";
 
   /// @param servers the names of the running servers, the leader first
   /// @param expiry counted from before the request, so that a leader that is cut off or paused
   ///   steps down before etcd expires its lease
-  private record Renewal(List<String> servers, Deadline expiry) {}
+  private record Renewal(List<String> servers, Deadline expiry) {
+    static Renewal none() {
+      return new Renewal(List.of(), Deadline.after(Duration.ZERO));
+    }
+  }
 
   /// The key of a server.
   private record Registration(String name, long leaseId, long modRevision, boolean isRunning) {}
@@ -69,7 +77,7 @@ final class LeaderElection {
   /// Renews this server's lease and reads the queue. Joins the queue if necessary.
   ///
   /// @throws StorageException `MEMBER` if another running server has this name; `CORRUPT` if etcd
-  ///   has lost data of the store
+  ///   has lost data of the store; `NO_SPACE` if etcd is too full to let this server join
   void renew() throws StorageException {
     Optional<String> before = leadership().leader();
     try {
@@ -92,11 +100,13 @@ final class LeaderElection {
     boolean hasLease = LeaseCalls.keepAlive(client, leaseId, expiry).isPresent();
     List<Registration> queue = readQueue(expiry);
     if (hasLease && queue.stream().anyMatch(server -> server.leaseId() == leaseId)) {
-      renewal =
-          new Renewal(
-              queue.stream().filter(Registration::isRunning).map(Registration::name).toList(),
-              expiry);
+      renewal = new Renewal(running(queue).toList(), expiry);
       return true;
+    }
+    requireFreeName(queue);
+    if (client.hasSpaceAlarm()) {
+      followWithoutLease(queue, expiry);
+      throw new StorageException(Code.NO_SPACE, "etcd grants no lease during its NOSPACE alarm");
     }
     if (register(queue) && !hasLease) {
       var _ = LeaseCalls.grant(client, leaseId, TTL, Deadline.usual());
@@ -104,17 +114,35 @@ final class LeaderElection {
     return false;
   }
 
+  private static Stream<String> running(List<Registration> queue) {
+    return queue.stream().filter(Registration::isRunning).map(Registration::name);
+  }
+
+  /// Follows the leader, if another server still has its lease.
+  private void followWithoutLease(List<Registration> queue, Deadline expiry) {
+    List<String> others = running(queue).filter(name -> !name.equals(self.name())).toList();
+    renewal =
+        others.isEmpty()
+            ? Renewal.none()
+            : new Renewal(Stream.concat(others.stream(), Stream.of(self.name())).toList(), expiry);
+  }
+
+  private void requireFreeName(List<Registration> queue) throws StorageException {
+    for (Registration server : queue) {
+      if (server.name().equals(self.name()) && server.leaseId() != leaseId && server.isRunning()) {
+        throw new StorageException(
+            Code.MEMBER,
+            "another server \"%s\" uses the etcd prefix %s; choose another --name"
+                .formatted(self.name(), layout));
+      }
+    }
+  }
+
   /// Puts this server behind those that are running; returns false if another one interfered.
   private boolean register(List<Registration> queue) throws StorageException {
     Optional<Registration> existing =
         queue.stream().filter(server -> server.name().equals(self.name())).findAny();
     boolean isOwn = existing.filter(server -> server.leaseId() == leaseId).isPresent();
-    if (!isOwn && existing.filter(Registration::isRunning).isPresent()) {
-      throw new StorageException(
-          Code.MEMBER,
-          "another server \"%s\" uses the etcd prefix %s; choose another --name"
-              .formatted(self.name(), layout));
-    }
     if (isOwn && queue.stream().noneMatch(Registration::isRunning)) {
       return true;
     }
@@ -133,7 +161,25 @@ final class LeaderElection {
     return client.write(Rpc.TXN, txn.build(), Deadline.usual()).getSucceeded();
   }
 
-  private List<Registration> readQueue(Deadline deadline) throws StorageException {
+  @FunctionalInterface
+  interface Read<T> {
+    T run() throws StorageException;
+  }
+
+  /// Repeats a read that finds data missing, so that one stale response does not stop the server.
+  static <T> T confirmingLoss(Read<T> read) throws StorageException {
+    for (int reads = 1; ; reads++) {
+      try {
+        return read.run();
+      } catch (StorageException e) {
+        if (e.reason() != Code.CORRUPT || reads == READS_TO_CONFIRM_LOSS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private List<KeyValue> readKeys(Deadline deadline) throws StorageException {
     long seen = client.newestRevision();
     TxnResponse response =
         client.read(
@@ -150,11 +196,15 @@ final class LeaderElection {
     if (response.getHeader().getRevision() < seen) {
       throw new StorageException(
           Code.CORRUPT,
-          "etcd went back from revision %d to %d, so it has lost acknowledged writes"
+          "etcd went back from revision %d to %d, so it has lost acknowledged writes; restore its snapshot again with --bump-revision and --mark-compacted before you restart the servers"
               .formatted(seen, response.getHeader().getRevision()));
     }
+    return response.getResponses(0).getResponseRange().getKvsList();
+  }
+
+  private List<Registration> readQueue(Deadline deadline) throws StorageException {
     List<Registration> queue = new ArrayList<>();
-    for (KeyValue stored : response.getResponses(0).getResponseRange().getKvsList()) {
+    for (KeyValue stored : confirmingLoss(() -> readKeys(deadline))) {
       String text = stored.getValue().toStringUtf8();
       long lease = text.matches("[0-9a-f]{1,16}") ? Long.parseUnsignedLong(text, 16) : 0;
       queue.add(
@@ -172,8 +222,7 @@ final class LeaderElection {
   /// renewal.
   void leave() {
     boolean wasRunning = !renewal.expiry().passed();
-    renewal = new Renewal(List.of(), Deadline.after(Duration.ZERO));
-    failure = "the store is closed";
+    renewal = Renewal.none();
     try {
       if (wasRunning) {
         LeaseCalls.revoke(client, leaseId, Deadline.after(LEAVE_TIMEOUT));
@@ -190,8 +239,8 @@ final class LeaderElection {
         keyspace.store().id(), self.name(), servers.stream().findFirst(), servers);
   }
 
-  /// A renewal needs etcd's leader and a quorum, so it shows whether etcd works.
-  StorageHealth health() {
-    return renewal.expiry().passed() ? StorageHealth.down(failure) : StorageHealth.serving();
+  /// Returns why the last renewal has expired; empty if it has not.
+  Optional<String> failure() {
+    return renewal.expiry().passed() ? Optional.of(failure) : Optional.empty();
   }
 }

@@ -13,6 +13,10 @@ record Session(
     EtcdLeases leases,
     LeaderElection election) {
 
+  EtcdHealth health() {
+    return new EtcdHealth(client, election);
+  }
+
   static Session of(
       EtcdClient client,
       Keyspace keyspace,

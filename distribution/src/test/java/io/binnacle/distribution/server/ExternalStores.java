@@ -42,7 +42,7 @@ public final class ExternalStores {
 
   /// Returns the flags of a server in the directory: none for a local store. The store is empty the
   /// first time, and the same one afterward.
-  static List<String> flags(Path directory, String store) throws IOException {
+  public static List<String> flags(Path directory, String store) throws IOException {
     if (!NAMES.contains(store)) {
       return List.of();
     }

@@ -187,7 +187,7 @@ final class LeaderElection {
 
   private void renewOrEnd(State state, boolean isLeader, long now) throws SpiException {
     if (!isLeader) {
-      end("another server leads the store");
+      end("this server no longer leads the store");
     } else if (!lease.isOwn(state) && now - renewedAt > HANDOVER.toNanos()) {
       end("another holder has acquired the Lease");
     } else if (lease.isReserved(state)) {

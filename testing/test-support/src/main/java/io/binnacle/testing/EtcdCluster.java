@@ -202,6 +202,21 @@ public final class EtcdCluster implements AutoCloseable {
     }
   }
 
+  /// Raises or disarms the NOSPACE alarm of a cluster without TLS.
+  public void setSpaceAlarm(boolean isActive) throws IOException, InterruptedException {
+    String alarm =
+        "{\"action\": \"%s\", \"alarm\": \"NOSPACE\", \"memberID\": 1}"
+            .formatted(isActive ? "ACTIVATE" : "DEACTIVATE");
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(urls().get(0) + "/v3/maintenance/alarm"))
+            .POST(HttpRequest.BodyPublishers.ofString(alarm))
+            .build();
+    HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+    if (response.statusCode() != 200) {
+      throw new AssertionError("cannot change the alarm: " + response.body());
+    }
+  }
+
   /// Kills a member with SIGKILL.
   public void kill(int member) {
     process(member).destroyForcibly().onExit().join();

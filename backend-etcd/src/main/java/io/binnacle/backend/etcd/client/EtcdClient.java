@@ -9,7 +9,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
-import io.etcd.jetcd.api.DefragmentRequest;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.RangeRequest;
@@ -151,32 +150,17 @@ public final class EtcdClient implements AutoCloseable {
               describe(target, e) + "; compact and defragment etcd, then disarm its alarm");
         }
         if (!EtcdErrors.wasNotProposed(e.getStatus())) {
-          throw new StorageException(
-              Code.INDETERMINATE, "the outcome is unknown: " + describe(target, e), e);
+          throw new StorageException(Code.INDETERMINATE, describe(target, e), e);
         }
         MemberBalancer.pause();
       }
     }
   }
 
-  /// Defragments the serving members one after another, because each blocks meanwhile.
+  /// Defragments the serving members, so that the others keep serving.
   public void defragment(Deadline deadline) throws StorageException {
     var _ = members.next(State.SLOW, deadline);
-    for (Target target : members.inState(State.SERVING)) {
-      try {
-        var _ =
-            UnaryCall.start(
-                    target.channel(),
-                    Rpc.DEFRAGMENT,
-                    DefragmentRequest.getDefaultInstance(),
-                    new Metadata(),
-                    deadline)
-                .await();
-      } catch (StatusException e) {
-        throwIfRejected(e.getStatus());
-        throw new StorageException(Code.TIMEOUT, "cannot defragment " + describe(target, e), e);
-      }
-    }
+    new Defragmentation(members.inState(State.SERVING), deadline).run();
   }
 
   /// Starts a watch on the next member.
@@ -210,14 +194,14 @@ public final class EtcdClient implements AutoCloseable {
     return response;
   }
 
-  private static void throwIfRejected(Status status) throws StorageException {
+  static void throwIfRejected(Status status) throws StorageException {
     Optional<StorageException> rejection = EtcdErrors.rejection(status);
     if (rejection.isPresent()) {
       throw rejection.get();
     }
   }
 
-  private static String describe(Target target, StatusException failure) {
+  static String describe(Target target, StatusException failure) {
     return "etcd at "
         + target.member().endpoint()
         + ": "
@@ -227,6 +211,11 @@ public final class EtcdClient implements AutoCloseable {
   /// Whether a member completed its last probe.
   public boolean isServing() {
     return members.any(State.SERVING);
+  }
+
+  /// Whether etcd's NOSPACE alarm is active, during which it rejects all puts and new leases.
+  public boolean hasSpaceAlarm() {
+    return members.hasSpaceAlarm();
   }
 
   /// @throws StorageException `CLOSED` after [#close]

@@ -83,6 +83,11 @@ final class EtcdMember {
     return hasSpaceAlarm;
   }
 
+  /// A linearizable read that costs the member next to nothing.
+  RangeRequest probeRequest() {
+    return probe;
+  }
+
   private void run() {
     try {
       while (true) {

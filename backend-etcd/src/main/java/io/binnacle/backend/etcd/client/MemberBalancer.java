@@ -129,6 +129,14 @@ final class MemberBalancer implements AutoCloseable {
     return members.stream().anyMatch(member -> member.health().state() == state);
   }
 
+  /// A member that does not serve may not have learned that the alarm was disarmed.
+  boolean hasSpaceAlarm() {
+    boolean anyServes = any(State.SERVING);
+    return members.stream()
+        .filter(member -> !anyServes || member.health().state() == State.SERVING)
+        .anyMatch(EtcdMember::hasSpaceAlarm);
+  }
+
   private String problems() {
     return members.stream()
         .map(member -> member.endpoint() + ": " + member.health().problem())

@@ -14,6 +14,8 @@ import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
+import io.etcd.jetcd.api.MoveLeaderRequest;
+import io.etcd.jetcd.api.MoveLeaderResponse;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.StatusRequest;
@@ -74,6 +76,11 @@ public final class Rpc<Q, R> {
           "Maintenance/Defragment",
           DefragmentRequest.getDefaultInstance(),
           DefragmentResponse.getDefaultInstance());
+  static final Rpc<MoveLeaderRequest, MoveLeaderResponse> MOVE_LEADER =
+      unary(
+          "Maintenance/MoveLeader",
+          MoveLeaderRequest.getDefaultInstance(),
+          MoveLeaderResponse.getDefaultInstance());
   static final Rpc<WatchRequest, WatchResponse> WATCH =
       of(
           MethodDescriptor.MethodType.BIDI_STREAMING,

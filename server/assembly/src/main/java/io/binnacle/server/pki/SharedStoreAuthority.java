@@ -12,6 +12,7 @@ import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.transport.tls.AuthorityHash;
 import java.nio.file.Path;
@@ -79,6 +80,11 @@ public final class SharedStoreAuthority {
     Leadership leadership = storage.leadership().orElseThrow();
     Authorities own = own(leadership);
     try {
+      // While the store is full, there may be no leader, or one that cannot publish.
+      StorageHealth health = storage.health();
+      if (health.readable() && !health.writable() && published().filter(own::hasNoneOf).isEmpty()) {
+        return true;
+      }
       if (leadership.isLeader()) {
         publish(own);
         return true;
@@ -96,6 +102,10 @@ public final class SharedStoreAuthority {
       }
       return ofLeader.isPresent();
     } catch (StorageException e) {
+      if (e.reason() == StorageException.Code.NO_SPACE) {
+        // This server leads, and publishes its authorities when there is space again.
+        return true;
+      }
       if (e.kind() != ErrorKind.UNAVAILABLE && e.kind() != ErrorKind.INDETERMINATE) {
         throw e;
       }
