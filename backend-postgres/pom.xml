@@ -92,7 +92,7 @@
                   <manifestEntries>
                     <Binnacle-Plugin>postgres-store</Binnacle-Plugin>
                     <Binnacle-Plugin-Version>${project.version}</Binnacle-Plugin-Version>
-                    <Binnacle-Spi>1.2</Binnacle-Spi>
+                    <Binnacle-Spi>1.4</Binnacle-Spi>
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
                 </transformer>

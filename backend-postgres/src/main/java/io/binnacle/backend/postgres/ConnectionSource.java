@@ -18,31 +18,62 @@ final class ConnectionSource extends PGSimpleDataSource {
   /// How long a connection waits for the database outside of a request, which has its own deadline.
   static final Duration SILENCE = Duration.ofSeconds(5);
 
+  /// The `application_name` of the sessions of all servers, in all releases.
+  static final String APPLICATION = "binnacle";
+
   /// - A commit is on the disk before it is acknowledged, whatever the database's default is.
   /// - A server that freezes within a transaction loses its locks before the others' rows expire.
   /// - A session that waits for a lock does not notice that its client has given up, so without a
   ///   limit such sessions would use up `max_connections`.
-  private static final String SESSION_OPTIONS =
-      "-c synchronous_commit=on -c idle_in_transaction_session_timeout=3s -c lock_timeout=10s";
+  /// - The database ends the sessions of a lost machine within half a minute, not two hours.
+  ///
+  /// They are set after the login: PgBouncer rejects or drops them as startup parameters.
+  private static final String SESSION_SETTINGS =
+      """
+      SET synchronous_commit = on;
+      SET idle_in_transaction_session_timeout = '3s';
+      SET lock_timeout = '10s';
+      SET tcp_keepalives_idle = 10;
+      SET tcp_keepalives_interval = 5;
+      SET tcp_keepalives_count = 4
+      """;
 
   private final transient Optional<Path> passwordFile;
+  private final transient Optional<String> searchPath;
 
   ConnectionSource(PostgresPlugin.Config config) {
     passwordFile = config.passwordFile();
     setUrl(config.url());
-    setApplicationName("binnacle");
+    // The driver would send it as a startup parameter.
+    searchPath = Optional.ofNullable(getCurrentSchema());
+    setCurrentSchema(null);
+    setApplicationName(APPLICATION);
     // A standby may lack acknowledged commits.
     setTargetServerType("primary");
-    setOptions(Objects.requireNonNullElse(getOptions(), "") + " " + SESSION_OPTIONS);
     setSocketTimeout((int) SILENCE.toSeconds());
     setTcpKeepAlive(true);
     // The details of an error quote the row, which may be a Secret.
     setLogServerErrorDetail(false);
   }
 
-  /// Reads the password for each connection, so that it can be rotated without a restart.
   @Override
   public Connection getConnection() throws SQLException {
+    Connection connection = logIn();
+    try {
+      Transaction session = new Transaction(connection);
+      session.execute(SESSION_SETTINGS);
+      if (searchPath.isPresent()) {
+        session.execute("SELECT set_config('search_path', ?, false)", searchPath.get());
+      }
+      return connection;
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  /// Reads the password for each connection, so that it can be rotated without a restart.
+  private Connection logIn() throws SQLException {
     if (passwordFile.isEmpty()) {
       return super.getConnection();
     }
@@ -51,6 +82,25 @@ final class ConnectionSource extends PGSimpleDataSource {
     } catch (SpiException e) {
       throw new SQLException(e.getMessage(), e);
     }
+  }
+
+  /// Rejects a pooler in transaction mode, which would lose the settings and the notifications. It
+  /// either gives the first connection's session to the second, or another session to the first.
+  void requireOwnSessions() throws SQLException, SpiException {
+    try (Connection first = logIn();
+        Connection second = logIn()) {
+      long session = sessionOf(first);
+      second.setAutoCommit(false);
+      if (sessionOf(second) == session || sessionOf(first) != session) {
+        throw SpiException.misconfigured(
+            "storage.postgres.url: connections share database sessions, as behind a pooler in"
+                + " transaction mode; connect directly, or set PgBouncer's pool_mode to session");
+      }
+    }
+  }
+
+  private static long sessionOf(Connection connection) throws SQLException {
+    return new Transaction(connection).number("SELECT pg_backend_pid()");
   }
 
   /// Ignored: the pool passes its short wait for a free connection, within which a busy database
@@ -65,12 +115,16 @@ final class ConnectionSource extends PGSimpleDataSource {
     return 1;
   }
 
-  /// Checks the configuration without connecting.
+  /// Checks the configured files without connecting, and tells the driver the client key's type.
   ///
-  /// @throws SpiException when the password cannot be read
+  /// @throws SpiException when the password or the client key cannot be used
   void check() throws SpiException {
     if (passwordFile.isPresent()) {
       var _ = password(passwordFile.get());
+    }
+    String key = getSslKey();
+    if (key != null && !key.isEmpty()) {
+      ClientKey.algorithmOf(key).ifPresent(this::setPemKeyAlgorithm);
     }
   }
 

@@ -33,6 +33,8 @@ final class Database implements AutoCloseable {
   private final ConnectionSource source;
   private final int connections;
   private final NewestRevision newest;
+  private final RevisionGuard guard;
+  private final LockWatchdog watchdog = new LockWatchdog();
   private final BiConsumer<String, Throwable> stopServer;
 
   /// Writers wait here. In the database each of them would hold a connection that readers need.
@@ -53,33 +55,44 @@ final class Database implements AutoCloseable {
   }
 
   @FunctionalInterface
-  private interface Statements<T> {
+  interface Statements<T> {
     T run(Transaction transaction) throws SQLException, StorageException;
+  }
+
+  /// The last step of the transaction that creates the tables.
+  @FunctionalInterface
+  interface Opening<T> {
+    T run(Transaction transaction, State state) throws SQLException, SpiException;
   }
 
   Database(
       ConnectionSource source,
       int connections,
       NewestRevision newest,
+      RevisionGuard guard,
       BiConsumer<String, Throwable> stopServer) {
     this.source = source;
     this.connections = connections;
     this.newest = newest;
+    this.guard = guard;
     this.stopServer = stopServer;
   }
 
   /// Connects, and creates the tables if there are none.
   ///
-  /// @return the ID of the store in the database
   /// @throws SpiException also when the directory belongs to another store; nothing is created then
-  String open(StoreDirectory directory) throws SpiException {
+  <T> T open(StoreDirectory directory, Opening<T> opening) throws SpiException {
     source.check();
-    String id;
-    try (Connection connection = source.getConnection()) {
-      connection.setAutoCommit(false);
-      id = Schema.prepare(new Transaction(connection));
-      directory.requireStore(id);
-      connection.commit();
+    T result;
+    try {
+      source.requireOwnSessions();
+      try (Connection connection = source.getConnection()) {
+        connection.setAutoCommit(false);
+        Transaction transaction = new Transaction(connection);
+        directory.requireStore(Schema.prepare(transaction));
+        result = opening.run(transaction, State.read(transaction, ""));
+        connection.commit();
+      }
     } catch (SQLException e) {
       throw new SpiException(
           ErrorKind.UNAVAILABLE,
@@ -88,7 +101,7 @@ final class Database implements AutoCloseable {
           e);
     }
     pools = new Pools(pool("postgres", connections), pool("postgres-heartbeats", 1));
-    return id;
+    return result;
   }
 
   private HikariDataSource pool(String name, int size) {
@@ -122,7 +135,8 @@ final class Database implements AutoCloseable {
     long began = System.nanoTime();
     try {
       if (!writing.tryLock(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)) {
-        throw new StorageException(Code.TIMEOUT, "earlier commits took until the deadline");
+        throw new StorageException(
+            Code.TIMEOUT, "earlier commits took until the deadline" + watchdog.blocker());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -160,16 +174,13 @@ final class Database implements AutoCloseable {
 
   private State state(Transaction transaction, String lock) throws SQLException, StorageException {
     long known = newest.get();
-    State state = transaction.first("SELECT * FROM binnacle_state" + lock, State::of).orElseThrow();
+    State state = State.read(transaction, lock);
     if (state.format() != Schema.FORMAT) {
       throw stop(Code.UNSUPPORTED, Schema.unsupported(state.format()));
     }
     if (state.revision() < known) {
       // As after a failover to an asynchronous standby. Caches have what no longer exists.
-      throw stop(
-          Code.CORRUPT,
-          "the database is at revision %d, but was at %d: it has lost commits; restart all servers"
-              .formatted(state.revision(), known));
+      throw stop(Code.CORRUPT, guard.recordLoss(state));
     }
     newest.advanceTo(state.revision());
     return state;
@@ -202,6 +213,11 @@ final class Database implements AutoCloseable {
       // Without COMMIT nothing is ever applied. After it only an answer tells, and there is none.
       throw failure(isCommitSent ? Code.INDETERMINATE : codeOf(e, deadline), e);
     }
+  }
+
+  /// Runs statements that neither need the state nor lock it.
+  <T> T administer(Deadline deadline, Statements<T> statements) throws StorageException {
+    return run(openPools().requests(), deadline, statements);
   }
 
   /// Runs a statement that PostgreSQL does not allow in a transaction.
@@ -253,8 +269,9 @@ final class Database implements AutoCloseable {
     };
   }
 
-  private static StorageException failure(Code code, SQLException cause) {
-    return new StorageException(code, "PostgreSQL: " + messageOf(cause), cause);
+  private StorageException failure(Code code, SQLException cause) {
+    String blocker = code == Code.TIMEOUT ? watchdog.blocker() : "";
+    return new StorageException(code, "PostgreSQL: " + messageOf(cause) + blocker, cause);
   }
 
   /// Returns one line. For an unknown host or a rejected certificate, only the cause is specific.
@@ -268,6 +285,8 @@ final class Database implements AutoCloseable {
 
   /// Hears of the commits of all servers, until the connection breaks. What is missed meanwhile
   /// comes to light with the next transaction, since each reads the revision.
+  ///
+  /// Also runs the [LockWatchdog], because all other connections may be waiting for locks.
   void listen() throws StorageException {
     requireOpen();
     try (Connection connection = source.getConnection()) {
@@ -278,14 +297,15 @@ final class Database implements AutoCloseable {
               .first("SELECT " + CHANNEL + " FROM binnacle_state", row -> row.getString(1))
               .orElseThrow();
       session.execute("LISTEN " + postgres.escapeIdentifier(channel));
+      Deadline nextCheck = Deadline.after(Duration.ZERO);
       while (!Thread.currentThread().isInterrupted()) {
-        PGNotification[] commits =
-            postgres.getNotifications((int) ConnectionSource.SILENCE.toMillis());
-        if (commits.length == 0) {
-          // Fails if the connection has died without a word.
-          session.execute("SELECT 1");
+        if (nextCheck.passed()) {
+          // Also fails if the connection has died without a word.
+          watchdog.check(session);
+          nextCheck = Deadline.after(LockWatchdog.INTERVAL);
         }
-        for (PGNotification commit : commits) {
+        int millis = (int) nextCheck.remaining().toMillis() + 1;
+        for (PGNotification commit : postgres.getNotifications(millis)) {
           newest.advanceTo(Long.parseLong(commit.getParameter()));
         }
       }

@@ -9,9 +9,11 @@ import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -29,11 +31,14 @@ final class PostgresBackend implements StorageBackend, Checkable {
   private final StoreDirectory directory;
   private final NewestRevision newest = new NewestRevision();
   private final RepeatedTasks background = new RepeatedTasks();
+  private final RevisionGuard guard;
   private final Database database;
+  private final DatabaseChecks checks;
   private final LeaderElection election;
   private final PostgresStore store;
   private final PostgresLeases leases;
   private final PostgresMaintenance maintenance;
+  private volatile boolean hasStarted;
 
   /// @param name the name of this server; empty for the name of its machine
   /// @param hasJoined whether this server got its keys from another one
@@ -50,11 +55,13 @@ final class PostgresBackend implements StorageBackend, Checkable {
     this.hasJoined = hasJoined;
     this.directory = new StoreDirectory(directory);
     this.source = new ConnectionSource(config);
-    this.database = new Database(source, config.connections(), newest, stopServer);
+    this.guard = new RevisionGuard(this.directory, newest);
+    this.database = new Database(source, config.connections(), newest, guard, stopServer);
+    this.checks = new DatabaseChecks(database);
     this.election = new LeaderElection(database);
     this.store = new PostgresStore(database, newest);
     this.leases = new PostgresLeases(database, newest, election::isLeader);
-    this.maintenance = new PostgresMaintenance(database, this.directory, election::isLeader);
+    this.maintenance = new PostgresMaintenance(database, this.directory, guard, election::isLeader);
   }
 
   @Override
@@ -70,14 +77,33 @@ final class PostgresBackend implements StorageBackend, Checkable {
               "the connection to PostgreSQL does not verify the database's certificate; add"
                   + " sslmode=verify-full to storage.postgres.url");
     }
-    String storeId = database.open(directory);
-    election.enter(ServerIdentity.load(directory, name));
+    String storeId =
+        database.open(
+            directory,
+            (transaction, state) -> {
+              Schema.requireNotRestoring(transaction);
+              guard.admit(state);
+              return state.cluster();
+            });
+    // First, because a lost server may hold the lock of the election.
+    background.repeat("listen for commits", Duration.ofMillis(200), database::listen);
+    try {
+      checks.run();
+      election.enter(ServerIdentity.load(directory, name));
+    } catch (SpiException e) {
+      background.close();
+      database.close();
+      throw e;
+    }
     // A server that has joined knows the ID from the other server, and checks it after this call.
     if (!hasJoined) {
       directory.recordStore(storeId);
     }
+    guard.save();
+    hasStarted = true;
     background.repeat("renew the row of this server", LeaderElection.INTERVAL, election::renew);
-    background.repeat("listen for commits", Duration.ofMillis(200), database::listen);
+    background.repeat("record the highest revision", Duration.ofSeconds(1), guard::save);
+    background.repeat("check the database", DatabaseChecks.INTERVAL, checks::run);
     background.repeat("expire leases", Duration.ofMillis(250), leases::expire);
     background.repeat("compact the history", config.compactionInterval(), maintenance::compactOld);
   }
@@ -88,6 +114,13 @@ final class PostgresBackend implements StorageBackend, Checkable {
     election.leave();
     database.close();
     store.endWatches();
+    try {
+      if (hasStarted) {
+        guard.save();
+      }
+    } catch (SpiException e) {
+      LOG.atWarn().addKeyValue("cause", e.getMessage()).log("cannot record the highest revision");
+    }
   }
 
   @Override
@@ -119,6 +152,11 @@ final class PostgresBackend implements StorageBackend, Checkable {
   @Override
   public StorageHealth health() {
     return election.health();
+  }
+
+  @Override
+  public List<StorageProblem> problems() {
+    return checks.problems();
   }
 
   @Override

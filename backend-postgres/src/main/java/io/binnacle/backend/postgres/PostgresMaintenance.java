@@ -9,6 +9,7 @@ import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.StoreHash;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -20,14 +21,17 @@ final class PostgresMaintenance implements Maintenance {
 
   private final Database database;
   private final StoreDirectory directory;
+  private final RevisionGuard guard;
   private final BooleanSupplier isLeader;
 
   /// The newest revision at the last call of [#compactOld].
   private long revisionBefore;
 
-  PostgresMaintenance(Database database, StoreDirectory directory, BooleanSupplier isLeader) {
+  PostgresMaintenance(
+      Database database, StoreDirectory directory, RevisionGuard guard, BooleanSupplier isLeader) {
     this.database = database;
     this.directory = directory;
+    this.guard = guard;
     this.isLeader = isLeader;
   }
 
@@ -88,24 +92,95 @@ final class PostgresMaintenance implements Maintenance {
   /// a change, so that a command that was interrupted after the commit can be repeated.
   @Override
   public void restore(InputStream in, long revisionBump) throws StorageException {
-    // The store is not started, and may never be closed.
+    offline(
+        () -> {
+          boolean hasMarked = database.open(directory, PostgresMaintenance::markIfEmpty);
+          try {
+            String storeId =
+                database.write(
+                    Deadline.after(LONG),
+                    (transaction, state) -> {
+                      fill(transaction, state, in, revisionBump);
+                      return state.cluster();
+                    });
+            directory.recordStore(storeId);
+            return storeId;
+          } catch (StorageException e) {
+            // A damaged snapshot leaves an empty store.
+            if (hasMarked && e.reason() == Code.CORRUPT) {
+              database.administer(Deadline.usual(), Schema::finishRestore);
+            }
+            throw e;
+          }
+        });
+  }
+
+  /// Returns whether it has marked the tables as being restored.
+  private static boolean markIfEmpty(Transaction transaction, State state) throws SQLException {
+    if (hasServers(transaction)
+        || !isEmpty(transaction, state)
+        || Schema.isRestoring(transaction)) {
+      return false;
+    }
+    Schema.beginRestore(transaction);
+    return true;
+  }
+
+  private static void fill(Transaction transaction, State state, InputStream in, long revisionBump)
+      throws SQLException, StorageException {
+    if (hasServers(transaction)) {
+      throw occupied("that a running server uses");
+    }
+    if (isEmpty(transaction, state)) {
+      Snapshots.restore(transaction, in, revisionBump);
+    } else if (!Snapshots.isRestored(transaction, state, in, revisionBump)) {
+      throw occupied("with other data");
+    }
+    Schema.finishRestore(transaction);
+  }
+
+  private static boolean hasServers(Transaction transaction) throws SQLException {
+    return transaction.number("SELECT count(*) FROM binnacle_servers WHERE expires > now()") > 0;
+  }
+
+  private static boolean isEmpty(Transaction transaction, State state) throws SQLException {
+    return state.revision() == 1 && PostgresLeases.list(transaction).isEmpty();
+  }
+
+  @Override
+  public long bumpRevision(long revisionBump) throws StorageException {
+    return offline(
+        () -> {
+          long seen = database.open(directory, (_, state) -> guard.highest(state));
+          return database.write(
+              Deadline.usual(),
+              (transaction, state) -> {
+                if (hasServers(transaction)) {
+                  throw new StorageException(
+                      Code.MEMBER,
+                      "servers use the database; stop them first. A server that has exited is"
+                          + " listed for five more seconds");
+                }
+                long revision = Math.max(seen, state.revision()) + revisionBump;
+                transaction.execute(
+                    "UPDATE binnacle_state SET (revision, compacted, purged) = (?, ?, ?)",
+                    revision,
+                    revision,
+                    revision);
+                return revision;
+              });
+        });
+  }
+
+  @FunctionalInterface
+  private interface OfflineWork<T> {
+    T run() throws SpiException;
+  }
+
+  /// Runs work that opens the database while the store is not started, and may never be closed.
+  private <T> T offline(OfflineWork<T> work) throws StorageException {
     try (database) {
-      String storeId = database.open(directory);
-      database.write(
-          Deadline.after(LONG),
-          (transaction, state) -> {
-            String servers = "SELECT count(*) FROM binnacle_servers WHERE expires > now()";
-            if (transaction.number(servers) > 0) {
-              throw occupied("that a running server uses");
-            }
-            if (state.revision() == 1 && PostgresLeases.list(transaction).isEmpty()) {
-              Snapshots.restore(transaction, in, revisionBump);
-            } else if (!Snapshots.isRestored(transaction, state, in, revisionBump)) {
-              throw occupied("with other data");
-            }
-            return true;
-          });
-      directory.recordStore(storeId);
+      return work.run();
     } catch (StorageException e) {
       throw e;
     } catch (SpiException e) {

@@ -1,6 +1,6 @@
 package io.binnacle.backend.postgres;
 
-import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.SpiException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,7 +17,7 @@ final class RepeatedTasks implements AutoCloseable {
 
   @FunctionalInterface
   interface Task {
-    void run() throws StorageException;
+    void run() throws SpiException;
   }
 
   /// @param what what the task does, for the log
@@ -35,7 +35,7 @@ final class RepeatedTasks implements AutoCloseable {
         hasFailed = false;
       } catch (InterruptedException e) {
         return;
-      } catch (StorageException | RuntimeException e) {
+      } catch (SpiException | RuntimeException e) {
         if (!hasFailed && !closed) {
           LOG.atWarn()
               .addKeyValue("task", what)

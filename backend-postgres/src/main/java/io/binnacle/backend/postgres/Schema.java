@@ -17,6 +17,8 @@ final class Schema {
   /// The key of the advisory lock under which the tables are created: "binnacle" in ASCII.
   private static final long CREATION_LOCK = 0x62696e6e61636c65L;
 
+  private static final String RESTORE_MARKER = "binnacle_restoring";
+
   private Schema() {}
 
   /// Creates the tables if there are none, and returns the ID of the store in them.
@@ -26,10 +28,7 @@ final class Schema {
     // Servers may start at the same time.
     transaction.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
     transaction.execute("SELECT pg_advisory_xact_lock(?)", CREATION_LOCK);
-    String tables =
-        "SELECT count(*) FROM pg_tables"
-            + " WHERE schemaname = current_schema() AND tablename = 'binnacle_state'";
-    if (transaction.number(tables) == 0) {
+    if (!exists(transaction, "binnacle_state")) {
       transaction.execute(script());
     }
     long format = transaction.number("SELECT format FROM binnacle_state");
@@ -39,6 +38,35 @@ final class Schema {
     return transaction
         .first("SELECT cluster FROM binnacle_state", row -> row.getString(1))
         .orElseThrow();
+  }
+
+  /// Keeps servers away from empty tables until [#finishRestore], so that none creates a cluster
+  /// there if the restore is interrupted.
+  static void beginRestore(Transaction transaction) throws SQLException {
+    transaction.execute("CREATE TABLE IF NOT EXISTS " + RESTORE_MARKER + " ()");
+  }
+
+  static int finishRestore(Transaction transaction) throws SQLException {
+    return transaction.execute("DROP TABLE IF EXISTS " + RESTORE_MARKER);
+  }
+
+  static boolean isRestoring(Transaction transaction) throws SQLException {
+    return exists(transaction, RESTORE_MARKER);
+  }
+
+  static void requireNotRestoring(Transaction transaction) throws SQLException, SpiException {
+    if (isRestoring(transaction)) {
+      throw SpiException.misconfigured(
+          "storage.postgres.url: a restore into the database has not finished; run that command"
+              + " again, or to start an empty cluster, drop the table "
+              + RESTORE_MARKER);
+    }
+  }
+
+  private static boolean exists(Transaction transaction, String table) throws SQLException {
+    String query =
+        "SELECT count(*) FROM pg_tables WHERE schemaname = current_schema() AND tablename = ?";
+    return transaction.number(query, table) > 0;
   }
 
   static String unsupported(long format) {

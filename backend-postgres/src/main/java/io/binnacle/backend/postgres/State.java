@@ -17,7 +17,12 @@ record State(
     long bytes,
     long quota) {
 
-  static State of(ResultSet row) throws SQLException {
+  /// @param lock empty, or a locking clause
+  static State read(Transaction transaction, String lock) throws SQLException {
+    return transaction.first("SELECT * FROM binnacle_state" + lock, State::of).orElseThrow();
+  }
+
+  private static State of(ResultSet row) throws SQLException {
     return new State(
         row.getInt("format"),
         row.getString("cluster"),

@@ -3,15 +3,19 @@ package io.binnacle.backend.postgres;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The files that a server keeps in `DATA/store`. They also show the server that its data directory
 /// is in use, so that it needs no `--init` or `--join` again.
 record StoreDirectory(Path path) {
+  private static final Pattern MARK = Pattern.compile("(\\S+) (\\d{1,18})( lost)?");
 
   /// Returns the ID of this server, which is created at the first call.
   String serverId() throws SpiException {
@@ -43,6 +47,30 @@ record StoreDirectory(Path path) {
     }
   }
 
+  /// Reads `STORE-ID REVISION`, which `lost` may follow.
+  Optional<RevisionGuard.Mark> mark() throws SpiException {
+    Optional<String> text = read(markFile());
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
+    Matcher fields = MARK.matcher(text.get());
+    if (!fields.matches()) {
+      throw SpiException.misconfigured(
+          markFile() + ": does not contain a revision; delete the file");
+    }
+    return Optional.of(
+        new RevisionGuard.Mark(
+            fields.group(1), Long.parseLong(fields.group(2)), fields.group(3) != null));
+  }
+
+  void recordMark(RevisionGuard.Mark mark) throws SpiException {
+    write(markFile(), mark.store() + " " + mark.revision() + (mark.isLost() ? " lost" : ""));
+  }
+
+  private Path markFile() {
+    return path.resolve("highest-revision");
+  }
+
   private Path storeIdFile() {
     return path.resolve("store-id");
   }
@@ -66,7 +94,8 @@ record StoreDirectory(Path path) {
           text + "\n",
           StandardOpenOption.CREATE,
           StandardOpenOption.TRUNCATE_EXISTING,
-          StandardOpenOption.SYNC);
+          StandardOpenOption.SYNC,
+          LinkOption.NOFOLLOW_LINKS);
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw SpiException.misconfigured(file + ": cannot be written: " + e);

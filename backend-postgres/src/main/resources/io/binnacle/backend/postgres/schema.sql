@@ -10,6 +10,8 @@ CREATE TABLE binnacle_state (
   quota      bigint NOT NULL DEFAULT 0,
   last_lease bigint NOT NULL DEFAULT 0
 );
+-- Without a key or this, PostgreSQL rejects updates once a logical publication has the table.
+ALTER TABLE binnacle_state REPLICA IDENTITY FULL;
 INSERT INTO binnacle_state DEFAULT VALUES;
 
 -- A row for each change. It is the entry of its key from "revision" until before "superseded",

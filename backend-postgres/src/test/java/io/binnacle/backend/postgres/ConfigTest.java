@@ -3,8 +3,11 @@ package io.binnacle.backend.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +43,38 @@ class ConfigTest {
         new ConnectionSource(config("jdbc:postgresql://db/binnacle", Optional.of(file)));
     assertThatThrownBy(source::check)
         .hasMessage("storage.postgres.password-file: cannot read " + file + ": no such file");
+  }
+
+  private static ConnectionSource withKey(Path file, String label, String algorithm)
+      throws Exception {
+    byte[] key =
+        KeyPairGenerator.getInstance(algorithm).generateKeyPair().getPrivate().getEncoded();
+    Files.writeString(
+        file,
+        "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+            .formatted(label, Base64.getMimeEncoder().encodeToString(key)));
+    return new ConnectionSource(config("jdbc:postgresql://db/b?sslkey=" + file, Optional.empty()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RSA", "EC"})
+  void theTypeOfAClientKeyIsDetected(String algorithm, @TempDir Path folder) throws Exception {
+    ConnectionSource source = withKey(folder.resolve("tls.key"), "PRIVATE KEY", algorithm);
+    source.check();
+    assertThat(source.getPemKeyAlgorithm()).isEqualTo(algorithm);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tls.key, RSA PRIVATE KEY, openssl pkcs8 -topk8",
+    "tls.key, EC PRIVATE KEY, openssl pkcs8 -topk8",
+    "tls.key, ENCRYPTED PRIVATE KEY, openssl pkcs8 -topk8",
+    "key, PRIVATE KEY, must end in .key or .pem"
+  })
+  void aClientKeyThatTheDriverCannotReadIsExplained(
+      String name, String label, String advice, @TempDir Path folder) throws Exception {
+    assertThatThrownBy(withKey(folder.resolve(name), label, "EC")::check)
+        .hasMessageContaining(advice);
   }
 
   @ParameterizedTest

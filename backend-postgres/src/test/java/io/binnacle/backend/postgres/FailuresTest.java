@@ -97,16 +97,6 @@ class FailuresTest {
   }
 
   @Test
-  void aDatabaseThatHasLostCommitsStopsTheServer() throws Exception {
-    put(backend, "/key", "1");
-    TestDatabase.execute(
-        config, "DELETE FROM binnacle_entries; UPDATE binnacle_state SET revision = 1");
-    eventually(() -> !servers.stopReasons.isEmpty());
-    assertThat(servers.stopReasons.getFirst()).contains("is at revision 1, but was at 2");
-    assertThat(failureOf(() -> put(backend, "/key", "2"))).isEqualTo(Code.CLOSED);
-  }
-
-  @Test
   void anUpgradeOfTheTablesStopsTheServer() throws Exception {
     TestDatabase.execute(config, "UPDATE binnacle_state SET format = 2");
     eventually(() -> !servers.stopReasons.isEmpty());

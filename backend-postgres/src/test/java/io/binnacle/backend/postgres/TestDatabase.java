@@ -17,6 +17,13 @@ final class TestDatabase {
         server.newSchema(), Optional.of(server.passwordFile()), 4, Duration.ofHours(1));
   }
 
+  /// Returns the configuration of the same store behind a proxy on another port.
+  static PostgresPlugin.Config through(int port, PostgresPlugin.Config config) {
+    String url = config.url().replace(":" + PostgresServer.shared().port() + "/", ":" + port + "/");
+    return new PostgresPlugin.Config(
+        url, config.passwordFile(), config.connections(), config.compactionInterval());
+  }
+
   static void execute(PostgresPlugin.Config config, String sql) {
     try (Connection connection = new ConnectionSource(config).getConnection()) {
       new Transaction(connection).execute(sql);

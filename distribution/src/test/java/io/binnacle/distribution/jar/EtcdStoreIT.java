@@ -138,7 +138,9 @@ class EtcdStoreIT {
     String original = closeLater(server.admin()).get(MAPS + "/kept").body();
     assertThat(server.stop()).isZero();
 
-    assertThat(output(onEtcd("migrate --to etcd --data-dir data"))).contains("from h2 to etcd");
+    ProcessResult migrated = JarProcess.run(folder, onEtcd("migrate --to etcd --data-dir data"));
+    assertThat(migrated.out()).as(migrated.err()).contains("from h2 to etcd");
+    assertThat(migrated.err()).doesNotContain(" INFO ");
     server = start(onEtcd("dev --data-dir data --secure-port 0"));
     assertThat(closeLater(server.admin()).get(MAPS + "/kept").body()).isEqualTo(original);
     output("backup", "backup", "--data-dir", "data");

@@ -12,6 +12,7 @@ import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,6 +190,21 @@ class PostgresStoreIT {
             complaint(server("b", join, "--store=postgres", "--config=other-database/stores.yaml")))
         .contains("\"postgres\" does not contain the data of the cluster that this server joined");
     assertThat(admin(start("b", join)).get("/readyz").body()).isEqualTo("ok");
+  }
+
+  @Test
+  void theCommandThatTheServerNamesRepairsLostCommits() throws Exception {
+    assertThat(start("a", List.of("--init")).stop()).isZero();
+    Path mark = folder.resolve("a/store/highest-revision");
+    Files.writeString(mark, Files.readString(mark).replaceFirst(" \\d+", " 5000"));
+    String config = "--config=database/stores.yaml";
+    assertThat(complaint(server("a", List.of(), "--store=postgres", config)))
+        .contains("but was at 5000", "binnacle bump-revision");
+
+    assertThat(output("bump-revision", config, "--data-dir=a")).contains("is now 1000005000");
+
+    assertThat(admin(start("a", List.of())).get(MAPS + "?watch&resourceVersion=5000").body())
+        .contains("too old resource version");
   }
 
   private String complaint(String... words) throws Exception {

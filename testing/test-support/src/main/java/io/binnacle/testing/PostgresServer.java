@@ -108,6 +108,10 @@ public final class PostgresServer {
         .formatted(port, USER, schema);
   }
 
+  public int port() {
+    return port;
+  }
+
   public Path passwordFile() {
     return directory.resolve("password");
   }

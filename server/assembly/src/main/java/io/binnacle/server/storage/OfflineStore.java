@@ -131,6 +131,11 @@ public final class OfflineStore implements AutoCloseable {
     NewlyEnforcedObjects.skip(dataDirectory);
   }
 
+  /// Raises the revision of a store that has gone back in time, and returns the new one.
+  public long bumpRevision(long revisionBump) throws SpiException {
+    return storage.maintenance().bumpRevision(revisionBump);
+  }
+
   /// Verifies all files of the store.
   ///
   /// @return the problems found

@@ -2,9 +2,11 @@ package io.binnacle.cli.commandline;
 
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 
+import io.binnacle.cli.command.Command;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.data.BackupCommand;
 import io.binnacle.cli.command.data.BackupKeyFlag;
+import io.binnacle.cli.command.data.BumpRevisionCommand;
 import io.binnacle.cli.command.data.ExportCommand;
 import io.binnacle.cli.command.data.ImportCommand;
 import io.binnacle.cli.command.data.IncludeKeysFlag;
@@ -12,6 +14,8 @@ import io.binnacle.cli.command.data.MigrateCommand;
 import io.binnacle.cli.command.data.RecoverCommand;
 import io.binnacle.cli.command.data.RestoreCommand;
 import io.binnacle.cli.command.data.VerifyCommand;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.logging.ErrorStreamLogging;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -19,6 +23,16 @@ import java.util.List;
 /// The commands that back up, restore and move data.
 final class DataCommandTable {
   private DataCommandTable() {}
+
+  /// Keeps what a store logs at its start out of a command's output, unless a level is set.
+  private static Command quiet(Command command) {
+    return (configuration, arguments, environment) -> {
+      if (!configuration.isSet(Setting.LOG_LEVEL)) {
+        ErrorStreamLogging.setLevel("warn");
+      }
+      return command.run(configuration, arguments, environment);
+    };
+  }
 
   static List<CommandDefinition> backups() {
     return List.of(
@@ -39,7 +53,7 @@ final class DataCommandTable {
                 "restore",
                 "Restore a backup into an empty data directory.",
                 CommandSettings.OFFLINE_STORE.withEtcdStore(),
-                RestoreCommand::run,
+                quiet(RestoreCommand::run),
                 Parameter.positional(BackupCommand.FILE, "Backup file to restore."),
                 RestoreCommand.BUMP_PARAMETER,
                 BackupKeyFlag.PARAMETER,
@@ -52,7 +66,7 @@ final class DataCommandTable {
                 "verify",
                 "Check the integrity of a backup or of a stopped server's data directory.",
                 CommandSettings.OFFLINE_STORE,
-                VerifyCommand::run,
+                quiet(VerifyCommand::run),
                 Parameter.positional(
                     VerifyCommand.SUBJECT, "Backup file or data directory to verify."),
                 BackupKeyFlag.PARAMETER,
@@ -68,7 +82,7 @@ final class DataCommandTable {
                 "migrate",
                 "Migrate a stopped server's data to another store.",
                 CommandSettings.STOPPED_STORE.withEtcdStore(),
-                MigrateCommand::run,
+                quiet(MigrateCommand::run),
                 MigrateCommand.TO)
             .withExample("Migrate to the replicated store", "binnacle migrate --to raft-mapdb")
             .withExample(
@@ -79,16 +93,26 @@ final class DataCommandTable {
                 "Recover from permanent quorum loss. Turns one stopped member into a new cluster."
                     + " Without --confirm, it only prints a report.",
                 CommandSettings.STOPPED_STORE,
-                RecoverCommand::run,
+                quiet(RecoverCommand::run),
                 RecoverCommand.PARAMETERS)
             .withExample("Show the member's state and the confirmation code", "binnacle recover")
             .withExample("Recover the cluster from this member", "binnacle recover --confirm CODE"),
+        command(
+                "bump-revision",
+                "Repair a PostgreSQL store that has lost commits, so that no resource version is"
+                    + " used twice. Stop all servers first.",
+                CommandSettings.STOPPED_STORE,
+                quiet(BumpRevisionCommand::run),
+                RestoreCommand.BUMP_PARAMETER)
+            .withExample(
+                "Repair the store after a restore with PostgreSQL's tools",
+                "binnacle bump-revision --config binnacle.yaml"),
         command(
                 "import",
                 "Import an etcd snapshot into an empty data directory. With --store-only, all keys"
                     + " are imported unchanged, including those below /registry/.",
                 CommandSettings.IMPORT.withEtcdStore(),
-                new ImportCommand(Clock.systemUTC(), new SecureRandom()),
+                quiet(new ImportCommand(Clock.systemUTC(), new SecureRandom())),
                 ImportCommand.PARAMETERS)
             .withExample(
                 "Import a kubeadm cluster with its CAs and keys",

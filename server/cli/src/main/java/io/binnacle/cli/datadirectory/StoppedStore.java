@@ -103,6 +103,19 @@ public final class StoppedStore implements AutoCloseable {
     }
   }
 
+  /// Raises the revision of a database that has lost writes, and returns the new one.
+  public long bumpRevision(long revisionBump) throws SpiException {
+    try (OfflineStore files = OfflineStore.of(data, store, plugins)) {
+      long revision = files.bumpRevision(revisionBump);
+      // The scheduled backups so far may have writes that the database lacks.
+      new BackupIdentity(data).forgetIds();
+      return revision;
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, data + ": cannot be written: " + FileErrors.reason(e, data), e);
+    }
+  }
+
   /// Builds a new store with the state of this one, compares both, and exchanges them. If this one
   /// is a member of a cluster, the new one begins a cluster that supersedes it.
   ///

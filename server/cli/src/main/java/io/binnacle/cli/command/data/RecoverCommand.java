@@ -36,9 +36,6 @@ public final class RecoverCommand {
   private static final int CODE_BYTES = 4;
   private static final int CONNECT_MILLIS = 2000;
 
-  /// With less, the new cluster may use revisions again that clients have seen of the old one.
-  private static final long MIN_BUMP = 1_000_000;
-
   public static final List<Parameter> PARAMETERS =
       List.of(
           Parameter.flag(
@@ -57,14 +54,7 @@ public final class RecoverCommand {
   public static int run(
       Configuration configuration, Arguments arguments, CommandEnvironment environment)
       throws SpiException {
-    long bump = RestoreCommand.bump(arguments.get(RestoreCommand.BUMP));
-    if (bump < MIN_BUMP) {
-      throw SpiException.misconfigured(
-          RestoreCommand.BUMP
-              + ": must be at least "
-              + MIN_BUMP
-              + ", or watches could miss that writes were lost");
-    }
+    long bump = RestoreCommand.bumpAfterLostWrites(arguments);
     try (PluginRegistry plugins = PluginFolder.load(configuration, environment);
         StoppedStore store = StoppedStore.open(configuration, plugins)) {
       if (arguments.explicitFlags().contains(CONFIRM)) {

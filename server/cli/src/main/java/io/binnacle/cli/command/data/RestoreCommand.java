@@ -35,6 +35,9 @@ public final class RestoreCommand {
   /// More than the number of revisions that a store can have written since any useful backup.
   public static final long DEFAULT_BUMP = 1_000_000_000;
 
+  /// With less, a store that has lost writes may use revisions again that clients have seen.
+  private static final long MIN_BUMP_AFTER_LOSS = 1_000_000;
+
   public static final Parameter BUMP_PARAMETER =
       Parameter.flag(
           BUMP,
@@ -128,6 +131,18 @@ public final class RestoreCommand {
                   + " --config "
                   + data.resolve(RestoredFiles.CONFIGURATION_FILE));
     }
+  }
+
+  static long bumpAfterLostWrites(Arguments arguments) throws SpiException {
+    long bump = bump(arguments.get(BUMP));
+    if (bump < MIN_BUMP_AFTER_LOSS) {
+      throw SpiException.misconfigured(
+          BUMP
+              + ": must be at least "
+              + MIN_BUMP_AFTER_LOSS
+              + ", or watches could miss that writes were lost");
+    }
+    return bump;
   }
 
   static long bump(String text) throws StartException {

@@ -1,0 +1,31 @@
+package io.binnacle.cli.command.data;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.datadirectory.StoppedStore;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.spi.SpiException;
+
+/// Raises the revision of a database that has gone back in time.
+public final class BumpRevisionCommand {
+  private BumpRevisionCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    long bump = RestoreCommand.bumpAfterLostWrites(arguments);
+    try (PluginRegistry plugins = PluginFolder.load(configuration, environment);
+        StoppedStore store = StoppedStore.open(configuration, plugins)) {
+      long revision = store.bumpRevision(bump);
+      environment
+          .out()
+          .printf(
+              "The revision is now %s, so that all clients list again. Start the servers.%n",
+              revision);
+    }
+    return ExitStatus.CLEAN;
+  }
+}
