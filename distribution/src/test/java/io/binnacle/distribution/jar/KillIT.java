@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
+import io.binnacle.distribution.server.ExternalStores;
 import io.binnacle.distribution.server.PlantedBug;
 import io.binnacle.testing.FaultTally;
 import io.binnacle.testing.Suite;
@@ -58,7 +59,8 @@ class KillIT {
   @Arrangements(
       usual = {"raft-mapdb", "h2"},
       durable = true,
-      alone = true)
+      alone = true,
+      external = true)
   @Tag(Suite.FAULTS)
   void everyAcknowledgedWriteSurvivesEveryKill(Arrangement arrangement) throws Exception {
     killAndCheck(arrangement.store());
@@ -72,12 +74,18 @@ class KillIT {
     bug.assertFoundBy(folder, () -> killAndCheck(store), complaint);
   }
 
+  private JarProcess start(String store) throws Exception {
+    List<String> flags = new ArrayList<>(List.of("--store", store));
+    flags.addAll(ExternalStores.flags(folder, store));
+    return JarProcess.ready(folder, flags.toArray(String[]::new));
+  }
+
   private void killAndCheck(String store) throws Exception {
     try (FaultTally tally = FaultTally.begin(KillIT.class)) {
       Random random = new Random(tally.seed());
       IntPredicate rounds = TestRun.current().rounds(3, 500);
       for (int round = 0; rounds.test(round); round++) {
-        try (JarProcess server = JarProcess.ready(folder, "--store", store);
+        try (JarProcess server = start(store);
             AdminClient admin = server.admin()) {
           check(admin, "round " + round + ", seed " + tally.seed());
           killWhileWriting(server, admin, Duration.ofMillis(50 + random.nextInt(350)));
@@ -85,7 +93,7 @@ class KillIT {
           tally.countOperations(written.size());
         }
       }
-      try (JarProcess server = JarProcess.ready(folder, "--store", store);
+      try (JarProcess server = start(store);
           AdminClient admin = server.admin()) {
         check(admin, "the end, seed " + tally.seed());
         assertThat(acknowledged).hasSize(WRITERS);

@@ -52,7 +52,7 @@ class InformerIT {
   }
 
   @ParameterizedTest
-  @Arrangements(usual = "raft-mapdb")
+  @Arrangements(usual = "raft-mapdb", external = true)
   @Tag(Suite.CLIENTS)
   @Tag(Suite.FAULTS)
   void nothingIsLostOrToldTwice(Arrangement arrangement) throws Exception {

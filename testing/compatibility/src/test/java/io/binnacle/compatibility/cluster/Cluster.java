@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The nodes of one cluster, each in its own network.
 final class Cluster implements AutoCloseable {
   private static final String SECURE_PORT = "6443";
   private static final String PEER_PORT = "7443";
   private static final String ETCD_PORT = "2379";
+  private static final List<String> ETCD_API =
+      List.of("--etcd-port", ETCD_PORT, "--etcd-bind-address", "0.0.0.0");
 
   private static final Duration LED_WITHIN = Duration.ofSeconds(60);
   private static final Pattern LEADER =
@@ -23,6 +26,7 @@ final class Cluster implements AutoCloseable {
 
   private final List<Node> nodes = new ArrayList<>();
   private final Optional<NodeNetwork> network;
+  private Optional<ExternalDatabase> database = Optional.empty();
 
   private Cluster(Optional<NodeNetwork> network) {
     this.network = network;
@@ -59,7 +63,29 @@ final class Cluster implements AutoCloseable {
 
   /// Several nodes that serve etcd's protocol too, on all addresses of their own networks.
   static Cluster withEtcd(int size, Path directory) throws Exception {
-    return of(size, directory, "--etcd-port", ETCD_PORT, "--etcd-bind-address", "0.0.0.0");
+    return of(size, directory, ETCD_API.toArray(String[]::new));
+  }
+
+  /// As [#withEtcd], on the store `etcd` or `postgres`.
+  static Cluster onDatabase(String store, int size, Path directory) throws Exception {
+    NodeNetwork network = network(size);
+    ExternalDatabase database;
+    try {
+      database = new ExternalDatabase(store, network, directory);
+    } catch (AssertionError | Exception e) {
+      network.close();
+      throw e;
+    }
+    try {
+      String[] flags =
+          Stream.concat(ETCD_API.stream(), database.flags().stream()).toArray(String[]::new);
+      Cluster cluster = on(network, size, directory, flags);
+      cluster.database = Optional.of(database);
+      return cluster;
+    } catch (AssertionError | Exception e) {
+      database.close();
+      throw e;
+    }
   }
 
   /// Several nodes on the first hosts of a network, which the cluster closes.
@@ -214,9 +240,15 @@ final class Cluster implements AutoCloseable {
     return network;
   }
 
+  /// The database that has the data; empty if the nodes have it.
+  Optional<ExternalDatabase> database() {
+    return database;
+  }
+
   @Override
   public void close() {
     nodes.forEach(Node::close);
+    database.ifPresent(ExternalDatabase::close);
     if (network.isPresent()) {
       network.get().close();
     }

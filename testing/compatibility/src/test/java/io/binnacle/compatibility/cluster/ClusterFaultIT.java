@@ -49,6 +49,27 @@ class ClusterFaultIT {
     }
   }
 
+  @Test
+  @Tag(Tier.LONG)
+  @Tag(Suite.FAULTS)
+  void serversOnEtcdKeepTheirWord() throws Exception {
+    runOn("etcd");
+  }
+
+  @Test
+  @Tag(Tier.LONG)
+  @Tag(Suite.FAULTS)
+  void serversOnPostgresKeepTheirWord() throws Exception {
+    runOn("postgres");
+  }
+
+  private void runOn(String store) throws Exception {
+    Duration time = TestRun.current().duration(LONG_RUN, LONG_RUN);
+    try (Cluster cluster = Cluster.onDatabase(store, 2, directory)) {
+      new FaultRun(cluster).run(time, 3);
+    }
+  }
+
   /// Votes and leases are checked as the run goes, which ends it; they get the time for each fault
   /// to come once on a busy machine. Events and reads are checked at the end.
   @ParameterizedTest

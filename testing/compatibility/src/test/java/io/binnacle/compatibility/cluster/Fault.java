@@ -20,18 +20,27 @@ enum Fault {
   /// It is killed, and a bit of the last entry in its log turns.
   FLIP_ENTRY,
   /// It is killed, and a bit of its newest snapshot turns.
-  FLIP_SNAPSHOT;
+  FLIP_SNAPSHOT,
+  /// No packet passes between it and the database.
+  UNPLUG,
+  /// It is unplugged and killed, so that the database is not told.
+  POWER_LOSS,
+  /// The database crashes or loses its leader.
+  DATABASE;
 
   /// Whether the machine lets us.
   boolean possible(Cluster cluster, Node victim) {
     boolean several = cluster.network().isPresent();
+    boolean isExternal = cluster.database().isPresent();
     return switch (this) {
-      case KILL, PAUSE, TEAR_LOG -> true;
-      case KILL_ALL, PAUSE_TWO, ISOLATE, CUT_ONE_WAY, CUT_PAIR, FLIP_ENTRY, FLIP_SNAPSHOT ->
-          several;
-      case SLOW_DISK -> victim.disk().filter(NodeDisk::canBeSlow).isPresent();
-      case FULL_DISK -> several && victim.disk().isPresent();
+      case KILL, PAUSE -> true;
+      case KILL_ALL, PAUSE_TWO -> several;
       case CLOCK -> victim.clock().isPresent();
+      case UNPLUG, POWER_LOSS, DATABASE -> isExternal;
+      case TEAR_LOG -> !isExternal;
+      case ISOLATE, CUT_ONE_WAY, CUT_PAIR, FLIP_ENTRY, FLIP_SNAPSHOT -> several && !isExternal;
+      case SLOW_DISK -> !isExternal && victim.disk().filter(NodeDisk::canBeSlow).isPresent();
+      case FULL_DISK -> !isExternal && several && victim.disk().isPresent();
     };
   }
 }

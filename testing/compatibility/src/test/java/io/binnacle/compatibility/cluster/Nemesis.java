@@ -72,7 +72,9 @@ final class Nemesis {
   private void harm(Fault fault, int victim, int other) throws Exception {
     List<Node> nodes = cluster.nodes();
     Node harmed = nodes.get(victim);
-    Duration time = Duration.ofMillis(100 + random.nextInt(3900));
+    // The servers of a database change their leader only after five seconds.
+    int longestMillis = cluster.database().isPresent() ? 10_000 : 4_000;
+    Duration time = Duration.ofMillis(100 + random.nextInt(longestMillis - 100));
     done.add(fault + " " + harmed.name() + " " + nodes.get(other).name() + " " + time);
     switch (fault) {
       case KILL -> kill(harmed);
@@ -94,6 +96,13 @@ final class Nemesis {
       case TEAR_LOG -> tear(harmed);
       case FLIP_ENTRY -> flipEntry(harmed);
       case FLIP_SNAPSHOT -> flipSnapshot(harmed);
+      case UNPLUG -> network().unplug(victim);
+      case POWER_LOSS -> {
+        network().unplug(victim);
+        kill(harmed);
+        awaitWrite(nodes.get(other));
+      }
+      case DATABASE -> say(cluster.database().orElseThrow().harm(random));
     }
     // How long harm lasts is part of the experiment; nothing is expected to happen meanwhile.
     Thread.sleep(time);
@@ -214,6 +223,12 @@ final class Nemesis {
     if (cluster.network().isPresent()) {
       network().heal();
     }
+    if (cluster.database().isPresent()) {
+      for (int node = 0; node < cluster.nodes().size(); node++) {
+        network().plugIn(node);
+      }
+      cluster.database().get().heal();
+    }
     for (Node node : cluster.nodes()) {
       node.resume();
       if (node.disk().isPresent()) {
@@ -235,16 +250,23 @@ final class Nemesis {
 
   private void awaitWrites() {
     long began = System.nanoTime();
-    for (Node node : cluster.nodes()) {
+    if (cluster.nodes().stream().allMatch(this::awaitWrite)) {
+      say("healed in " + (System.nanoTime() - began) / 1_000_000 + " ms");
+    }
+  }
+
+  /// Returns whether a write succeeded in time.
+  private boolean awaitWrite(Node node) {
+    long began = System.nanoTime();
+    while (true) {
       NodeClient.Answer answer = node.client().create("heal-" + random.nextLong(1L << 60), "x");
-      while (!answer.ok()) {
-        if (System.nanoTime() - began > HEALS_WITHIN.toNanos()) {
-          violations.add(node.name() + " does not heal after " + done.getLast() + ": " + answer);
-          return;
-        }
-        answer = node.client().create("heal-" + random.nextLong(1L << 60), "x");
+      if (answer.ok()) {
+        return true;
+      }
+      if (System.nanoTime() - began > HEALS_WITHIN.toNanos()) {
+        violations.add(node.name() + " does not heal after " + done.getLast() + ": " + answer);
+        return false;
       }
     }
-    say("healed in " + (System.nanoTime() - began) / 1_000_000 + " ms");
   }
 }

@@ -45,7 +45,7 @@ final class NodeNetwork implements AutoCloseable {
   private void build() throws IOException {
     Shell.run("ip", "link", "add", prefix, "type", "bridge");
     Shell.run("ip", "link", "set", prefix, "up");
-    Shell.run("ip", "addr", "add", subnet + "254/24", "dev", prefix);
+    Shell.run("ip", "addr", "add", bridgeAddress() + "/24", "dev", prefix);
     for (int node = 0; node < nodes; node++) {
       String name = name(node);
       String mac = "02:bb:00:00:00:%02x".formatted(node + 1);
@@ -69,6 +69,11 @@ final class NodeNetwork implements AutoCloseable {
 
   String address(int node) {
     return subnet + (node + 1);
+  }
+
+  /// The address at which the nodes reach the tests' own process.
+  String bridgeAddress() {
+    return subnet + "254";
   }
 
   /// What all addresses begin with, up to the last period.
