@@ -83,10 +83,11 @@ final class Scheduler {
 
   /// Queues a change. Never waits for a worker.
   ///
+  /// @param isLarge whether the change takes too much memory to wait with many others
   /// @return whether a worker must apply the changes soon, because they may make a pod schedulable,
   ///   or because there are too many
-  boolean addChange(ObjectChange change) {
-    boolean hasRoom = changes.add(change);
+  boolean addChange(ObjectChange change, boolean isLarge) {
+    boolean hasRoom = changes.add(change) && !isLarge;
     // Workers start when the informers have reported the whole cluster, whose parsed pods would
     // fill the heap by then.
     if (!hasRoom && !hasWorkers && lock.tryLock()) {

@@ -1,8 +1,11 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.devices.DynamicResources;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
@@ -15,6 +18,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -42,6 +46,14 @@ final class SchedulerController implements Controller, Lifecycle {
   /// The key for changes after which waiting pods may be schedulable.
   private static final ObjectKey CHANGES = new ObjectKey("", "changes");
 
+  /// Large waiting pods may take an eighth of the heap.
+  private static final int HEAP_PER_WAITING_BYTE = 8;
+
+  private final LargePods largePods =
+      new LargePods(
+          new MemoryBudget(
+              Runtime.getRuntime().maxMemory() / HEAP_PER_WAITING_BYTE, Duration.ZERO));
+  private final Informer pods;
   private final Map<String, Profile> profiles;
   private final List<SchedulingPlugin> plugins;
   private final PodBackoff backoff;
@@ -55,6 +67,7 @@ final class SchedulerController implements Controller, Lifecycle {
   SchedulerController(Map<String, Profile> profiles, PodBackoff backoff, PluginContext context) {
     this.profiles = Map.copyOf(profiles);
     this.plugins = profiles.values().stream().flatMap(Profile::plugins).distinct().toList();
+    this.pods = context.informer(Pods.RESOURCE);
     this.backoff = backoff;
     this.clock = context.clock();
     this.random = context.random();
@@ -104,29 +117,50 @@ final class SchedulerController implements Controller, Lifecycle {
     others.remove(Pods.RESOURCE);
     for (GroupVersionResource resource : others) {
       triggers.add(
-          new ChangeTrigger(resource, (before, after) -> changed(resource, before, after)));
+          new ChangeTrigger(
+              resource,
+              (before, after) ->
+                  changed(new ObjectChange(resource, before, after), /* isLarge= */ false)));
     }
     return triggers;
   }
 
   private List<ObjectKey> podChanged(Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    List<ObjectKey> keys = changed(Pods.RESOURCE, before, after);
-    return after.filter(pod -> Pods.node(pod).isEmpty()).isPresent()
-        ? List.of(ObjectMeta.key(after.orElseThrow()))
-        : keys;
+    ObjectKey key = ObjectMeta.key(after.or(() -> before).orElseThrow());
+    Optional<ObjectValue> large = after.filter(LargePods::isLarge);
+    List<ObjectKey> resumed = largePods.update(key, large);
+    // To the scheduler, a deferred pod does not exist.
+    Optional<ObjectValue> shown = after.filter(_ -> large.isEmpty() || !largePods.isDeferred(key));
+    boolean isLarge =
+        after.isPresent() ? large.isPresent() : LargePods.isLarge(before.orElseThrow());
+    List<ObjectKey> keys = new ArrayList<>(resumed);
+    List<ObjectKey> wakeUps = changed(new ObjectChange(Pods.RESOURCE, before, shown), isLarge);
+    keys.addAll(after.filter(pod -> Pods.node(pod).isEmpty()).isPresent() ? List.of(key) : wakeUps);
+    for (ObjectKey other : resumed) {
+      var _ =
+          changed(
+              new ObjectChange(Pods.RESOURCE, Optional.empty(), pods.get(other)),
+              /* isLarge= */ true);
+    }
+    return keys;
   }
 
-  private List<ObjectKey> changed(
-      GroupVersionResource resource, Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    return scheduler().addChange(new ObjectChange(resource, before, after))
-        ? List.of(CHANGES)
-        : List.of();
+  private List<ObjectKey> changed(ObjectChange change, boolean isLarge) {
+    return scheduler().addChange(change, isLarge) ? List.of(CHANGES) : List.of();
   }
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client)
       throws SpiException, InterruptedException {
-    Optional<Step> step = scheduler().next();
+    if (largePods.isDeferred(key)) {
+      pods.get(key)
+          .map(PodInfo::of)
+          .filter(pod -> profiles.containsKey(pod.schedulerName()))
+          .ifPresent(
+              pod -> client.recordEvent(SchedulerEvents.failedScheduling(pod, LargePods.DEFERRED)));
+    }
+    // One worker at a time chooses a node, and its key says nothing about the pod that it gets.
+    Optional<Step> step = RequestMemory.UNLIMITED.during(scheduler()::next);
     if (step.isPresent()) {
       execution.run(step.get(), scheduler(), client);
     }

@@ -43,7 +43,9 @@ class SchedulerStartTest {
     for (int i = 0; i < 2_000; i++) {
       ObjectValue pod = ObjectValue.empty().withAt(Value.of("p" + i), "metadata", "uid");
       var _ =
-          scheduler.addChange(new ObjectChange(Pods.RESOURCE, Optional.empty(), Optional.of(pod)));
+          scheduler.addChange(
+              new ObjectChange(Pods.RESOURCE, Optional.empty(), Optional.of(pod)),
+              /* isLarge= */ false);
     }
 
     assertThat(scheduler.hasNext()).as("pods have reached the scheduling queue").isTrue();

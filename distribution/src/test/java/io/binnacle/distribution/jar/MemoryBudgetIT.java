@@ -116,6 +116,31 @@ class MemoryBudgetIT {
     }
   }
 
+  @Test
+  void workloadsWithHugeTemplatesDoNotStopTheControllers() throws Exception {
+    String[] withNodes = {"--controllers=*", "--scheduler", "--nodes=1"};
+    String unschedulable = "\"spec\":{\"nodeSelector\":{\"no\":\"node\"},\"containers\"";
+    try (JarProcess server = JarProcess.ready(folder, withNodes);
+        AdminClient admin = server.admin()) {
+      eventually(() -> admin.get(CORE + "serviceaccounts/default").statusCode() == 200);
+      create(
+          admin,
+          SETS,
+          replicaSet("many")
+              .replace("\"replicas\":0", "\"replicas\":500")
+              .replace("\"spec\":{\"containers\"", unschedulable));
+      eventually(() -> admin.get(CORE + "events").body().contains("no memory for this large pod"));
+      eventually(() -> admin.get(CORE + "events").body().contains("FailedCreate"));
+
+      create(
+          admin,
+          CORE + "pods",
+          "{'metadata':{'name':'p'},'spec':{'containers':[{'name':'c','image':'x'}]}}");
+      eventually(() -> admin.get(CORE + "pods/p").body().contains("\"phase\":\"Running\""));
+      assertThat(server.complaints()).doesNotContain("OutOfMemoryError", "out of memory");
+    }
+  }
+
   private static String pod(String name, String prefix) {
     return """
     {'metadata':{'name':'%s'},'spec':{'containers':[{'name':'c','image':'x',

@@ -18,6 +18,11 @@ public interface ObjectHandle {
   /// The object, with its resourceVersion.
   ObjectValue value();
 
+  /// Estimates the memory that each call of [#value] may take.
+  default long heapSize() {
+    return 0;
+  }
+
   /// Returns an unmodifiable list of the values, each of which is parsed when it is read.
   static List<ObjectValue> valuesOf(List<? extends ObjectHandle> objects) {
     return new Values(objects);

@@ -67,6 +67,9 @@ public final class ObjectVersion implements ObjectHandle {
 
   private int parsedAt;
 
+  /// 0 until it is needed. Not synchronized: every thread computes the same.
+  private int heapSize;
+
   /// @param value the object that `stored` encodes
   private ObjectVersion(
       ObjectKey key,
@@ -179,8 +182,13 @@ public final class ObjectVersion implements ObjectHandle {
     return served;
   }
 
-  private long heapSize() {
-    return HeapSize.ofText(stored.unsafeArray(), /* isJson= */ true);
+  @Override
+  public long heapSize() {
+    if (heapSize == 0) {
+      long size = HeapSize.ofText(stored.unsafeArray(), /* isJson= */ true);
+      heapSize = Math.clamp(size, 1, Integer.MAX_VALUE);
+    }
+    return heapSize;
   }
 
   private static List<ObjectVersion> convert(

@@ -11,12 +11,18 @@ import org.jspecify.annotations.Nullable;
 final class SharedLabels {
   private static final int SLOTS = 4096;
 
+  /// A slot outlives the objects that have its labels, so it must be small.
+  private static final int MAX_LABELS = 32;
+
   private final @Nullable ObjectValue[] slots = new ObjectValue[SLOTS];
 
   /// Returns the cached labels that equal these; caches these if there are none.
   ObjectValue share(ObjectValue labels) {
     if (labels.isEmpty()) {
       return ObjectValue.empty();
+    }
+    if (labels.size() > MAX_LABELS) {
+      return labels;
     }
     int hash = labels.hashCode();
     int slot = (hash ^ (hash >>> 12)) & (SLOTS - 1);

@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.controllermanager.fence.Term;
 import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.time.ShutdownLogging;
@@ -331,7 +332,7 @@ final class ControllerRunner {
       throw new SpiException(
           ErrorKind.UNAVAILABLE, "NOT_SYNCED", "the informers lag behind the controller's writes");
     }
-    Result result = controller.reconcile(key, client);
+    Result result = ReconcileMemory.reconcile(controller, key, client);
     queue.finish(key);
     switch (result) {
       case Result.Done() -> {}
@@ -355,6 +356,7 @@ final class ControllerRunner {
     // The API also responds with status 500 to errors of other servers, such as admission webhooks.
     boolean isExpected =
         failure instanceof ControllerClient.ApiFailure
+            || failure instanceof ApiException
             || (failure instanceof SpiException known && known.kind() != ErrorKind.INTERNAL);
     if (!isExpected) {
       LOG.atLevel(ShutdownLogging.failureLevel())

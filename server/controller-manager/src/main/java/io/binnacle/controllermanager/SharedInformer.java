@@ -1,5 +1,7 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.apimachinery.memory.ObjectMemory;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.registry.ObjectHandle;
 import io.binnacle.kernel.registry.ObjectHandleObserver;
@@ -43,6 +45,9 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
 
   /// Sorts after every name of an object.
   private static final String AFTER_ALL_NAMES = "\uffff";
+
+  /// The heap size of an ordinary pod. The sizing guide covers any number of these.
+  private static final long ORDINARY_BYTES = 64 << 10;
 
   private final GroupVersionResource resource;
   private final ConcurrentNavigableMap<ObjectKey, ObjectHandle> objects =
@@ -158,8 +163,32 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     @Override
     public List<ObjectValue> get(String value) {
       ConcurrentNavigableMap<ObjectKey, ObjectHandle> found = byValue.get(value);
-      return found == null ? List.of() : list(found);
+      if (found == null) {
+        return List.of();
+      }
+      // Controllers keep what they look up, such as all pods of a ReplicaSet.
+      reserve(found.values());
+      return list(found);
     }
+  }
+
+  /// Counts what objects take beyond ordinary ones against the memory of this reconciliation.
+  private static void reserve(Collection<ObjectHandle> read) {
+    if (!isBudgeted()) {
+      return;
+    }
+    long excess = 0;
+    for (ObjectHandle object : read) {
+      excess += Math.max(0, object.heapSize() - ORDINARY_BYTES);
+    }
+    if (excess > 0) {
+      RequestMemory.current().reserve(excess);
+    }
+  }
+
+  /// False for triggers, which cannot be retried.
+  private static boolean isBudgeted() {
+    return !RequestMemory.current().equals(RequestMemory.UNLIMITED);
   }
 
   private static List<ObjectValue> list(Map<ObjectKey, ObjectHandle> objects) {
@@ -399,7 +428,14 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
 
   @Override
   public Optional<ObjectValue> get(ObjectKey key) {
-    return Optional.ofNullable(objects.get(key)).map(ObjectHandle::value);
+    ObjectHandle object = objects.get(key);
+    if (object == null) {
+      return Optional.empty();
+    }
+    if (isBudgeted() && object.heapSize() > ORDINARY_BYTES) {
+      ObjectMemory.reserveToRead(object.heapSize());
+    }
+    return Optional.of(object.value());
   }
 
   @Override

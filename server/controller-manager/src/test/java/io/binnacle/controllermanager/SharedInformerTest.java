@@ -1,7 +1,12 @@
 package io.binnacle.controllermanager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.kernel.registry.ObjectHandle;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -225,5 +230,25 @@ class SharedInformerTest {
 
     @Override
     public void addAfter(ObjectKey key, Duration delay) {}
+  }
+
+  private record SizedObject(ObjectKey key, long revision, ObjectValue value, long heapSize)
+      implements ObjectHandle {}
+
+  @Test
+  void aLookupReservesWhatItsObjectsTakeBeyondOrdinaryOnes() {
+    Informer.Index byColour = informer.index(COLOUR);
+    for (int i = 0; i < 1000; i++) {
+      String colour = i < 10 ? "huge" : "ordinary";
+      ObjectValue value = ObjectValue.empty().withAt(Value.of(colour), "data", "colour");
+      informer.changed(new SizedObject(key("n" + i), i, value, i < 10 ? 1 << 20 : 50 << 10));
+    }
+    RequestMemory memory = new MemoryBudget(6 << 20, Duration.ZERO).open("client", 0);
+
+    assertThat(memory.during(() -> byColour.get("ordinary"))).hasSize(990);
+    assertThat(memory.during(() -> informer.get(key("n0")))).isPresent();
+    assertThatThrownBy(() -> memory.during(() -> byColour.get("huge")))
+        .isInstanceOf(ApiException.class);
+    assertThat(byColour.get("huge")).hasSize(10);
   }
 }

@@ -11,8 +11,11 @@ import java.util.function.Function;
 ///
 /// All controllers of a server share the informer of a resource. It receives the objects and their
 /// changes in the background; before a controller's first reconciliation it has all objects, and
-/// before each reconciliation it has all changes that the same controller has made. No method
-/// blocks. Thread-safe.
+/// before each reconciliation it has all changes that the same controller has made. Thread-safe.
+///
+/// No method waits for the API server. During a reconciliation, unusually large objects count
+/// against the server's memory budget. If that stays spent for a second, `get` throws an unchecked
+/// exception, which the controller should not catch: its key is then retried.
 ///
 /// ```java
 /// private static final Function<ObjectValue, List<String>> NODE =

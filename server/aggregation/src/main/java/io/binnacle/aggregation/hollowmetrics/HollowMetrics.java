@@ -15,10 +15,11 @@ import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// Computes NodeMetrics and PodMetrics from the cached Nodes and Pods. Only hollow nodes and their
 /// running pods have metrics.
@@ -36,15 +37,19 @@ record HollowMetrics(ObjectReader objects, Instant now) {
 
   /// Returns the NodeMetrics of the selected nodes.
   List<ObjectValue> ofNodes(Predicate<ObjectValue> isSelected) throws SpiException {
-    Map<String, List<ObjectValue>> podsByNode =
-        objects.list(PODS, "").stream().collect(Collectors.groupingBy(HollowMetrics::nodeName));
+    Map<String, SimulatedUsage> byNode = new HashMap<>();
+    for (ObjectValue pod : objects.list(PODS, "")) {
+      for (SimulatedUsage usage : SimulatedUsage.ofContainers(pod).values()) {
+        byNode.merge(nodeName(pod), usage, SimulatedUsage::plus);
+      }
+    }
     List<ObjectValue> metrics = new ArrayList<>();
     for (ObjectValue node : objects.list(NODES, "")) {
       if (HollowNodes.isHollow(node) && isSelected.test(node)) {
         SimulatedUsage sum =
-            podsByNode.getOrDefault(node.text("metadata", "name").orElse(""), List.of()).stream()
-                .flatMap(pod -> SimulatedUsage.ofContainers(pod).values().stream())
-                .reduce(SimulatedUsage.IDLE_NODE, SimulatedUsage::plus);
+            Optional.ofNullable(byNode.get(node.text("metadata", "name").orElse("")))
+                .map(SimulatedUsage.IDLE_NODE::plus)
+                .orElse(SimulatedUsage.IDLE_NODE);
         metrics.add(metricsOf(node).with("usage", quantities(sum)));
       }
     }

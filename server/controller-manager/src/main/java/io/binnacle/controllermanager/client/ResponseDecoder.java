@@ -2,6 +2,8 @@ package io.binnacle.controllermanager.client;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.memory.HeapSize;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.ProxiedBody;
 import io.binnacle.kernel.exchange.Response;
@@ -24,6 +26,12 @@ final class ResponseDecoder {
 
   /// Controllers copy error messages into Events and conditions.
   private static final int MAX_BACKEND_MESSAGE_LENGTH = 2048;
+
+  /// Longer responses count against the memory of the reconciliation that reads them.
+  private static final int LONG_BYTES = 256 << 10;
+
+  /// The estimated heap size of ordinary objects, for each byte of their JSON.
+  private static final long ORDINARY_GROWTH = 10;
 
   private ResponseDecoder() {}
 
@@ -55,9 +63,18 @@ final class ResponseDecoder {
     if (response.body() instanceof ContentBody.Chunks(var _, var object) && object.isPresent()) {
       return object.get().get();
     }
+    RequestMemory memory = RequestMemory.current();
+    boolean isLong = response.body().length() > LONG_BYTES;
+    if (isLong) {
+      memory.reserve(2 * response.body().length());
+    }
     byte[] body = response.body().toArray();
     if (response.status() / 100 != 2) {
       throw failure(statusOf(response.status(), body));
+    }
+    if (isLong) {
+      long size = HeapSize.ofText(body, /* isJson= */ true);
+      memory.reserve(Math.max(0, size - ORDINARY_GROWTH * body.length));
     }
     return JsonReader.readStored(body);
   }
