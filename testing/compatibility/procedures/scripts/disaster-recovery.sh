@@ -43,9 +43,10 @@ sample 'NEW: restored the PKI'
 sample 'NEW: restored the settings; review them, then run: binnacle server --config NEW/restored-config/binnacle.yaml'
 printed "missing: $WORK/etc/binnacle/backup.key for --backup-key-file"
 printed "missing: $WORK/etc/binnacle/hook for --backup-hook"
-test "$(grep --count warning "$OUTPUT")" = 2
+printed 'did not enable the setting "backup-hook"'
+test "$(grep --count warning "$OUTPUT")" = 3
 cp backup.key etc/binnacle
-sed --in-place '/^backup-hook:/d' NEW/restored-config/binnacle.yaml
+grep --quiet '^# backup-hook:' NEW/restored-config/binnacle.yaml
 run 'binnacle.jar server --config'
 run 'get secrets'
 printed kept
