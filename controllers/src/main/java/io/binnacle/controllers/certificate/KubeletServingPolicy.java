@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import java.util.stream.Stream;
 import java.time.Instant;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.apimachinery.address.Cidr;
@@ -186,7 +187,7 @@ record KubeletServingPolicy(Cluster cluster, ServingSettings settings) {
     if (labels.contains("localhost")) {
       return Optional.of("is a loopback name");
     }
-    if (labels.lastIndexOf("pod") > 1) {
+    if (isPodName(labels)) {
       return Optional.of("is the name of a Pod");
     }
     // The search path of a pod also resolves NAME.NAMESPACE.
@@ -197,6 +198,14 @@ record KubeletServingPolicy(Cluster cluster, ServingSettings settings) {
             || (labels.size() == 2
                 && cluster.hasService(new ObjectKey(labels.getLast(), labels.getFirst())));
     return isService ? Optional.of("is the name of a Service") : Optional.empty();
+  }
+
+  /// Whether a name starts with `IP.NAMESPACE.pod`, with dashes in the address.
+  private static boolean isPodName(List<String> labels) {
+    return labels.size() > 2
+        && labels.get(2).equals("pod")
+        && Stream.of('.', ':')
+            .anyMatch(mark -> IpAddress.parse(labels.getFirst().replace('-', mark)).isPresent());
   }
 
   private Optional<String> otherNodeError(String host, String nodeName) {

@@ -169,7 +169,7 @@ class KubeletServingPolicyTest {
           DNS=n1.example.com    | {}                                     | not the Node's name
           DNS=n1.example.com    | names: ['{node}.Example.com']          |
           DNS=n3.example.com    | names: ['{node}.example.com']          | not the Node's name
-          DNS=a.b.example.com   | names: ['*.example.com']               |
+          DNS=a.b.pod.example.com | names: ['*.example.com']               |
           DNS=anexample.com     | names: ['*.example.com']               | not the Node's name
           DNS=vault             | {}                                     | not the Node's name
           DNS=vault             | names: [vault]                         | Service shop/vault
@@ -207,7 +207,9 @@ class KubeletServingPolicyTest {
       String name, @Nullable String firstAddress, String settings, @Nullable String why)
       throws Exception {
     assertObjection(
-        objection(name, firstAddress == null ? List.of() : List.of(firstAddress), EARLIER, settings), why);
+        objection(
+            name, firstAddress == null ? List.of() : List.of(firstAddress), EARLIER, settings),
+        why);
   }
 
   @ParameterizedTest
