@@ -24,7 +24,7 @@ export async function start(program, ...words) {
 }
 
 export const kubectlProxy = async (kubeconfig, ...options) =>
-  `http://${await start('kubectl', 'proxy', '--port=0', `--kubeconfig=${kubeconfig}`, ...options)}`;
+  `http://${await start(process.env.KUBECTL ?? 'kubectl', 'proxy', '--port=0', `--kubeconfig=${kubeconfig}`, ...options)}`;
 
 /** The API as the administrator. */
 export class Api {

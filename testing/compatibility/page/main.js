@@ -1,7 +1,8 @@
 // Uses the dashboard in Chromium, through `kubectl proxy` and `binnacle ui`.
 //
 // Prints one line for each case, "PASS name" or "FAIL name: why", and exits with status 1 if one has failed.
-// The kubeconfig must lead to a new cluster of three servers with controllers and hollow nodes.
+// The kubeconfig must lead to a new cluster with controllers and hollow nodes. Some cases need three servers.
+// The variable ONLY selects cases with a regular expression, and KUBECTL has the path of kubectl.
 // Writes screenshots of the views in both themes to `screenshots/` in the working directory.
 
 import assert from 'node:assert/strict';
@@ -57,6 +58,9 @@ async function runCase(name, body) {
   await page.close();
 }
 
-for (const [name, body] of Object.entries(cases)) await runCase(name, body);
+const only = new RegExp(process.env.ONLY ?? '');
+for (const [name, body] of Object.entries(cases)) {
+  if (only.test(name)) await runCase(name, body);
+}
 await browser.close();
 process.exit();

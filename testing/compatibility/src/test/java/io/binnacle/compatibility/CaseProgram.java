@@ -1,5 +1,6 @@
 package io.binnacle.compatibility;
 
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Served;
@@ -38,7 +39,7 @@ public final class CaseProgram {
       new CaseProgram(
           "page",
           "page",
-          List.of("node", "npm", "kubectl", "chromium"),
+          List.of("node", "npm", "chromium"),
           (sources, target) -> javaScript(List.of(sources), target));
 
   /// kube-rs.
@@ -77,11 +78,16 @@ public final class CaseProgram {
   }
 
   void passes(Cases cases, List<String> arguments) throws Exception {
+    passes(cases, arguments, Map.of());
+  }
+
+  /// @param variables added to the program's environment
+  void passes(Cases cases, List<String> arguments, Map<String, String> variables) throws Exception {
+    Map<String, String> environment = new HashMap<>(variables);
+    environment.put("PYTHONDONTWRITEBYTECODE", "1");
     tools.forEach(Tool::require);
     cases.pass(
-        Stream.concat(command().stream(), arguments.stream()).toList(),
-        target(),
-        Map.of("PYTHONDONTWRITEBYTECODE", "1"));
+        Stream.concat(command().stream(), arguments.stream()).toList(), target(), environment);
   }
 
   /// The command that runs another script beside the main one, with the same interpreter and
