@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The storage contract on real etcd. The tests share one member, and each has its own prefix.
-@Tag(Tier.LONG)
+@Tag(Tier.FULL)
 @Tag(Suite.ETCD)
 class EtcdContractTest extends StorageContract {
   private static final AtomicInteger STORES = new AtomicInteger();
