@@ -3,13 +3,10 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.testing.Polling;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.yaml.snakeyaml.Yaml;
 
 /// The procedures of `docs/operations/upgrades.md`, between earlier releases and the built jar. The
 /// load is `go/clientgo/steady`.
@@ -85,14 +81,14 @@ class UpgradeIT {
           isFirst ? Optional.empty() : Optional.of(new UpgradedWorkloads(a));
       try (Load load = new Load(release, balancer, a, b, c)) {
         load.restart(b, newJar);
-        assertThat(versions(b, 3))
+        assertThat(b.versions(3))
             .containsEntry("a", oldVersion)
             .containsEntry("c", oldVersion)
             .hasEntrySatisfying("b", version -> assertThat(version).isNotEqualTo(oldVersion));
         load.moveLeader(b);
         load.restart(a, newJar);
         load.restart(c, newJar);
-        assertThat(versions(c, 3)).doesNotContainValue(oldVersion);
+        assertThat(c.versions(3)).doesNotContainValue(oldVersion);
         if (workloads.isPresent()) {
           workloads.get().assertNotRolled(c);
         }
@@ -100,11 +96,11 @@ class UpgradeIT {
         // The old jar shall start from a snapshot that the new one wrote.
         c.takeSnapshot();
         load.restart(c, oldJar);
-        assertThat(versions(b, 3)).containsEntry("c", oldVersion);
+        assertThat(b.versions(3)).containsEntry("c", oldVersion);
         load.restart(a, oldJar);
         load.moveLeader(a);
         load.restart(b, oldJar);
-        assertThat(versions(b, isFirst ? 1 : 3))
+        assertThat(b.versions(isFirst ? 1 : 3))
             .allSatisfy((_, version) -> assertThat(version).isEqualTo(oldVersion));
         if (workloads.isPresent()) {
           workloads.get().assertNotRolled(b);
@@ -112,28 +108,6 @@ class UpgradeIT {
         load.finish();
       }
     }
-  }
-
-  /// Returns the versions that `status` of the new jar shows, by member, once it knows that many.
-  /// It leaves out the version of a member that takes more than a second to respond.
-  private Map<String, String> versions(UpgradedNode node, int count) throws Exception {
-    Map<String, String> versions = new LinkedHashMap<>();
-    Polling.eventually(
-        Duration.ofMinutes(2),
-        () -> {
-          versions.clear();
-          for (Object item : (List<?>) status(node).getOrDefault("members", List.of())) {
-            if (item instanceof Map<?, ?> member && member.get("version") instanceof String known) {
-              versions.put(String.valueOf(member.get("name")), known);
-            }
-          }
-          return versions.size() == count;
-        });
-    return versions;
-  }
-
-  private Map<String, Object> status(UpgradedNode node) throws Exception {
-    return new Yaml().load(node.run(newJar, "status", "-o", "json"));
   }
 
   /// The clients and their balancer, and the steps of the procedure that concern them.
@@ -248,14 +222,14 @@ class UpgradeIT {
       assertThat(a.failedStart(newJar, "--etcd-port=0"))
           .contains("binnacle: --etcd-port: the feature etcd-endpoint" + refusal);
       a.start(newJar);
-      assertThat(status(a)).containsEntry("featuresInUse", List.of());
+      assertThat(a.status()).containsEntry("featuresInUse", List.of());
 
       b.stop();
       b.start(newJar);
       a.kubectlOutput(BOAT, "create", "--raw", BOATS, "-f", "-");
       a.stop();
       a.start(newJar, "--encrypt-secrets");
-      assertThat(status(a))
+      assertThat(a.status())
           .containsEntry("featuresInUse", List.of("custom-resources", "encryption"));
 
       c.joinBy(a);

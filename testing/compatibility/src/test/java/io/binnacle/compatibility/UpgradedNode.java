@@ -1,5 +1,8 @@
 package io.binnacle.compatibility;
 
+import org.yaml.snakeyaml.Yaml;
+import java.util.LinkedHashMap;
+import io.binnacle.testing.Polling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
@@ -113,6 +116,29 @@ final class UpgradedNode implements AutoCloseable {
     ProcessResult ended = ProcessResult.of(command, home, ENVIRONMENT, "", WITHIN);
     assertThat(ended.status()).as("%s: %s", command, ended.err()).isZero();
     return ended.out();
+  }
+
+  /// Returns what `status` of the built jar reports.
+  Map<String, Object> status() throws Exception {
+    return new Yaml().load(run(JarServer.jar(), "status", "-o", "json"));
+  }
+
+  /// Returns the versions that [#status] shows, by member, once it knows that many. It leaves out
+  /// the version of a member that takes more than a second to respond.
+  Map<String, String> versions(int count) throws Exception {
+    Map<String, String> versions = new LinkedHashMap<>();
+    Polling.eventually(
+        Duration.ofMinutes(2),
+        () -> {
+          versions.clear();
+          for (Object item : (List<?>) status().getOrDefault("members", List.of())) {
+            if (item instanceof Map<?, ?> member && member.get("version") instanceof String known) {
+              versions.put(String.valueOf(member.get("name")), known);
+            }
+          }
+          return versions.size() == count;
+        });
+    return versions;
   }
 
   /// Runs kubectl against this node.
