@@ -47,42 +47,12 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # The upgrade tests build earlier releases from the history.
+          # The upgrade test builds the last release from the history.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: ./.github/actions/run-as-root
         with:
-          distribution: temurin
-          java-version: '25'
-          cache: maven
-      - uses: actions/setup-go@v6
-        with:
-          go-version: '1.26'
-          check-latest: true
-          cache-dependency-path: '**/go.sum'
-      - uses: actions/setup-node@v6
-        with:
-          node-version: '22'
-          cache: npm
-          cache-dependency-path: testing/compatibility/**/package-lock.json
-      - uses: actions/setup-python@v6
-        with:
-          python-version: '3.11'
-      - uses: actions/cache@v5
-        with:
-          path: |
-            ~/.cache/binnacle-tools
-            ~/.cargo/registry
-          key: tools-${{ runner.os }}-${{ hashFiles('testing/build-tools/linters/*', 'testing/compatibility/page/*.json', 'testing/compatibility/page/eslint.config.js', 'testing/compatibility/rust/Cargo.lock') }}
-      # The fault tests need root for network namespaces and mounts. Root uses the runner's home directory, which
-      # has the caches and the runner's Rust toolchain. Maven ignores HOME, so it gets the repository's path.
-      - name: Run .ci/run as root
-        run: >-
-          sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository"
-          .ci/run
-      - name: Make root's files readable for the cache and upload steps
-        if: always()
-        run: sudo find "$HOME" -xdev -user root -exec chown --no-dereference "$(id -u):$(id -g)" {} +
+          command: .ci/run
       - name: Upload test reports
         if: failure()
         uses: actions/upload-artifact@v6

@@ -23,6 +23,13 @@ jobs:
     needs: check
     uses: ./.github/workflows/ci.yml
 
+  suites:
+    name: Suites
+    needs: check
+    uses: ./.github/workflows/suites.yml
+    with:
+      suites: '["etcd", "operations"]'
+
   build:
     name: Build the packages
     needs: check
@@ -62,7 +69,7 @@ jobs:
 
   publish:
     name: Publish the release
-    needs: [test, build]
+    needs: [test, suites, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

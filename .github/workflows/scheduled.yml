@@ -1,0 +1,27 @@
+name: Scheduled suites
+
+on:
+  schedule:
+    - cron: '17 2 * * 1-6'
+    - cron: '17 2 * * 0'
+
+permissions:
+  contents: read
+
+# testing/README.md explains why the other suites run only by hand.
+jobs:
+  nightly:
+    name: Nightly
+    uses: ./.github/workflows/suites.yml
+    with:
+      suites: '["clients", "etcd", "faults", "operations"]'
+
+  weekly:
+    name: Weekly
+    if: github.event.schedule == '17 2 * * 0'
+    uses: ./.github/workflows/suites.yml
+    with:
+      suites: >-
+        ["benchmarks", "charts", "controller-runtime", "differential", "docs", "e2e", "e2e-hollow-nodes",
+        "e2e-kubemark", "envtest", "fuzz", "guided-fuzz", "kubectl-cmd", "planted-bugs", "published-crds", "soak",
+        "upstream-components"]
