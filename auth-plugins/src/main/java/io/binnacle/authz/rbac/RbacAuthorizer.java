@@ -17,17 +17,24 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// Allows requests by the roles that are bound to the user. Roles and bindings are cached and kept
 /// up to date by watches. Thread-safe.
 final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
   private static final String GROUP = "rbac.authorization.k8s.io";
+
+  /// As in Kubernetes, a role's rules are listed once for each binding. Beyond this many verbs,
+  /// resources and names, repetitions are left out: many bindings would multiply a large role.
+  private static final int MAX_REPEATED_NAMES = 10_000;
 
   private final ObjectReader objects;
 
@@ -137,8 +144,17 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
     if (!namespace.isEmpty()) {
       bindings.addAll(roleBindings.of(user, namespace));
     }
+    Set<List<PolicyRule>> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    long repeatedNames = 0;
     for (RoleBinding binding : bindings) {
-      for (PolicyRule rule : rules(binding, errors)) {
+      List<PolicyRule> rules = rules(binding, errors);
+      if (!seen.add(rules)) {
+        repeatedNames += rules.stream().mapToLong(RbacAuthorizer::countNames).sum();
+        if (repeatedNames > MAX_REPEATED_NAMES) {
+          continue;
+        }
+      }
+      for (PolicyRule rule : rules) {
         if (!rule.paths().isEmpty()) {
           paths.add(new RuleSet.PathRule(rule.verbs(), rule.paths()));
         }
@@ -150,6 +166,12 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
       }
     }
     return new RuleSet(resources, paths, errors.isEmpty(), AggregateError.message(errors));
+  }
+
+  private static long countNames(PolicyRule rule) {
+    return Stream.of(rule.verbs(), rule.groups(), rule.resources(), rule.names(), rule.paths())
+        .mapToLong(List::size)
+        .sum();
   }
 
   @Override

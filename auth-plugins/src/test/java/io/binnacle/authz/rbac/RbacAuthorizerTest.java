@@ -14,6 +14,7 @@ import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.authorization.RuleSet;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -257,5 +258,16 @@ class RbacAuthorizerTest {
     objects.put(role("", "user", "verbs=" + verbs + " apiGroups= resources=pods"));
     objects.put(binding("", "users", "ClusterRole/user", "User/alice"));
     assertThat(allows(UserInfo.of("alice"), "", "ns")).isEqualTo(allowed);
+  }
+
+  @Test
+  void manyBindingsDoNotMultiplyALargeRole() throws Exception {
+    String resources = String.join(",", Collections.nCopies(4000, "pods"));
+    objects.put(role("ns", "large", "verbs=get apiGroups= resources=" + resources));
+    for (int i = 0; i < 100; i++) {
+      objects.put(binding("ns", "b" + i, "Role/large", "User/alice"));
+    }
+
+    assertThat(authorizer.rulesFor(UserInfo.of("alice"), "ns").resourceRules()).hasSize(3);
   }
 }

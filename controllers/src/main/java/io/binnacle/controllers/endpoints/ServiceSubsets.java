@@ -1,17 +1,22 @@
 package io.binnacle.controllers.endpoints;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.EndpointSubsets;
 import io.binnacle.controllers.pod.PodEndpoint;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// Builds the `subsets` of the Endpoints of a Service.
 final class ServiceSubsets {
+  /// Each pod gets its own copy of each port.
+  private static final long BYTES_PER_PORT = 200;
+
   private ServiceSubsets() {}
 
   /// @param pods the pods that the Service selects
@@ -20,7 +25,8 @@ final class ServiceSubsets {
     for (ObjectValue pod : pods) {
       if (isIncluded(service, pod)) {
         address(service, pod)
-            .ifPresent(address -> subsets.addAll(subsetsOf(service, pod, address)));
+            .flatMap(address -> subsetOf(service, pod, address))
+            .ifPresent(subsets::add);
       }
     }
     return EndpointSubsets.pack(subsets);
@@ -49,20 +55,23 @@ final class ServiceSubsets {
     return address.put("targetRef", endpoint.reference()).build();
   }
 
-  /// Returns a subset for each port, since a pod can lack a named port.
-  private static List<ObjectValue> subsetsOf(
+  /// Returns a subset with the ports that the pod has: it can lack a named one.
+  private static Optional<ObjectValue> subsetOf(
       ObjectValue service, ObjectValue pod, ObjectValue address) {
     boolean isReady = isPublishedAlways(service) || Pods.isReady(pod);
     ObjectValue subset =
         ObjectValue.of(isReady ? "addresses" : "notReadyAddresses", ListValue.of(address));
     List<ObjectValue> servicePorts = service.objects("spec", "ports");
     if (servicePorts.isEmpty()) {
-      return List.of(subset); // Only headless Services may have no ports.
+      return Optional.of(subset); // Only headless Services may have no ports.
     }
-    return servicePorts.stream()
-        .flatMap(port -> port(port, new PodEndpoint(service, pod)).stream())
-        .map(port -> subset.with("ports", ListValue.of(port)))
-        .toList();
+    RequestMemory.current().reserve(BYTES_PER_PORT * servicePorts.size());
+    PodEndpoint endpoint = new PodEndpoint(service, pod);
+    List<Value> ports =
+        servicePorts.stream().<Value>flatMap(port -> port(port, endpoint).stream()).toList();
+    return ports.isEmpty()
+        ? Optional.empty()
+        : Optional.of(subset.with("ports", new ListValue(ports)));
   }
 
   private static Optional<ObjectValue> port(ObjectValue servicePort, PodEndpoint endpoint) {

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.endpointslice;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.PodEndpoint;
 import io.binnacle.controllers.pod.Pods;
@@ -18,6 +19,9 @@ import java.util.function.UnaryOperator;
 /// @param byPorts the endpoints by the ports of their slices: the number of a named port can differ
 ///   from pod to pod
 record DesiredEndpoints(Map<List<Value>, List<ObjectValue>> byPorts) {
+  /// With named ports, each pod can need its own copy of all ports.
+  private static final long BYTES_PER_PORT = 200;
+
   /// A pod that can be an endpoint.
   ///
   /// @param node the pod's node; empty if it does not exist
@@ -38,7 +42,13 @@ record DesiredEndpoints(Map<List<Value>, List<ObjectValue>> byPorts) {
       PodEndpoint pod = new PodEndpoint(service, candidate.pod());
       List<Value> addresses =
           pod.addresses(addressType == AddressType.IPV6).<Value>map(Value::of).toList();
-      List<ObjectValue> group = byPorts.computeIfAbsent(portsOf(pod), _ -> new ArrayList<>());
+      List<ObjectValue> group =
+          byPorts.computeIfAbsent(
+              portsOf(pod),
+              ports -> {
+                RequestMemory.current().reserve(BYTES_PER_PORT * ports.size());
+                return new ArrayList<>();
+              });
       if (!addresses.isEmpty()) {
         group.add(endpoint(pod, addresses, candidate.node()));
       }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.pod;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ public final class EndpointSubsets {
 
   /// Stands for the port of subsets that have none.
   private static final ObjectValue NO_PORT = ObjectValue.empty();
+
+  /// The entry of an address for one port. A small object can have millions of such pairs.
+  private static final long BYTES_PER_PAIR = 96;
 
   /// The address objects by their keys; the first one if there are several.
   private final Map<AddressKey, ObjectValue> addresses = new HashMap<>();
@@ -50,6 +54,8 @@ public final class EndpointSubsets {
 
   private void add(ObjectValue subset) {
     List<ObjectValue> ports = subset.objects("ports");
+    long count = (long) subset.items("addresses").size() + subset.items("notReadyAddresses").size();
+    RequestMemory.current().reserve(BYTES_PER_PAIR * count * ports.size());
     for (ObjectValue port : ports.isEmpty() ? List.of(NO_PORT) : ports) {
       Map<AddressKey, Boolean> readiness =
           readinessByPort.computeIfAbsent(port, _ -> new TreeMap<>());

@@ -1,10 +1,18 @@
 package io.binnacle.controllers.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,5 +53,18 @@ class EndpointSubsetsTest {
             .replace("HTTP", HTTP)
             .replace("ADMIN", ADMIN);
     return TestCluster.parse("subsets: [" + yaml + "]").objects("subsets");
+  }
+
+  @Test
+  void portsTimesAddressesCountAgainstTheMemoryBudget() {
+    ObjectValue subset =
+        ObjectValue.builder()
+            .put("addresses", new ListValue(Collections.nCopies(5000, ObjectValue.empty())))
+            .put("ports", new ListValue(Collections.nCopies(5000, ObjectValue.empty())))
+            .build();
+    RequestMemory memory = new MemoryBudget(100 << 20, Duration.ZERO).open("client", 0);
+
+    assertThatThrownBy(() -> memory.during(() -> EndpointSubsets.pack(List.of(subset))))
+        .isInstanceOf(ApiException.class);
   }
 }

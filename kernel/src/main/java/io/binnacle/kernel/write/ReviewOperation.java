@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
@@ -34,6 +35,7 @@ public final class ReviewOperation implements Operation {
     ObjectValue review = steps.mutateUnstored(target, create.options(), submitted);
     steps.validateUnstored(target, create.options(), review);
     ObjectValue reviewed = reviewer.review(target.request(), review);
+    ObjectMemory.reserveFor(reviewed, review);
     return rendering.object(target, target.view(), format, 201, target.view().normalize(reviewed));
   }
 }

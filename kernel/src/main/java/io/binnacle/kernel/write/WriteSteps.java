@@ -36,6 +36,9 @@ import java.util.random.RandomGenerator;
 /// The steps of a write between decoding and the store. [ObjectWriter] calls them in the order of
 /// kube-apiserver. Thread-safe.
 public final class WriteSteps {
+  /// Labels stay parsed and indexed for as long as their object exists.
+  private static final int MAX_LABELS = 5000;
+
   private final AdmissionControl admission;
   private final Clock clock;
   private final RandomGenerator random;
@@ -67,7 +70,14 @@ public final class WriteSteps {
             ? target.strategy().normalize(applyDefaults(write, object))
             : object;
     ObjectMemory.reserveFor(complete, write.old());
+    if (countLabels(complete) > Math.max(MAX_LABELS, countLabels(write.old()))) {
+      throw ApiErrors.tooLarge("an object can have at most " + MAX_LABELS + " labels");
+    }
     return complete;
+  }
+
+  private static int countLabels(ObjectValue object) {
+    return object.object("metadata", "labels").map(ObjectValue::size).orElse(0);
   }
 
   /// Whether server-side apply changed nothing but field managers of a custom resource. Such an

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -35,6 +36,7 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,6 +151,18 @@ class RequestMemoryTest extends EngineClient {
     assertThat(budgeted(() -> send("POST " + GIZMOS, aliases, "application/yaml")).code())
         .isEqualTo(413);
     assertThat(send("GET " + GIZMOS).body().items("items")).isEmpty();
+  }
+
+  @Test
+  void anObjectCannotHaveLabelsWithoutLimit() {
+    String labels =
+        IntStream.range(0, 5000).mapToObj("\"l%d\":\"\""::formatted).collect(joining(","));
+    send("POST " + GIZMOS, gizmo("a", 1));
+
+    assertThat(patch(GIZMOS + "/a", "{\"metadata\":{\"labels\":{" + labels + "}}}").code())
+        .isEqualTo(200);
+    assertThat(patch(GIZMOS + "/a", "{\"metadata\":{\"labels\":{\"more\":\"\"}}}").code())
+        .isEqualTo(413);
   }
 
   private void createVariedGizmos() {

@@ -35,7 +35,7 @@ record AuditEvent(
     Optional<byte[]> responseObject,
     Instant stageTime,
     Map<String, String> annotations) {
-  private static final String TRUNCATED = "audit.k8s.io/truncated";
+  static final String TRUNCATED = "audit.k8s.io/truncated";
 
   /// The event without the objects, which made it too large.
   AuditEvent truncated() {

@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.storage.StorageLimits;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -19,6 +20,10 @@ import java.util.Optional;
 ///
 /// @param omitManagedFields whether `managedFields` are left out
 record RecordedBodies(boolean omitManagedFields) {
+  /// A list is streamed to its client, but recording it takes several copies of the whole.
+  static final long MAX_RESPONSE_BYTES =
+      Math.max(StorageLimits.COMMIT_BYTES, Runtime.getRuntime().maxMemory() / 64);
+
   private static final String METADATA = "metadata";
   private static final String MANAGED_FIELDS = "managedFields";
 

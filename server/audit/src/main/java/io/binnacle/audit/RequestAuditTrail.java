@@ -126,6 +126,10 @@ final class RequestAuditTrail implements AuditTrail {
       if (response instanceof Response.Content content) {
         status = bodies().status(content);
         shown = records(AuditLevel.REQUEST_RESPONSE) ? Optional.of(content) : Optional.empty();
+        if (shown.isPresent() && content.body().length() > RecordedBodies.MAX_RESPONSE_BYTES) {
+          shown = Optional.empty();
+          annotate(AuditEvent.TRUNCATED, "true");
+        }
       }
       if (status.isEmpty()) {
         status = Optional.of(statusOf(response.status()));

@@ -13,6 +13,9 @@ final class EventRecorder {
   /// Several writers work in parallel, so that the store can write several Events to disk together.
   private static final int WRITERS = 8;
 
+  /// A message can quote an error, which can quote a whole object.
+  private static final int MAX_MESSAGE_LENGTH = 16 << 10;
+
   private final List<EventWriter> writers;
 
   /// Something that happened to an object.
@@ -27,12 +30,41 @@ final class EventRecorder {
   ///
   /// @param component the name of the controller
   void record(ControllerClient client, String component, Occurrence occurrence) {
-    writerOf(occurrence.regarding()).add(client, component, occurrence);
+    String message = occurrence.message();
+    Occurrence queued =
+        new Occurrence(
+            identity(occurrence.regarding()),
+            occurrence.type(),
+            occurrence.reason(),
+            message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH)));
+    writerOf(occurrence.regarding()).add(client, component, queued);
   }
 
   /// Queues an Event of the `events.k8s.io` API; drops it if the queue is full.
   void record(ControllerClient client, ActionEvent event) {
-    writerOf(event.regarding()).add(client, event);
+    ActionEvent queued =
+        new ActionEvent(
+            identity(event.regarding()),
+            event.related().map(EventRecorder::identity),
+            event.type(),
+            event.reason(),
+            event.action(),
+            event.note(),
+            event.reportingController());
+    writerOf(event.regarding()).add(client, queued);
+  }
+
+  /// Thousands of Events can wait, so they keep only what identifies their objects.
+  private static ObjectValue identity(ObjectValue object) {
+    ObjectValue.Builder metadata = ObjectValue.builder();
+    for (String field : List.of("namespace", "name", "uid", "resourceVersion")) {
+      object.at("metadata", field).ifPresent(value -> metadata.put(field, value));
+    }
+    ObjectValue.Builder identity = ObjectValue.builder().put("metadata", metadata.build());
+    for (String field : List.of("kind", "apiVersion")) {
+      object.get(field).ifPresent(value -> identity.put(field, value));
+    }
+    return identity.build();
   }
 
   /// All Events of an object have one writer, which counts repetitions.
