@@ -146,15 +146,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <excludes>
-              <!-- New annotation elements with a default, which japicmp takes for abstract methods. -->
-              <exclude>io.binnacle.test.BinnacleTest#guardDefaultClient()</exclude>
-              <exclude>io.binnacle.test.BinnacleTest#failOnUnmatchedRules()</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -1,5 +1,11 @@
 package io.binnacle.distribution.release;
 
+import io.binnacle.spi.value.Value;
+import java.net.InetSocketAddress;
+import java.net.InetAddress;
+import com.sun.net.httpserver.HttpServer;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -73,8 +79,9 @@ class EarlierPluginsTest {
     }
   }
 
-  @Test
-  void theControllerCopiesWhatThePolicyLabeled() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"9ed88405", "525a9418"})
+  void theControllerCopiesWhatThePolicyLabeled(String release) throws Exception {
     Path configuration = folder.resolve("binnacle.yaml");
     Files.writeString(
         configuration,
@@ -85,7 +92,7 @@ class EarlierPluginsTest {
         admission: {required-label: {label: copy, usual: "true", resources: [configmaps]}}
         enabled-controllers: [configmap-copier]
         """
-            .formatted(plugins("9ed88405")));
+            .formatted(plugins(release)));
     try (ServerHere server =
         ServerHere.start(folder.resolve("data"), "--config", configuration.toString())) {
       ApiClient admin = server.admin();
@@ -95,6 +102,78 @@ class EarlierPluginsTest {
       String copy = "/api/v1/namespaces/kube-public/configmaps/motd";
       Polling.eventually(() -> admin.get(copy).status() == 200);
       assertThat(admin.get(copy).object().text("data", "text")).contains("hello");
+    }
+  }
+
+  @Test
+  void theSchedulerPluginKeepsTenantsApart() throws Exception {
+    Path scheduler =
+        Files.writeString(
+            folder.resolve("scheduler.yaml"),
+            """
+            apiVersion: kubescheduler.config.k8s.io/v1
+            kind: KubeSchedulerConfiguration
+            profiles:
+            - plugins: {multiPoint: {enabled: [{name: tenant-isolation}]}}
+              pluginConfig: [{name: tenant-isolation, args: {label: team}}]
+            """);
+    Path configuration =
+        Files.writeString(
+            folder.resolve("binnacle.yaml"),
+            """
+            plugins-dir: %s
+            nodes: 1
+            controllers: {scheduler: {config: %s}}
+            """
+                .formatted(plugins("525a9418"), scheduler));
+    try (ServerHere server =
+        ServerHere.start(folder.resolve("data"), "--config", configuration.toString())) {
+      ApiClient admin = server.admin();
+      Polling.eventually(() -> admin.post(PODS, pod("image")).status() == 201);
+      Polling.eventually(() -> admin.get(PODS + "/p").object().at("spec", "nodeName").isPresent());
+
+      ObjectValue other =
+          pod("image")
+              .withAt(Value.of("other"), "metadata", "name")
+              .withAt(Value.of("y"), "metadata", "labels", "team");
+      assertThat(admin.post(PODS, other).status()).isEqualTo(201);
+
+      Polling.eventually(() -> admin.get(PODS + "/other").text().contains("another tenant"));
+    }
+  }
+
+  @Test
+  void thePolicyRejectsChangesThatItsCalendarFreezes() throws Exception {
+    HttpServer calendar =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    calendar.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            boolean isFrozen = exchange.getRequestURI().getQuery().contains("namespace=default");
+            exchange.sendResponseHeaders(isFrozen ? 423 : 204, -1);
+          }
+        });
+    calendar.start();
+    Path configuration =
+        Files.writeString(
+            folder.resolve("binnacle.yaml"),
+            """
+            plugins-dir: %s
+            enable-admission-plugins: [change-freeze]
+            admission:
+              change-freeze: {url: "http://127.0.0.1:%d/", timeout: 30s, resources: [secrets]}
+            """
+                .formatted(plugins("525a9418"), calendar.getAddress().getPort()));
+    try (ServerHere server =
+        ServerHere.start(folder.resolve("data"), "--config", configuration.toString())) {
+      ObjectValue secret = object("{'metadata':{'name':'s'}}");
+      assertThat(server.admin().post(SECRETS, secret).message())
+          .contains("namespace default is frozen");
+      assertThat(server.admin().post("/api/v1/namespaces/kube-public/secrets", secret).status())
+          .isEqualTo(201);
+    } finally {
+      calendar.stop(0);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.binnacle.distribution.release;
 
+import org.junit.jupiter.api.Test;
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,8 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Opens the data of releases since 0.2.0, which has workloads, custom resources, encrypted
-/// Secrets, etcd keys and a finished CA rotation. See `releases/README.md`.
+/// Opens the data of releases since 0.2.0, which has workloads, custom resources and encrypted
+/// Secrets. 0.2.0 also has etcd keys and a finished CA rotation, and 0.3.0 startup manifests. See
+/// `releases/README.md`.
 @Tag(Tier.FULL)
 class EarlierWorkloadDataTest {
   private static final long REVISION_BUMP = 1_000_000_000;
@@ -38,13 +41,14 @@ class EarlierWorkloadDataTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"9ed88405/h2", "9ed88405/raft-mapdb"})
+  @ValueSource(
+      strings = {"9ed88405/h2", "9ed88405/raft-mapdb", "525a9418/h2", "525a9418/raft-mapdb"})
   void dataDirectoryOpens(String archive) throws Exception {
     EarlierDataTest.unpack(archive, folder);
     Path data = folder.resolve("data");
     try (ServerHere server = start(data)) {
       assertUnchanged(server, data, revision());
-      // Succeeds only if the stored rotation is read as finished.
+      // Succeeds only if a stored rotation is read as finished.
       ServerHere.run("certs", "rotate", "start", "--data-dir", data.toString());
     }
   }
@@ -69,21 +73,57 @@ class EarlierWorkloadDataTest {
     }
   }
 
+  @Test
+  void backupWithKeysRestoresWithoutOtherFiles() throws Exception {
+    EarlierDataTest.unpack("525a9418/raft-mapdb", folder);
+    Path restored = folder.resolve("restored");
+    ServerHere.run(
+        "restore",
+        path("encrypted.backup"),
+        "--key-file",
+        path("key"),
+        "--data-dir",
+        restored.toString());
+    assertThat(restored.resolve("restored-config/encryption-provider-config"))
+        .hasSameTextualContentAs(folder.resolve("encryption.yaml"));
+    try (ServerHere server = start(restored)) {
+      assertUnchanged(server, restored, REVISION_BUMP);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"525a9418/h2", "525a9418/raft-mapdb"})
+  void unencryptedBackupRestores(String archive) throws Exception {
+    EarlierDataTest.unpack(archive, folder);
+    Path restored = folder.resolve("restored");
+    ServerHere.run("restore", path("plain.backup"), "--data-dir", restored.toString());
+    Files.move(folder.resolve("data/pki"), restored.resolve("pki"));
+    try (ServerHere server = start(restored)) {
+      assertUnchanged(server, restored, REVISION_BUMP);
+    }
+  }
+
   /// Controllers would change objects: a CronJob is due by now.
   private ServerHere start(Path data) throws Exception {
-    return ServerHere.start(
-        data,
-        "--encryption-provider-config",
-        path("encryption.yaml"),
-        "--controllers=-*",
-        "--scheduler=false",
-        "--nodes=0");
+    List<String> flags =
+        new ArrayList<>(List.of("--controllers=-*", "--scheduler=false", "--nodes=0"));
+    flags.add("--encryption-provider-config=" + path("encryption.yaml"));
+    if (has("manifests.yaml")) {
+      flags.add("--manifests=" + path("manifests.yaml"));
+    }
+    return ServerHere.start(data, flags.toArray(String[]::new));
+  }
+
+  private boolean has(String file) {
+    return Files.exists(folder.resolve(file));
   }
 
   private void assertUnchanged(ServerHere server, Path data, long revision) throws Exception {
     ApiClient admin = server.admin();
     assertObjects(admin);
-    assertEtcdKeys(data);
+    if (has("etcd.json")) {
+      assertEtcdKeys(data);
+    }
     assertTokenWorks(admin);
     ObjectValue secret =
         ObjectValue.of("metadata", ObjectValue.of("name", Value.of("written-now")));
@@ -94,7 +134,7 @@ class EarlierWorkloadDataTest {
 
   private void assertObjects(ApiClient admin) throws Exception {
     List<ObjectValue> objects = items("expected.json", "items");
-    assertThat(objects).hasSizeGreaterThan(200);
+    assertThat(objects).hasSizeGreaterThan(190);
     for (ObjectValue expected : objects) {
       String path = pathOf(expected);
       ApiResponse response = admin.get(path);

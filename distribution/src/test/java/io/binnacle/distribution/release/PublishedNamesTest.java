@@ -56,9 +56,11 @@ class PublishedNamesTest {
     pluginKeys();
     List<String> released = new ArrayList<>(namesOf("4c0e6aa"));
     released.addAll(namesOf("9ed88405"));
+    released.addAll(namesOf("525a9418"));
     try (ServerHere server = start("raft-mapdb")) {
       checksAndMetrics(server.admin());
       assertPathsRespondAsIn("9ed88405", server.admin());
+      assertPathsRespondAsIn("525a9418", server.admin());
     }
     try (ServerHere server = start("h2")) {
       // Some metrics appear only after the controllers have started.

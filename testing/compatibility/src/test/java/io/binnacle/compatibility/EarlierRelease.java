@@ -9,10 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// The releases that users upgrade from.
+/// The releases that users upgrade from, oldest first.
 enum EarlierRelease {
   V0_1_0("4c0e6aa", "first-release"),
-  V0_2_0("9ed88405", "0.1.0-SNAPSHOT");
+  V0_2_0("9ed88405", "0.1.0-SNAPSHOT"),
+  V0_3_0("525a9418", "0.3.0");
 
   private final String commit;
   private final String reportedVersion;
@@ -20,6 +21,10 @@ enum EarlierRelease {
   EarlierRelease(String commit, String reportedVersion) {
     this.commit = commit;
     this.reportedVersion = reportedVersion;
+  }
+
+  static EarlierRelease last() {
+    return values()[values().length - 1];
   }
 
   /// The version that `status` shows for a member of this release.

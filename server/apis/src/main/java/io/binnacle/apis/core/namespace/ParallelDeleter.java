@@ -1,5 +1,7 @@
 package io.binnacle.apis.core.namespace;
 
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.ControllerClient;
@@ -18,7 +20,9 @@ public final class ParallelDeleter {
 
   private final ControllerClient client;
   private final TaskScope threads;
-  private final Semaphore deletions = new Semaphore(DELETIONS_AT_ONCE);
+
+  /// Shared by all calls. Fair, so that a large namespace does not hold up the others.
+  private final Semaphore deletions = new Semaphore(DELETIONS_AT_ONCE, /* fair= */ true);
 
   public ParallelDeleter(ControllerClient client, TaskScope threads) {
     this.client = client;
@@ -30,30 +34,43 @@ public final class ParallelDeleter {
   /// @return why some of the objects were not deleted; empty when all were
   public String delete(GroupVersionResource resource, List<ObjectValue> objects)
       throws InterruptedException {
+    Queue<ObjectValue> pending = new ConcurrentLinkedQueue<>(objects);
     AtomicReference<String> failure = new AtomicReference<>("");
+    // A thread for each object would cost more: each would have to grow its stack anew.
     threads.run(
         starter -> {
-          for (ObjectValue object : objects) {
-            deletions.acquire();
-            // The cause of a failure, such as a webhook, would make the other deletions fail too,
-            // and may be slow.
-            if (!failure.get().isEmpty()) {
-              deletions.release();
-              return;
-            }
-            starter.start(
-                () -> {
-                  try {
-                    delete(resource, object);
-                  } catch (ApiFailure failed) {
-                    failure.compareAndSet("", failed.status().message());
-                  } finally {
-                    deletions.release();
-                  }
-                });
+          for (int i = 0; i < Math.min(objects.size(), DELETIONS_AT_ONCE); i++) {
+            starter.start(() -> deletePending(resource, pending, failure));
           }
         });
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
     return failure.get();
+  }
+
+  private void deletePending(
+      GroupVersionResource resource, Queue<ObjectValue> pending, AtomicReference<String> failure) {
+    try {
+      while (!pending.isEmpty()) {
+        deletions.acquire();
+        try {
+          ObjectValue object = pending.poll();
+          if (object != null) {
+            delete(resource, object);
+          }
+        } catch (ApiFailure failed) {
+          failure.compareAndSet("", failed.status().message());
+          // The cause of a failure, such as a webhook, would make the other deletions fail too,
+          // and may be slow.
+          pending.clear();
+        } finally {
+          deletions.release();
+        }
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void delete(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
