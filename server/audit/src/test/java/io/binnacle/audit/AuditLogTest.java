@@ -12,6 +12,7 @@ import io.binnacle.audit.BatchOptions.Mode;
 import io.binnacle.audit.BatchOptions.Throttle;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.ClientConnection;
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
@@ -36,6 +37,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -324,10 +326,17 @@ class AuditLogTest {
   /// Returns the last event of a request with a patch, at the level `Request`.
   private String lastEvent(TruncateOptions truncate, String patch, boolean panics)
       throws Exception {
+    Response response = new Response.Content(panics ? 500 : 200, "", new byte[0]);
+    return lastEvent("Request", truncate, patch, panics, response);
+  }
+
+  private String lastEvent(
+      String level, TruncateOptions truncate, String patch, boolean panics, Response response)
+      throws Exception {
     BatchOptions blocking = new BatchOptions(Mode.BLOCKING, 1, 1, Duration.ZERO, Throttle.NONE);
     LogOptions file = new LogOptions("-", new Rotation(0, 0, 0, false), false, blocking, truncate);
     Path policy = policy().orElseThrow();
-    Files.writeString(policy, Files.readString(policy).replace("Metadata", "Request"));
+    Files.writeString(policy, Files.readString(policy).replace("Metadata", level));
     try (AuditLog log =
         open(
             new AuditOptions(Optional.of(policy), Optional.of(file), Optional.empty(), List.of()),
@@ -341,8 +350,7 @@ class AuditLogTest {
       if (panics) {
         trail.panicked();
       }
-      trail.responded(
-          new Response.Content(panics ? 500 : 200, "", new byte[0]), ClientConnection.permanent());
+      trail.responded(response, ClientConnection.permanent());
     }
     return output.toString(StandardCharsets.UTF_8).lines().toList().getLast();
   }
@@ -353,6 +361,17 @@ class AuditLogTest {
     assertThat(lastEvent(new TruncateOptions(true, 2_000, 2_000), patch, /* panics= */ false))
         .contains("\"audit.k8s.io/truncated\":\"true\"")
         .doesNotContain("requestObject");
+  }
+
+  @Test
+  void aHugeResponseIsNotRecordedEvenWithoutTruncation() throws Exception {
+    byte[] chunk = new byte[1 << 20];
+    int copies = Math.toIntExact(RecordedBodies.MAX_RESPONSE_BYTES / chunk.length + 1);
+    ContentBody body = new ContentBody.Chunks(Collections.nCopies(copies, chunk));
+    Response response = new Response.Content(200, "application/json", List.of(), body);
+    assertThat(lastEvent("RequestResponse", WHOLE, "{}", /* panics= */ false, response))
+        .contains("\"audit.k8s.io/truncated\":\"true\"", "\"requestObject\":{}")
+        .doesNotContain("responseObject");
   }
 
   @Test

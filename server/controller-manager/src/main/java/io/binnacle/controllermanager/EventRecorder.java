@@ -30,13 +30,12 @@ final class EventRecorder {
   ///
   /// @param component the name of the controller
   void record(ControllerClient client, String component, Occurrence occurrence) {
-    String message = occurrence.message();
     Occurrence queued =
         new Occurrence(
             identity(occurrence.regarding()),
             occurrence.type(),
             occurrence.reason(),
-            message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH)));
+            shortened(occurrence.message()));
     writerOf(occurrence.regarding()).add(client, component, queued);
   }
 
@@ -52,6 +51,12 @@ final class EventRecorder {
             event.note(),
             event.reportingController());
     writerOf(event.regarding()).add(client, queued);
+  }
+
+  private static String shortened(String message) {
+    return message.codePointCount(0, message.length()) <= MAX_MESSAGE_LENGTH
+        ? message
+        : message.substring(0, message.offsetByCodePoints(0, MAX_MESSAGE_LENGTH));
   }
 
   /// Thousands of Events can wait, so they keep only what identifies their objects.
