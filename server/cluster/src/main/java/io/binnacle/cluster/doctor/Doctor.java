@@ -56,7 +56,7 @@ public final class Doctor {
                 .critical(
                     "cannot write to the store to request the other servers' reports: "
                         + e.getMessage(),
-                    "fix that cause, and check again")
+                    "remove that cause, and check again")
                 .about("survey")
                 .onServer(self));
       }

@@ -138,7 +138,7 @@ final class WriteFailures {
         : StorageProblem.critical(
             "writes",
             message,
-            "fix that cause; for details, read the log of this server, and that of the database if"
-                + " the store is external");
+            "remove that cause; for details, read the log of this server, and that of the database"
+                + " if the store is external");
   }
 }
