@@ -31,6 +31,7 @@ final class MemberBalancer implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private final Connector connector;
+  private final MemberCheck check;
   private final List<EtcdMember> members;
   private final AtomicInteger turn = new AtomicInteger();
 
@@ -44,7 +45,7 @@ final class MemberBalancer implements AutoCloseable {
 
   MemberBalancer(List<Endpoint> endpoints, Supplier<SSLContext> tls, ByteString key) {
     this.connector = new Connector(tls);
-    MemberCheck check = new MemberCheck(key);
+    this.check = new MemberCheck(key);
     this.members =
         endpoints.stream().map(each -> new EtcdMember(each, connector, check, key)).toList();
   }
@@ -55,8 +56,13 @@ final class MemberBalancer implements AutoCloseable {
   void start() throws SpiException {
     members.forEach(EtcdMember::start);
     Deadline deadline = Deadline.after(STARTUP_TIMEOUT);
+    Deadline latest = Deadline.after(STARTUP_TIMEOUT.plus(MemberCheck.LIMITS_TIMEOUT));
     while (!any(State.SERVING)) {
       requireSuitable();
+      if (check.isCheckingLimits() && !latest.passed()) {
+        // etcd has responded, so the time that the check takes is no outage.
+        deadline = Deadline.after(STARTUP_TIMEOUT);
+      }
       if (deadline.passed()) {
         throw new StorageException(Code.NO_LEADER, "cannot use etcd: " + problems());
       }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,7 +36,11 @@ final class MemberCheck {
   private static final Pattern VERSION = Pattern.compile("(\\d{1,6})\\.(\\d{1,6})\\.(\\d{1,6})");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+  /// A busy server or a slow link needs long for the largest request.
+  static final Duration LIMITS_TIMEOUT = Duration.ofMinutes(1);
+
   private final ByteString key;
+  private final AtomicInteger limitChecks = new AtomicInteger();
 
   /// The ID of the first cluster that responded; 0 until then.
   private final AtomicLong clusterId = new AtomicLong();
@@ -49,7 +54,7 @@ final class MemberCheck {
   ///
   /// @throws StatusException if the member does not respond
   Optional<String> problem(ManagedChannel channel) throws StatusException {
-    StatusResponse status = call(channel, Rpc.STATUS, StatusRequest.getDefaultInstance());
+    StatusResponse status = call(channel, Rpc.STATUS, StatusRequest.getDefaultInstance(), TIMEOUT);
     if (!isSupported(status.getVersion())) {
       return Optional.of(
           "version " + status.getVersion() + " is not supported; upgrade to etcd 3.5.13 or later");
@@ -61,12 +66,26 @@ final class MemberCheck {
           "it belongs to the etcd cluster %x, but this server uses %x; list the members of one cluster, and restart the server"
               .formatted(id, first));
     }
-    if (!accepts(channel, mostOperations()) || !accepts(channel, largestRequest())) {
+    if (!hasSufficientLimits(channel)) {
       return Optional.of(
           "its request limits are too low; start every etcd member with --max-request-bytes=%d --max-txn-ops=%d"
               .formatted(MAX_REQUEST_BYTES, StorageLimits.COMMIT_CHANGES));
     }
     return Optional.empty();
+  }
+
+  private boolean hasSufficientLimits(ManagedChannel channel) throws StatusException {
+    limitChecks.incrementAndGet();
+    try {
+      return accepts(channel, mostOperations()) && accepts(channel, largestRequest());
+    } finally {
+      limitChecks.decrementAndGet();
+    }
+  }
+
+  /// Whether a member has responded, and its limits are still being checked.
+  boolean isCheckingLimits() {
+    return limitChecks.get() > 0;
   }
 
   static boolean isSupported(String version) {
@@ -102,7 +121,7 @@ final class MemberCheck {
   private static boolean accepts(ManagedChannel channel, TxnRequest request)
       throws StatusException {
     try {
-      var _ = call(channel, Rpc.TXN, request);
+      var _ = call(channel, Rpc.TXN, request, LIMITS_TIMEOUT);
       return true;
     } catch (StatusException e) {
       if (EtcdErrors.rejection(e.getStatus())
@@ -114,8 +133,8 @@ final class MemberCheck {
     }
   }
 
-  private static <Q, R> R call(ManagedChannel channel, Rpc<Q, R> rpc, Q request)
+  private static <Q, R> R call(ManagedChannel channel, Rpc<Q, R> rpc, Q request, Duration timeout)
       throws StatusException {
-    return UnaryCall.start(channel, rpc, request, new Metadata(), Deadline.after(TIMEOUT)).await();
+    return UnaryCall.start(channel, rpc, request, new Metadata(), Deadline.after(timeout)).await();
   }
 }
