@@ -13,12 +13,22 @@ import java.util.List;
 import java.util.Optional;
 
 /// The admission plugin DefaultTolerationSeconds: pods tolerate nodes that are not ready or
-/// unreachable for five minutes, unless they have such tolerations themselves. Thread-safe.
+/// unreachable for a while, unless they have such tolerations themselves. Thread-safe.
 final class DefaultTolerationSeconds implements MutatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
-  private static final List<String> TAINTS =
-      List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
-  private static final long SECONDS = 300;
+
+  private final List<Toleration> defaults;
+
+  DefaultTolerationSeconds(DefaultTolerationSettings settings) {
+    this.defaults =
+        List.of(
+            toleration("node.kubernetes.io/not-ready", settings.notReadySeconds()),
+            toleration("node.kubernetes.io/unreachable", settings.unreachableSeconds()));
+  }
+
+  private static Toleration toleration(String key, long seconds) {
+    return new Toleration(key, "Exists", "", Taint.NO_EXECUTE, Optional.of(seconds));
+  }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
@@ -32,10 +42,10 @@ final class DefaultTolerationSeconds implements MutatingAdmission {
     ObjectValue pod = request.object().orElse(ObjectValue.empty());
     List<Toleration> declared = Toleration.of(pod);
     List<Toleration> added = new ArrayList<>();
-    for (String key : TAINTS) {
-      Taint taint = new Taint(key, "", Taint.NO_EXECUTE);
+    for (Toleration wanted : defaults) {
+      Taint taint = new Taint(wanted.key(), "", Taint.NO_EXECUTE);
       if (declared.stream().noneMatch(toleration -> toleration.appliesTo(taint))) {
-        added.add(new Toleration(key, "Exists", "", taint.effect(), Optional.of(SECONDS)));
+        added.add(wanted);
       }
     }
     return added.isEmpty()

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DefaultTolerationSecondsTest {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
 
-  private final DefaultTolerationSeconds plugin = new DefaultTolerationSeconds();
+  private final DefaultTolerationSeconds plugin = new DefaultTolerationSeconds(new DefaultTolerationSettings(300, 300));
 
   @ParameterizedTest
   @CsvSource({

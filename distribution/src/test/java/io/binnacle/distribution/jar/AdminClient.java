@@ -96,6 +96,10 @@ final class AdminClient implements AutoCloseable {
     return http.send(request(path).GET().build(), BodyHandlers.ofLines());
   }
 
+  SSLContext tls() {
+    return http.sslContext();
+  }
+
   private HttpRequest.Builder request(String path) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(server + path))

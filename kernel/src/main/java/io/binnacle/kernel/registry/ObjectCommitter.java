@@ -8,6 +8,7 @@ import io.binnacle.kernel.registry.ObjectStore.RelatedWrite;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -20,7 +21,10 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /// Encodes objects and commits them to the store, for [ObjectStore]. Thread-safe; blocks.
@@ -41,21 +45,25 @@ final class ObjectCommitter {
   private final RepresentationCache representationCache;
   private final StorageMetrics metrics;
   private final Function<ResourceDefinition, StorageConversion> conversions;
+  private final Map<GroupVersionResource, Duration> timesToLive = new HashMap<>();
 
   /// @param conversions returns the current conversion of a resource
+  /// @param builtIn the resources among which some may expire
   ObjectCommitter(
       Store store,
       SharedStoreLeases leases,
       PendingWrites pending,
       RepresentationCache representationCache,
       StorageMetrics metrics,
-      Function<ResourceDefinition, StorageConversion> conversions) {
+      Function<ResourceDefinition, StorageConversion> conversions,
+      Collection<StoredResource> builtIn) {
     this.store = store;
     this.leases = leases;
     this.pending = pending;
     this.representationCache = representationCache;
     this.metrics = metrics;
     this.conversions = conversions;
+    builtIn.forEach(each -> timesToLive.put(each.definition().address(), each.timeToLive()));
   }
 
   /// A write of an object, encoded for the store.
@@ -95,7 +103,7 @@ final class ObjectCommitter {
     Deadline deadline = StoreTimeouts.forCommit(requestDeadline);
     pending.begin(key, encoded.write());
     try {
-      Duration ttl = encoded.resource().storage().timeToLive();
+      Duration ttl = timesToLive.getOrDefault(encoded.resource().address(), Duration.ZERO);
       if (ttl.isZero()) {
         return put(encoded, expected, NO_LEASE, deadline);
       }

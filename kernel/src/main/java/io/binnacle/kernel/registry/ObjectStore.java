@@ -99,7 +99,8 @@ public final class ObjectStore implements AutoCloseable {
             pending,
             representationCache,
             metrics,
-            this::conversion);
+            this::conversion,
+            resources);
     metrics.showCaches(cache::states);
     time.follow(cache);
   }

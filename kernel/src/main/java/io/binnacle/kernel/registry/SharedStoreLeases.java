@@ -5,16 +5,18 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Grants store leases that many objects share, as upstream's lease manager does, so that a hundred
-/// thousand Events do not need as many leases: up to 1000 objects created within a minute expire
-/// together. Thread-safe.
+/// thousand Events do not need as many leases: up to 1000 objects created within a minute, or 5% of
+/// their time to live, expire together. Thread-safe.
 final class SharedStoreLeases {
-  private static final Duration SHARING_TIME = Duration.ofMinutes(1);
+  private static final Duration MAX_SHARING_TIME = Duration.ofMinutes(1);
   private static final int MAX_OBJECTS = 1000;
 
   private final Leases leases;
@@ -28,8 +30,8 @@ final class SharedStoreLeases {
   }
 
   private record SharedLease(long id, long grantedAt, int objects) {
-    boolean hasRoom(long now) {
-      return objects < MAX_OBJECTS && now - grantedAt < SHARING_TIME.toNanos();
+    boolean hasRoom(long now, Duration sharingTime) {
+      return objects < MAX_OBJECTS && now - grantedAt < sharingTime.toNanos();
     }
   }
 
@@ -40,11 +42,12 @@ final class SharedStoreLeases {
   long lease(Duration ttl, Deadline deadline) throws StorageException {
     lockWithin(deadline);
     try {
+      Duration sharingTime = Collections.min(List.of(MAX_SHARING_TIME, ttl.dividedBy(20)));
       SharedLease shared = current.get(ttl);
-      if (shared == null || !shared.hasRoom(ticker.nanoTime())) {
+      if (shared == null || !shared.hasRoom(ticker.nanoTime(), sharingTime)) {
         // Read before the grant, so that the lease never seems to last longer than it does.
         long beforeGrant = ticker.nanoTime();
-        shared = new SharedLease(leases.grant(ttl.plus(SHARING_TIME)).id(), beforeGrant, 0);
+        shared = new SharedLease(leases.grant(ttl.plus(sharingTime)).id(), beforeGrant, 0);
       }
       current.put(ttl, new SharedLease(shared.id(), shared.grantedAt(), shared.objects() + 1));
       return shared.id();

@@ -79,6 +79,7 @@ import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.ResourceHandlers;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.spi.model.GroupVersionResource;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -204,10 +205,11 @@ public final class BuiltInApis {
 
   /// Returns the resources that the object store must know: the served ones, and those that are
   /// stored but not served.
-  public static List<StoredResource> storedResources() {
+  public static List<StoredResource> storedResources(Duration eventTtl) {
     return Stream.concat(
             Stream.of(new StoredResource(StoredAllocations.NODE_PORTS, StorageConversion.none())),
             CATALOG.allServed().stream().map(StoredResource::of))
+        .map(resource -> EventKind.withTtl(resource, eventTtl))
         .toList();
   }
 

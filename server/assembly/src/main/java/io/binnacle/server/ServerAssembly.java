@@ -108,6 +108,7 @@ final class ServerAssembly {
         certificates.serving(),
         () -> server.extensions().clientAuthorities(certificates.clientAuthorities().get()),
         HttpSettings.LARGEST_BODY,
-        HttpTimeouts.defaults());
+        HttpTimeouts.defaults(),
+        options.tls());
   }
 }

@@ -15,6 +15,7 @@ import io.binnacle.server.options.EtcdEndpointOptions;
 import io.binnacle.server.options.FlowControlOptions;
 import io.binnacle.server.options.KubeletOptions;
 import io.binnacle.server.options.NodeAuthorizationOptions;
+import io.binnacle.server.options.ResourceOptions;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.PluginContext;
@@ -30,6 +31,7 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.transport.http.TlsPolicy;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -119,7 +121,9 @@ public final class NodesPlugin implements Plugin {
         Optional.empty(),
         etcd,
         NodeAuthorizationOptions.NONE,
-        StartupManifests.NONE);
+        StartupManifests.NONE,
+        ResourceOptions.DEFAULTS,
+        TlsPolicy.DEFAULT);
   }
 
   static PluginRegistry registry(Path scratch) throws IOException {

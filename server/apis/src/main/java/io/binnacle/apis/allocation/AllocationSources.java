@@ -7,11 +7,13 @@ import java.util.random.RandomGenerator;
 ///
 /// @param families the IP families of `--service-cluster-ip-range`, the default one first
 /// @param ranges the ranges of addresses
+/// @param nodePorts the range of node ports
 /// @param existing looks up existing allocations
 /// @param random chooses among free addresses and ports
 public record AllocationSources(
     List<IpFamily> families,
     ServiceIpRanges ranges,
+    NodePortRange nodePorts,
     AllocationLookup existing,
     RandomGenerator random) {
   public AllocationSources {

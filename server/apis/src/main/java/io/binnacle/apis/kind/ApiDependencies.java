@@ -2,6 +2,7 @@ package io.binnacle.apis.kind;
 
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.IpFamily;
+import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.apis.allocation.ServiceIpRanges;
 import io.binnacle.apis.allocation.StoredAllocations;
 import io.binnacle.apis.allocation.StoredServiceIpRanges;
@@ -34,6 +35,7 @@ import java.util.random.RandomGenerator;
 public record ApiDependencies(
     ResourceEngine engine,
     List<IpFamily> families,
+    NodePortRange nodePorts,
     Function<ResourceAccess, Optional<String>> denialReason,
     AccessReviews reviews,
     TokenRequests tokens,
@@ -68,7 +70,7 @@ public record ApiDependencies(
   public ClusterLookups lookups() {
     ServiceIpRanges ranges = new StoredServiceIpRanges(engine.store(), engine.catalog().get());
     return new ClusterLookups(
-        new AllocationSources(families, ranges, allocations(), random),
+        new AllocationSources(families, ranges, nodePorts, allocations(), random),
         this::allowsAdminAccess,
         denialReason);
   }

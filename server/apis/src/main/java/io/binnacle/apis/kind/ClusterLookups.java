@@ -1,6 +1,7 @@
 package io.binnacle.apis.kind;
 
 import io.binnacle.apis.allocation.AllocationSources;
+import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import java.util.List;
@@ -29,6 +30,7 @@ public record ClusterLookups(
               _ -> {
                 throw unbound();
               },
+              NodePortRange.DEFAULT,
               (_, _) -> {
                 throw unbound();
               },
@@ -51,6 +53,7 @@ public record ClusterLookups(
         new AllocationSources(
             ranges.stream().map(ServiceIpRange::family).toList(),
             _ -> ranges,
+            NodePortRange.DEFAULT,
             (_, _) -> false,
             random),
         _ -> true,

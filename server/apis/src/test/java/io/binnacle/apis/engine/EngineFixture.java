@@ -1,5 +1,7 @@
 package io.binnacle.apis.engine;
 
+import io.binnacle.apis.allocation.NodePortRange;
+import io.binnacle.apis.core.event.EventKind;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.allocation.IpFamily;
@@ -58,7 +60,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
     store =
         new ObjectStore(
             backend,
-            BuiltInApis.storedResources(),
+            BuiltInApis.storedResources(EventKind.DEFAULT_TTL),
             new StorageMetrics(new MetricRegistry()),
             ServerTime.system());
     store.start();
@@ -75,6 +77,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
                 ResourceEngine.of(
                     catalog, store, admission, _ -> {}, (_, _) -> Optional.empty(), clock, random),
                 List.of(IpFamily.IPV4),
+                NodePortRange.DEFAULT,
                 _ -> Optional.empty(),
                 new AccessReviews(
                     new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(), List.of()),

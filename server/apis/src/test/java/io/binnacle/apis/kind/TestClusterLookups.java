@@ -2,6 +2,7 @@ package io.binnacle.apis.kind;
 
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.IpFamily;
+import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ public final class TestClusterLookups {
         new AllocationSources(
             List.of(IpFamily.IPV4),
             _ -> List.of(ServiceIpRange.parse("10.96.0.0/16")),
+            NodePortRange.DEFAULT,
             (_, _) -> false,
             new Random(1)));
   }

@@ -79,6 +79,8 @@ final class ComparedSettings {
 
   private void addApi() {
     put("--service-cluster-ip-range", options.serviceClusterIpRange());
+    put("--service-node-port-range", options.resources().nodePorts().toString());
+    put("--event-ttl", options.resources().eventTtl().toSeconds() + "s");
     put("--service-account-issuer", String.join(",", options.tokens().issuers()));
     putAll("--api-audiences", options.tokens().audiences());
     put("--service-account-max-token-expiration", options.tokens().maxSeconds() + "s");

@@ -7,6 +7,7 @@ import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.server.manifests.StartupManifests;
 import io.binnacle.spi.SpiException;
+import io.binnacle.transport.http.TlsPolicy;
 import io.binnacle.transport.tls.PeerSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,6 +46,8 @@ import java.util.stream.Stream;
 /// @param etcd the options of the endpoint for etcd's clients; empty if it is off
 /// @param nodeAuthorization the extensions that depend on the cluster's default
 /// @param manifests the objects to load at startup
+/// @param resources the options of single built-in resources
+/// @param tls the TLS versions and cipher suites of the API port
 public record ServerOptions(
     Path dataDirectory,
     boolean ephemeral,
@@ -70,7 +73,9 @@ public record ServerOptions(
     Optional<Path> tracingFile,
     Optional<EtcdEndpointOptions> etcd,
     NodeAuthorizationOptions nodeAuthorization,
-    StartupManifests manifests) {
+    StartupManifests manifests,
+    ResourceOptions resources,
+    TlsPolicy tls) {
   public ServerOptions {
     certificateNames = List.copyOf(certificateNames);
     authenticators = List.copyOf(authenticators);
@@ -125,7 +130,9 @@ public record ServerOptions(
         Optional.empty(),
         Optional.empty(),
         NodeAuthorizationOptions.NONE,
-        StartupManifests.NONE);
+        StartupManifests.NONE,
+        ResourceOptions.DEFAULTS,
+        TlsPolicy.DEFAULT);
   }
 
   /// Returns the ranges of the cluster IPs of Services, the primary one first.

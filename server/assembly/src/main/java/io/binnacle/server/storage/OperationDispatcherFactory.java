@@ -62,6 +62,7 @@ final class OperationDispatcherFactory {
         new ApiDependencies(
             engine,
             components.ranges().stream().map(ServiceIpRange::family).toList(),
+            options.resources().nodePorts(),
             components.authorization()::refusal,
             new AccessReviews(
                 components.authentication(),

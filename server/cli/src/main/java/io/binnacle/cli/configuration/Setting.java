@@ -42,6 +42,20 @@ public enum Setting {
       "CERT,KEY[:NAMES]",
       "Certificate and key for clients that request one of NAMES through SNI, such as"
           + " *.example.com. NAMES defaults to the names in the certificate."),
+  TLS_MIN_VERSION(
+      Topic.TLS,
+      Kind.TEXT,
+      "VersionTLS12",
+      "VERSION",
+      "Lowest TLS version of the API port: VersionTLS12 or VersionTLS13. Earlier versions are"
+          + " never offered."),
+  TLS_CIPHER_SUITES(
+      Topic.TLS,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Cipher suites that the API port allows with TLS 1.2. Suites with SHA-1 or RSA key exchange"
+          + " are never offered."),
   STORE(
       Topic.GENERAL,
       Prominence.COMMON,
@@ -495,6 +509,18 @@ public enum Setting {
       "",
       "FILE",
       "AdmissionConfiguration file with the settings of admission plugins."),
+  DEFAULT_NOT_READY_TOLERATION_SECONDS(
+      Topic.ADMISSION,
+      Kind.SECONDS,
+      "300",
+      "SECONDS",
+      "How long a Pod without its own toleration stays on a node that is not ready."),
+  DEFAULT_UNREACHABLE_TOLERATION_SECONDS(
+      Topic.ADMISSION,
+      Kind.SECONDS,
+      "300",
+      "SECONDS",
+      "How long a Pod without its own toleration stays on an unreachable node."),
   CONTROLLERS(
       Topic.CONTROLLERS,
       Prominence.COMMON,
@@ -574,6 +600,12 @@ public enum Setting {
       "IPv4 range, /12 to /30, for the cluster IPs of Services. For dual-stack, append an IPv6"
           + " range of /64 to /126: 10.96.0.0/16,fd00:10:96::/112. It becomes the ServiceCIDR"
           + " \"kubernetes\"; you can add more ServiceCIDRs while the cluster runs."),
+  SERVICE_NODE_PORT_RANGE(
+      Topic.NETWORKING,
+      Kind.TEXT,
+      "30000-32767",
+      "PORTS",
+      "Range of node ports for Services. Existing Services keep ports outside it."),
   SERVICE_ACCOUNT_ISSUER(
       Topic.SERVICE_ACCOUNTS,
       Kind.LIST,
@@ -663,6 +695,12 @@ public enum Setting {
       "BYTES",
       "Size at which the store stops accepting new data, such as 8Gi. 0 means no limit. The default"
           + " depends on the heap size."),
+  EVENT_TTL(
+      Topic.GENERAL,
+      Kind.DURATION_FROM_ZERO,
+      "1h",
+      "DURATION",
+      "How long an Event is kept after its last change; 0 means forever."),
   ETCD_SERVERS(
       Topic.ETCD_STORE,
       Kind.LIST,
@@ -850,6 +888,8 @@ public enum Setting {
     COUNT,
     /// From 0.
     NUMBER,
+    /// From 0, and larger than a [#NUMBER] can be.
+    SECONDS,
     /// From 0, with a fraction.
     RATE
   }

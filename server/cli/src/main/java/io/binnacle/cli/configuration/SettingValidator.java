@@ -70,6 +70,7 @@ final class SettingValidator {
           case BYTES -> ByteCount.parse(text).isPresent() || isUnset(setting, text);
           case COUNT -> text.matches("[1-9]\\d{0,8}");
           case NUMBER -> text.matches("\\d{1,6}") || isUnset(setting, text);
+          case SECONDS -> text.matches("\\d{1,18}");
           case RATE -> text.matches("\\d{1,9}(\\.\\d{1,9})?");
         };
     if (!isValid) {
@@ -99,7 +100,7 @@ final class SettingValidator {
       case DURATION, DURATION_FROM_ZERO -> "a duration such as 10s, 30m or 1h30m";
       case BYTES -> "a number of bytes such as 500Mi or 8Gi";
       case COUNT -> "a positive integer";
-      case NUMBER -> "a non-negative integer";
+      case NUMBER, SECONDS -> "a non-negative integer";
       case RATE -> "a number such as 10 or 0.5";
     };
   }

@@ -40,7 +40,7 @@ public record EnabledExtensions(
           "taint-nodes-by-condition",
           "pod-security",
           "priority",
-          "default-toleration-seconds",
+          TolerationSettings.PLUGIN,
           "default-storage-class",
           "storage-object-in-use-protection",
           "pod-group-protection",
@@ -156,13 +156,9 @@ public record EnabledExtensions(
       throws ConfigurationException {
     List<ExtensionChoice> choices = new ArrayList<>();
     for (String name : names) {
-      choices.add(
-          file.configure(
-              choice(
-                  configuration,
-                  ExtensionPoint.ADMISSION,
-                  name,
-                  Setting.ENABLE_ADMISSION_PLUGINS)));
+      ExtensionChoice choice =
+          choice(configuration, ExtensionPoint.ADMISSION, name, Setting.ENABLE_ADMISSION_PLUGINS);
+      choices.add(TolerationSettings.configure(configuration, file.configure(choice)));
     }
     return choices;
   }

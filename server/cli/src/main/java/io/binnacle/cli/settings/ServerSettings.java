@@ -67,7 +67,9 @@ public final class ServerSettings {
         configuration.path(Setting.TRACING_CONFIG_FILE),
         EtcdSettings.of(configuration),
         AuthorizerSettings.nodeAuthorization(configuration, peers.isPresent()),
-        manifests);
+        manifests,
+        ResourceSettings.of(configuration),
+        TlsSettings.of(configuration));
   }
 
   /// Reads and checks the files of `--manifests`.

@@ -285,7 +285,7 @@ public final class HttpServer implements AutoCloseable {
     tls.setWantClientAuth(true);
     tls.setEndpointIdentificationAlgorithm(null);
     tls.setSniRequired(false);
-    tls.setIncludeProtocols("TLSv1.3", "TLSv1.2");
+    settings.tls().applyTo(tls);
     tls.setCipherComparator(CipherSuiteOrder.of(System.getProperty("java.vm.info", "")));
     return tls;
   }

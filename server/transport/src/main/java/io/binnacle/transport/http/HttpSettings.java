@@ -15,16 +15,36 @@ import javax.net.ssl.X509ExtendedKeyManager;
 ///   HTTP server itself does not verify the certificates
 /// @param largestBody the largest request body in bytes
 /// @param timeouts how long the server waits for clients
+/// @param tls the TLS versions and cipher suites
 public record HttpSettings(
     String bindAddress,
     int port,
     X509ExtendedKeyManager servingCertificates,
     Supplier<List<X509Certificate>> clientAuthorities,
     int largestBody,
-    HttpTimeouts timeouts) {
+    HttpTimeouts timeouts,
+    TlsPolicy tls) {
 
   /// kube-apiserver's limit on the body of a request.
   public static final int LARGEST_BODY = 3 << 20;
+
+  /// The settings of a server with the default TLS versions and cipher suites.
+  public HttpSettings(
+      String bindAddress,
+      int port,
+      X509ExtendedKeyManager servingCertificates,
+      Supplier<List<X509Certificate>> clientAuthorities,
+      int largestBody,
+      HttpTimeouts timeouts) {
+    this(
+        bindAddress,
+        port,
+        servingCertificates,
+        clientAuthorities,
+        largestBody,
+        timeouts,
+        TlsPolicy.DEFAULT);
+  }
 
   /// Returns the address and port to listen on, for messages.
   String address() {

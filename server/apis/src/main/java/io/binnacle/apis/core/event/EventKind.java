@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.DefaultPropagation;
@@ -16,7 +17,9 @@ import java.util.Locale;
 
 /// The kind Event of `v1` and `events.k8s.io/v1`.
 public final class EventKind {
-  private static final StorageTraits STORAGE = StorageTraits.expiringAfter(Duration.ofHours(1));
+  public static final Duration DEFAULT_TTL = Duration.ofHours(1);
+
+  private static final StorageTraits STORAGE = StorageTraits.expiringAfter(DEFAULT_TTL);
 
   public static final KindDefinition CORE_V1 =
       KindDefinition.namespaced("v1", "Event", "events")
@@ -78,6 +81,13 @@ public final class EventKind {
           .build();
 
   private EventKind() {}
+
+  /// Gives Events another time to live; returns other resources as they are.
+  public static StoredResource withTtl(StoredResource resource, Duration ttl) {
+    return resource.definition().storage().equals(STORAGE)
+        ? new StoredResource(resource.definition(), resource.conversion(), ttl)
+        : resource;
+  }
 
   private static List<Value> event(PrintedObject o) {
     return event(

@@ -7,6 +7,7 @@ import io.binnacle.apis.allocation.Allocation;
 import io.binnacle.apis.allocation.AllocationLookup;
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.Freshness;
+import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.apis.allocation.ServiceAllocations;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.allocation.ServiceIpRanges;
@@ -30,13 +31,12 @@ import java.util.stream.Stream;
 /// Chooses the IP addresses and node ports of a Service in one write, as upstream's
 /// `pkg/registry/core/service/storage/alloc.go` does. Confined to one thread.
 final class ServiceAllocator {
-  static final int FIRST_NODE_PORT = 30_000;
-  static final int LAST_NODE_PORT = 32_767;
 
   private static final GroupVersionKind SERVICE = new GroupVersionKind("", "v1", "Service");
   private static final int RANDOM_TRIES = 64;
 
   private final ServiceIpRanges ranges;
+  private final NodePortRange nodePorts;
   private final AllocationLookup existing;
   private final RandomGenerator random;
   private final String name;
@@ -57,6 +57,7 @@ final class ServiceAllocator {
       WriteContext context,
       AllocationSources sources) {
     this.ranges = sources.ranges();
+    this.nodePorts = sources.nodePorts();
     this.existing = sources.existing();
     this.random = sources.random();
     this.name = context.key().name();
@@ -260,12 +261,8 @@ final class ServiceAllocator {
   private void chooseRequestedNodePort(long number, String path) {
     String reason;
     // Upstream's dry run checks only whether the port is taken.
-    if (!dryRun && (number < FIRST_NODE_PORT || number > LAST_NODE_PORT)) {
-      reason =
-          "provided port is not in the valid range. The range of valid ports is "
-              + FIRST_NODE_PORT
-              + "-"
-              + LAST_NODE_PORT;
+    if (!dryRun && !nodePorts.contains(number)) {
+      reason = "provided port is not in the valid range. The range of valid ports is " + nodePorts;
     } else if (chooseRequested(Allocation.nodePort(number))) {
       return;
     } else {
@@ -276,15 +273,11 @@ final class ServiceAllocator {
   }
 
   private long freeNodePort() {
-    int span = LAST_NODE_PORT - FIRST_NODE_PORT + 1;
-    int start = random.nextInt(span);
-    for (int i = 0; i < span; i++) {
-      long candidate = FIRST_NODE_PORT + (long) (start + i) % span;
-      if (tryChoose(Allocation.nodePort(candidate))) {
-        return candidate;
-      }
-    }
-    throw ApiErrors.internal("failed to allocate a nodePort: range is full");
+    return nodePorts
+        .allPorts(random)
+        .filter(port -> tryChoose(Allocation.nodePort(port)))
+        .findFirst()
+        .orElseThrow(() -> ApiErrors.internal("failed to allocate a nodePort: range is full"));
   }
 
   private void allocateHealthCheckNodePort() {

@@ -9,6 +9,7 @@ import io.binnacle.apis.Kinds;
 import io.binnacle.apis.allocation.Allocation;
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.IpFamily;
+import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.apis.allocation.ServiceAllocations;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.allocation.Services;
@@ -48,6 +49,7 @@ class ServiceStrategyTest {
                 new AllocationSources(
                     List.of(families),
                     _ -> ranges,
+                    NodePortRange.DEFAULT,
                     (claim, _) -> taken.containsKey(claim),
                     new Random(1))));
   }

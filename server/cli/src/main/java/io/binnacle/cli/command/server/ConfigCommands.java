@@ -56,7 +56,7 @@ public final class ConfigCommands {
     String text =
         setting.label().startsWith("URL") ? HiddenPasswords.inUrls(value.text()) : value.text();
     return switch (setting.kind()) {
-      case PORT, BOOLEAN, COUNT, NUMBER, RATE -> text;
+      case PORT, BOOLEAN, COUNT, NUMBER, SECONDS, RATE -> text;
       case LIST, HOSTS, REPEATED ->
           "["
               + String.join(", ", setting.split(text).stream().map(ConfigCommands::quoted).toList())

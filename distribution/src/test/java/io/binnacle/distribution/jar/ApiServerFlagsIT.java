@@ -1,0 +1,113 @@
+package io.binnacle.distribution.jar;
+
+import static io.binnacle.testing.Polling.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.testing.Tier;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// kube-apiserver's flags reach the parts of the server that they configure.
+@Tag(Tier.FULL)
+class ApiServerFlagsIT {
+  private static final String CORE = "/api/v1/namespaces/default/";
+  private static final String ALLOWED_SUITE = "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305";
+
+  @TempDir private Path folder;
+
+  @Test
+  void nodePortsEventsTolerationsAndCipherSuites() throws Exception {
+    try (JarProcess server =
+            dev(
+                "--service-node-port-range=8080",
+                "--event-ttl=1s",
+                "--default-not-ready-toleration-seconds=7",
+                "--default-unreachable-toleration-seconds=31536000",
+                "--tls-cipher-suites=TLS_RSA_WITH_3DES_EDE_CBC_SHA," + ALLOWED_SUITE);
+        AdminClient admin = server.admin()) {
+      assertThat(nodePortService(admin, "a", 0).body()).contains("\"nodePort\":8080");
+      assertThat(nodePortService(admin, "b", 0).body()).contains("range is full");
+      assertThat(nodePortService(admin, "c", 30_000).body())
+          .contains("The range of valid ports is 8080-8080");
+
+      String pod = "{'metadata':{'name':'p'},'spec':{'containers':[{'name':'c','image':'x'}]}}";
+      assertThat(post(admin, "pods", pod).body())
+          .containsSubsequence(
+              "not-ready",
+              "\"tolerationSeconds\":7}",
+              "unreachable",
+              "\"tolerationSeconds\":31536000}");
+
+      String event = "{'metadata':{'name':'e'},'involvedObject':{'namespace':'default'}}";
+      assertThat(post(admin, "events", event).statusCode()).isEqualTo(201);
+      eventually(() -> admin.get(CORE + "events/e").statusCode() == 404);
+
+      assertThat(negotiatedSuite(server, admin, "TLSv1.2")).isEqualTo(ALLOWED_SUITE + "_SHA256");
+      assertThatThrownBy(
+              () ->
+                  negotiatedSuite(
+                      server, admin, "TLSv1.2", "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"))
+          .isInstanceOf(IOException.class);
+      assertThat(negotiatedSuite(server, admin, "TLSv1.3", "TLS_AES_256_GCM_SHA384"))
+          .isEqualTo("TLS_AES_256_GCM_SHA384");
+    }
+  }
+
+  @Test
+  void theLowestTlsVersion() throws Exception {
+    try (JarProcess server = dev("--tls-min-version=VersionTLS13");
+        AdminClient admin = server.admin()) {
+      assertThat(admin.get("/version").statusCode()).isEqualTo(200);
+      assertThatThrownBy(() -> negotiatedSuite(server, admin, "TLSv1.2"))
+          .isInstanceOf(IOException.class);
+    }
+  }
+
+  private JarProcess dev(String... flags) throws Exception {
+    return JarProcess.ready(
+        folder,
+        Stream.concat(
+                Stream.of("dev", "--ephemeral", "--secure-port=0"),
+                Stream.of(flags))
+            .toArray(String[]::new));
+  }
+
+  private static HttpResponse<String> nodePortService(AdminClient admin, String name, int port)
+      throws Exception {
+    return post(
+        admin,
+        "services",
+        "{'metadata':{'name':'%s'},'spec':{'type':'NodePort','ports':[{'port':1,'nodePort':%d}]}}"
+            .formatted(name, port));
+  }
+
+  private static HttpResponse<String> post(AdminClient admin, String resource, String object)
+      throws Exception {
+    return admin.post(CORE + resource, object.replace('\'', '"'));
+  }
+
+  /// @param suites the suites that the client offers; none for all
+  private static String negotiatedSuite(
+      JarProcess server, AdminClient admin, String version, String... suites) throws Exception {
+    URI address = URI.create(server.address());
+    try (SSLSocket socket =
+        (SSLSocket)
+            admin.tls().getSocketFactory().createSocket(address.getHost(), address.getPort())) {
+      socket.setSoTimeout(60_000);
+      socket.setEnabledProtocols(new String[] {version});
+      if (suites.length > 0) {
+        socket.setEnabledCipherSuites(suites);
+      }
+      socket.startHandshake();
+      return socket.getSession().getCipherSuite();
+    }
+  }
+}
