@@ -99,7 +99,7 @@ final class DataCommandTable {
             .withExample("Recover the cluster from this member", "binnacle recover --confirm CODE"),
         command(
                 "bump-revision",
-                "Repair a PostgreSQL store that has lost commits, so that no resource version is"
+                "Repair a PostgreSQL store that has lost commits. Afterward, no resource version is"
                     + " used twice. Stop all servers first.",
                 CommandSettings.STOPPED_STORE,
                 quiet(BumpRevisionCommand::run),

@@ -91,7 +91,10 @@ final class UsageErrors {
         .filter(name -> !isSetting(name))
         .forEach(knownFlags::add);
     Arrays.stream(Setting.values()).map(Setting::key).forEach(knownFlags::add);
-    Optional<String> suggestion = Suggestion.nearest(flag.replaceFirst("^-+", ""), knownFlags);
+    // The flag may be a setting that only other commands take.
+    Optional<String> suggestion =
+        Suggestion.nearest(flag.replaceFirst("^-+", ""), knownFlags)
+            .filter(name -> !flag.equals("--" + name));
     return "unknown flag "
         + flag
         + suggestion

@@ -55,6 +55,10 @@ class CommandLineInterfaceTest {
         mistake("unknown flag -data-dir; did you mean \"--data-dir\"?", "-data-dir", "d"),
         mistake("unknown flag --secure_port; did you mean \"--secure-port\"?", "--secure_port=1"),
         mistake("unknown flag --keyfile; did you mean \"--key-file\"?", "verify", "--keyfile", "k"),
+        mistake(
+            "unknown flag --secure-port; \"binnacle version --help-all\"",
+            "version",
+            "--secure-port=1"),
         mistake("unknown flag -p; \"binnacle dev --help-all\" lists the flags", "-p", "7000"),
         mistake(
             "unknown flag --watch-cache-sizes; \"binnacle dev --help-all\"",
