@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DefaultTolerationSecondsTest {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
 
-  private final DefaultTolerationSeconds plugin = new DefaultTolerationSeconds(new DefaultTolerationSettings(300, 300));
+  private final DefaultTolerationSeconds plugin =
+      new DefaultTolerationSeconds(new DefaultTolerationSettings(300, 300));
 
   @ParameterizedTest
   @CsvSource({

@@ -58,8 +58,9 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
   private volatile Optional<KubeletPorts> ports = Optional.empty();
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
-  /// @param pool the addresses of pods on nodes without a range of their own
-  HollowNodesController(HollowNodesSettings settings, AddressRange pool, PluginContext context)
+  /// @param pools the addresses of pods on nodes without a range of their own
+  HollowNodesController(
+      HollowNodesSettings settings, List<AddressRange> pools, PluginContext context)
       throws SpiException {
     this.settings = settings;
     this.nodes = context.informer(HollowNode.NODES);
@@ -85,7 +86,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
             hollowNode,
             cluster,
             allPods,
-            new PodAddresses(pool, allPods),
+            new PodAddresses(pools, allPods),
             objects,
             clock);
     this.kubelet =

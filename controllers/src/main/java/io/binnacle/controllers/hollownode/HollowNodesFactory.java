@@ -59,8 +59,7 @@ final class HollowNodesFactory implements ControllerFactory<HollowNodesSettings>
     if (!errors.isEmpty()) {
       throw SpiException.misconfigured(errors.getFirst());
     }
-    AddressRange pool = AddressRange.parse(settings.podCidr()).orElseThrow();
-    return new HollowNodesController(settings, pool, context);
+    return new HollowNodesController(settings, AddressRange.parseAll(settings.podCidr()), context);
   }
 
   /// Returns the errors with which the controller cannot run.
@@ -80,8 +79,8 @@ final class HollowNodesFactory implements ControllerFactory<HollowNodesSettings>
     if (!isUsable(settings.address())) {
       errors.add("address must be an IP address at which the API server reaches this host");
     }
-    if (AddressRange.parse(settings.podCidr()).isEmpty()) {
-      errors.add("pod-cidr must be an IPv4 range such as 10.128.0.0/9");
+    if (AddressRange.parseAll(settings.podCidr()).isEmpty()) {
+      errors.add("pod-cidr must be a range such as 10.128.0.0/9, or an IPv4 and an IPv6 range");
     }
     return errors;
   }

@@ -12,7 +12,8 @@ import java.util.Map;
 /// @param labels extra labels for the nodes
 /// @param zones values for `topology.kubernetes.io/zone`, assigned to the nodes round-robin
 /// @param capacity each node's capacity by resource; overrides or extends the defaults
-/// @param podCidr the IPv4 range for Pods on nodes without a `podCIDR`
+/// @param podCidr the range for Pods on nodes without a `podCIDR`; two comma-separated ranges for
+///   dual-stack. By default it has the IP families of `--service-cluster-ip-range`
 /// @param address the address that the kubelet listens on and the nodes report
 /// @param port the kubelet port; 0 picks free ports
 /// @param yieldToRealNodes whether `hollow-0`, `hollow-1` and so on stop running pods when a real

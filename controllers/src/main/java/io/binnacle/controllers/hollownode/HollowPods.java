@@ -107,21 +107,20 @@ final class HollowPods {
         return new Result.Done();
       }
     }
-    Optional<String> address = address(pod, node.get());
-    return simulate(pod, address, now, client);
+    return simulate(pod, addresses(pod, node.get()), now, client);
   }
 
   private Result simulate(
-      ObjectValue pod, Optional<String> address, Instant now, ControllerClient client)
+      ObjectValue pod, List<String> podIps, Instant now, ControllerClient client)
       throws SpiException {
     PodRuntime runtime =
         new PodRuntime(pod, requiresReferences, objects.current(), cluster.processes());
-    PodSimulation.Step step = new PodSimulation(pod, hostAddress, address, runtime, now).advance();
+    PodSimulation.Step step = new PodSimulation(pod, hostAddress, podIps, runtime, now).advance();
     // The runtime holds the pod's data, and must not outlast the writes below, which block.
     List<String> mountErrors = runtime.mountErrors();
     Set<Reference> awaited = runtime.awaited();
     if (PodAdmission.isNew(pod)) {
-      reportProblems(pod, address, client);
+      reportProblems(pod, podIps, client);
     }
     for (ContainerState container : ContainerState.of(step.pod())) {
       if (container.hasStarted()) {
@@ -145,7 +144,7 @@ final class HollowPods {
       remove(pod, client);
       return new Result.Done();
     }
-    if (address.isEmpty()) {
+    if (podIps.isEmpty()) {
       return new Result.Again(ADDRESS_RETRY);
     }
     return Stream.concat(step.next().stream(), repetition.stream())
@@ -161,13 +160,13 @@ final class HollowPods {
     cluster.processes().forget(pod);
   }
 
-  private Optional<String> address(ObjectValue pod, ObjectValue node) {
+  private List<String> addresses(ObjectValue pod, ObjectValue node) {
     // Endpoints on loopback are refused, which would leave the pod's Services without any.
     if (pod.flag("spec", "hostNetwork") && !isLoopback(hostAddress)) {
-      return Optional.of(hostAddress);
+      return List.of(hostAddress);
     }
-    Optional<String> existing = pod.text("status", "podIP");
-    return existing.isPresent() || Pods.hasEnded(pod) ? existing : addresses.assign(pod, node);
+    List<String> existing = PodAddresses.of(pod);
+    return !existing.isEmpty() || Pods.hasEnded(pod) ? existing : addresses.assign(pod, node);
   }
 
   private static boolean isLoopback(String address) {
@@ -179,12 +178,12 @@ final class HollowPods {
   }
 
   private static void reportProblems(
-      ObjectValue pod, Optional<String> address, ControllerClient client) {
+      ObjectValue pod, List<String> podIps, ControllerClient client) {
     ObjectValue regarding = withType(pod);
     for (String problem : new PodRules(pod).problems()) {
       client.recordEvent(regarding, EventType.WARNING, "InvalidRule", problem);
     }
-    if (address.isEmpty()) {
+    if (podIps.isEmpty()) {
       client.recordEvent(
           regarding,
           EventType.WARNING,

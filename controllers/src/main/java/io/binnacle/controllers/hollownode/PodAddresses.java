@@ -6,68 +6,92 @@ import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Assigns unique IP addresses to pods, as the network plugin of a node does. Thread-safe.
 final class PodAddresses {
   private static final Function<ObjectValue, List<String>> POD_IP = PodAddresses::usedAddresses;
 
-  private final AddressRange pool;
+  private final List<AddressRange> pools;
   private final Informer.Index podsByAddress;
 
   /// The assigned addresses by pod, which the informer may not have received yet.
-  private final Map<ObjectKey, String> assigned = new HashMap<>();
+  private final Map<ObjectKey, List<String>> assigned = new HashMap<>();
 
-  private final Map<String, ObjectKey> owners = new HashMap<>();
+  private final Set<String> taken = new HashSet<>();
 
   /// The position of the last assigned address in each range. The search for a free one continues
   /// after it.
   private final Map<AddressRange, Long> lastPositions = new HashMap<>();
 
-  /// @param pool the range for nodes without their own
-  PodAddresses(AddressRange pool, Informer pods) {
-    this.pool = pool;
+  /// @param pools the ranges for nodes without their own
+  PodAddresses(List<AddressRange> pools, Informer pods) {
+    this.pools = pools;
     this.podsByAddress = pods.index(POD_IP);
   }
 
-  private static List<String> usedAddresses(ObjectValue pod) {
-    return Pods.hasEnded(pod) ? List.of() : pod.text("status", "podIP").stream().toList();
+  /// Returns the addresses in a pod's status, the primary one first.
+  static List<String> of(ObjectValue pod) {
+    return Stream.concat(
+            pod.text("status", "podIP").stream(),
+            pod.objects("status", "podIPs").stream().flatMap(entry -> entry.text("ip").stream()))
+        .distinct()
+        .toList();
   }
 
-  /// Returns the address of a pod. Assigns one if it has none.
+  private static List<String> usedAddresses(ObjectValue pod) {
+    return Pods.hasEnded(pod) ? List.of() : of(pod);
+  }
+
+  /// Returns the addresses of a pod, one from each range of its node. Assigns them if it has none.
   ///
-  /// @return empty when all addresses of the node are taken
-  synchronized Optional<String> assign(ObjectValue pod, ObjectValue node) {
+  /// @return empty when all addresses of a range are taken
+  synchronized List<String> assign(ObjectValue pod, ObjectValue node) {
     ObjectKey key = ObjectMeta.key(pod);
-    String existing = assigned.get(key);
+    List<String> existing = assigned.get(key);
     if (existing != null) {
-      return Optional.of(existing);
+      return existing;
     }
-    AddressRange range = node.text("spec", "podCIDR").flatMap(AddressRange::parse).orElse(pool);
+    List<AddressRange> own =
+        node.texts("spec", "podCIDRs").stream()
+            .flatMap(range -> AddressRange.parse(range).stream())
+            .toList();
+    List<AddressRange> ranges = own.isEmpty() ? pools : own;
+    List<String> addresses = ranges.stream().flatMap(range -> nextFree(range).stream()).toList();
+    if (addresses.size() < ranges.size()) {
+      return List.of();
+    }
+    assigned.put(key, addresses);
+    taken.addAll(addresses);
+    return addresses;
+  }
+
+  private Optional<String> nextFree(AddressRange range) {
     long start = lastPositions.getOrDefault(range, 1L);
     // The first two addresses are those of the network and of the bridge, the last is broadcast.
     long usable = range.size() - 3;
     for (long i = 0; i < usable; i++) {
       long position = 2 + (start - 1 + i) % usable;
       String address = range.address(position);
-      if (!owners.containsKey(address) && podsByAddress.get(address).isEmpty()) {
+      if (!taken.contains(address) && podsByAddress.get(address).isEmpty()) {
         lastPositions.put(range, position);
-        assigned.put(key, address);
-        owners.put(address, key);
         return Optional.of(address);
       }
     }
     return Optional.empty();
   }
 
-  /// Releases the address of a pod that has ended.
+  /// Releases the addresses of a pod that has ended.
   synchronized void release(ObjectKey pod) {
-    String address = assigned.remove(pod);
-    if (address != null) {
-      owners.remove(address);
+    List<String> addresses = assigned.remove(pod);
+    if (addresses != null) {
+      addresses.forEach(taken::remove);
     }
   }
 }

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 /// is reconciled.
 ///
 /// @param hostAddress the address of the node
-/// @param podAddress the address of the pod; empty if none is available yet
+/// @param podAddresses the addresses of the pod; empty if none are available yet
 record PodSimulation(
     ObjectValue pod,
     String hostAddress,
-    Optional<String> podAddress,
+    List<String> podAddresses,
     PodRuntime runtime,
     Instant now) {
   private static final String[] GRACE_PERIOD = {"metadata", "deletionGracePeriodSeconds"};
@@ -70,7 +70,7 @@ record PodSimulation(
     // The kubelet mounts the volumes once, before it creates the sandbox that has the address.
     boolean hasVolumes =
         pod.text("status", "podIP").isPresent() || hasStartedBefore() || runtime.mountVolumes();
-    boolean hasNetwork = hasVolumes && podAddress.isPresent() && !networkTime.isAfter(now);
+    boolean hasNetwork = hasVolumes && !podAddresses.isEmpty() && !networkTime.isAfter(now);
     List<SimulatedContainer> init = new ArrayList<>();
     List<Instant> changes = new ArrayList<>();
     deadline.ifPresent(changes::add);
@@ -238,9 +238,12 @@ record PodSimulation(
       status = status.with("observedGeneration", Value.of(ObjectMeta.generation(pod)));
     }
     if (hasNetwork && status.text("podIP").isEmpty()) {
-      Value address = Value.of(podAddress.orElseThrow());
+      List<Value> entries =
+          podAddresses.stream().<Value>map(ip -> ObjectValue.of("ip", Value.of(ip))).toList();
       status =
-          status.with("podIP", address).with("podIPs", ListValue.of(ObjectValue.of("ip", address)));
+          status
+              .with("podIP", Value.of(podAddresses.getFirst()))
+              .with("podIPs", new ListValue(entries));
     }
     status = withStatuses(status, INIT_STATUSES, containers.init());
     status =

@@ -35,7 +35,7 @@ class PodSimulationTest {
     PodRuntime runtime =
         new PodRuntime(pod, false, objects.current(), new Processes(false, objects, _ -> {}));
     return new PodSimulation(
-            pod, "10.0.0.1", Optional.of("10.1.0.2"), runtime, START.plusSeconds(second))
+            pod, "10.0.0.1", List.of("10.1.0.2"), runtime, START.plusSeconds(second))
         .advance();
   }
 

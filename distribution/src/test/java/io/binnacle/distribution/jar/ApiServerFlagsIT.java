@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,8 @@ class ApiServerFlagsIT {
   @Test
   void nodePortsEventsTolerationsAndCipherSuites() throws Exception {
     try (JarProcess server =
-            dev(
+            JarProcess.ready(
+                folder,
                 "--service-node-port-range=8080",
                 "--event-ttl=1s",
                 "--default-not-ready-toleration-seconds=7",
@@ -63,7 +64,7 @@ class ApiServerFlagsIT {
 
   @Test
   void theLowestTlsVersion() throws Exception {
-    try (JarProcess server = dev("--tls-min-version=VersionTLS13");
+    try (JarProcess server = JarProcess.ready(folder, "--tls-min-version=VersionTLS13");
         AdminClient admin = server.admin()) {
       assertThat(admin.get("/version").statusCode()).isEqualTo(200);
       assertThatThrownBy(() -> negotiatedSuite(server, admin, "TLSv1.2"))
@@ -71,13 +72,37 @@ class ApiServerFlagsIT {
     }
   }
 
-  private JarProcess dev(String... flags) throws Exception {
-    return JarProcess.ready(
-        folder,
-        Stream.concat(
-                Stream.of("dev", "--ephemeral", "--secure-port=0"),
-                Stream.of(flags))
-            .toArray(String[]::new));
+  @Test
+  void aClusterWithIpv6First() throws Exception {
+    try (JarProcess server =
+            JarProcess.ready(
+                folder,
+                "--service-cluster-ip-range=fd00:10:96::/112,10.96.0.0/16",
+                "--controllers=endpointslice",
+                "--nodes=1");
+        AdminClient admin = server.admin()) {
+      assertThat(admin.get(CORE + "services/kubernetes").body())
+          .contains("\"clusterIPs\":[\"fd00:10:96::1\"]", "\"ipFamilies\":[\"IPv6\"]");
+      X509Certificate certificate =
+          (X509Certificate)
+              admin.get("/version").sslSession().orElseThrow().getPeerCertificates()[0];
+      assertThat(certificate.getSubjectAlternativeNames())
+          .anyMatch(name -> name.contains("fd00:10:96:0:0:0:0:1"));
+
+      String pod =
+          """
+          {'metadata':{'name':'p','labels':{'a':'b'}},
+           'spec':{'nodeName':'hollow-0','containers':[{'name':'c','image':'x'}]}}
+          """;
+      String service =
+          "{'metadata':{'name':'s'},'spec':{'selector':{'a':'b'},'ports':[{'port':1}]}}";
+      assertThat(post(admin, "pods", pod).statusCode()).isEqualTo(201);
+      assertThat(post(admin, "services", service).body()).contains("\"clusterIP\":\"fd00:10:96::");
+      String slices = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices";
+      eventually(() -> admin.get(slices).body().contains("[\"fd00:10:128::2\"]"));
+      assertThat(admin.get(CORE + "pods/p").body())
+          .contains("\"podIPs\":[{\"ip\":\"fd00:10:128::2\"},{\"ip\":\"10.128.0.2\"}]");
+    }
   }
 
   private static HttpResponse<String> nodePortService(AdminClient admin, String name, int port)

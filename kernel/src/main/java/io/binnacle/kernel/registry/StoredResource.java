@@ -16,7 +16,6 @@ public record StoredResource(
     this(definition, conversion, definition.storage().timeToLive());
   }
 
-
   /// Takes the definition and the conversion from a served resource.
   public static StoredResource of(ServedResource resource) {
     return new StoredResource(resource.definition(), resource.storageConversion());

@@ -17,6 +17,11 @@ public enum IpFamily {
     return address.isIpv4() ? IPV4 : IPV6;
   }
 
+  /// Returns the family of the first of some valid ranges that are separated by commas.
+  public static IpFamily ofFirstRange(String ranges) {
+    return ranges.split(",", -1)[0].contains(":") ? IPV6 : IPV4;
+  }
+
   @Override
   public String toString() {
     return text;

@@ -1,6 +1,7 @@
 package io.binnacle.server.options;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apis.allocation.IpFamily;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -15,10 +16,11 @@ public record AdvertisedAddress(String host) {
   private static final String LOOPBACK = "127.0.0.1";
 
   /// @param advertisedHost the configured name or address; empty for the bind address
-  public static AdvertisedAddress of(String bindAddress, String advertisedHost) {
+  /// @param family that of the Service `kubernetes`
+  public static AdvertisedAddress of(String bindAddress, String advertisedHost, IpFamily family) {
     String host = advertisedHost.isEmpty() ? bindAddress : advertisedHost;
     return new AdvertisedAddress(
-        isWildcard(host) ? HostInterfaces.read().defaultAddress().orElse(LOOPBACK) : host);
+        isWildcard(host) ? HostInterfaces.read(family).defaultAddress().orElse(LOOPBACK) : host);
   }
 
   /// Whether a host stands for all addresses of the machine, such as `0.0.0.0` or `::`.
@@ -29,11 +31,15 @@ public record AdvertisedAddress(String host) {
   /// Returns the IP address; empty if the host is a name that does not resolve.
   public Optional<IpAddress> resolve() {
     try {
-      // Java appends the interface to a scoped IPv6 address.
-      return IpAddress.parse(InetAddress.getByName(host).getHostAddress().replaceFirst("%.*", ""));
+      return withoutScope(InetAddress.getByName(host));
     } catch (UnknownHostException unknown) {
       return Optional.empty();
     }
+  }
+
+  /// Java appends the interface to a scoped IPv6 address.
+  static Optional<IpAddress> withoutScope(InetAddress address) {
+    return IpAddress.parse(address.getHostAddress().replaceFirst("%.*", ""));
   }
 
   /// Returns the address for the endpoints of the Service `kubernetes`.

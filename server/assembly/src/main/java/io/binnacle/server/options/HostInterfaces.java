@@ -1,8 +1,8 @@
 package io.binnacle.server.options;
 
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apis.allocation.IpFamily;
 import java.io.IOException;
-import java.net.Inet4Address;
-import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -13,18 +13,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// The IPv4 addresses and default routes of this machine. IPv6 is left out because the Service
-/// `kubernetes` is always in the IPv4 Service range.
+/// The addresses and default routes of this machine in one IP family.
 ///
-/// @param routeTable the content of Linux's `/proc/net/route`; empty on other systems
+/// @param routeTable the content of Linux's `/proc/net/route` or `ipv6_route`; empty on other
+///   systems
 /// @param interfaces the network interfaces that are up, ordered by index
 record HostInterfaces(String routeTable, List<Interface> interfaces) {
-  private static final Path ROUTE_TABLE = Path.of("/proc/net/route");
-
   /// A route whose destination and mask are zero. Captures the interface and the metric.
   private static final Pattern DEFAULT_ROUTE =
       Pattern.compile("(?m)^(\\S+)\\h+0{8}(?:\\h+\\S+){4}\\h+(-?\\d{1,10})\\h+0{8}\\b");
+
+  /// The same for IPv6, where the metric comes first. A default route on `lo` only rejects packets.
+  private static final Pattern DEFAULT_IPV6_ROUTE =
+      Pattern.compile("(?m)^0{32} 00(?: \\S+){3} (\\p{XDigit}{8})(?: \\S+){3}\\h+(?!lo$)(\\S+)$");
+
+  private record Route(String device, long metric) {}
 
   enum Type {
     ORDINARY,
@@ -36,8 +41,8 @@ record HostInterfaces(String routeTable, List<Interface> interfaces) {
   record Interface(String name, Type type, List<String> addresses) {}
 
   /// Reads the kernel's tables. Sends no packet.
-  static HostInterfaces read() {
-    return new HostInterfaces(readRouteTable(), readInterfaces());
+  static HostInterfaces read(IpFamily family) {
+    return new HostInterfaces(readRouteTable(family), readInterfaces(family));
   }
 
   /// Returns the address of the default route's interface, as kube-apiserver chooses it. Without a
@@ -55,12 +60,20 @@ record HostInterfaces(String routeTable, List<Interface> interfaces) {
   }
 
   private List<String> defaultRouteInterfaces() {
-    return DEFAULT_ROUTE
-        .matcher(routeTable)
-        .results()
-        // The kernel prints the unsigned metric as a signed number.
-        .sorted(Comparator.comparingLong(route -> Long.parseLong(route.group(2)) & 0xffff_ffffL))
-        .map(route -> route.group(1))
+    Stream<Route> ipv4 =
+        DEFAULT_ROUTE
+            .matcher(routeTable)
+            .results()
+            // The kernel prints the unsigned metric as a signed number.
+            .map(line -> new Route(line.group(1), Long.parseLong(line.group(2)) & 0xffff_ffffL));
+    Stream<Route> ipv6 =
+        DEFAULT_IPV6_ROUTE
+            .matcher(routeTable)
+            .results()
+            .map(line -> new Route(line.group(2), Long.parseLong(line.group(1), 16)));
+    return Stream.concat(ipv4, ipv6)
+        .sorted(Comparator.comparingLong(Route::metric))
+        .map(Route::device)
         .toList();
   }
 
@@ -68,29 +81,31 @@ record HostInterfaces(String routeTable, List<Interface> interfaces) {
     return interfaces.stream().filter(each -> each.type() == type).toList();
   }
 
-  private static String readRouteTable() {
+  private static String readRouteTable(IpFamily family) {
+    Path table = Path.of("/proc/net", family == IpFamily.IPV4 ? "route" : "ipv6_route");
     try {
-      return Files.readString(ROUTE_TABLE, StandardCharsets.ISO_8859_1);
+      return Files.readString(table, StandardCharsets.ISO_8859_1);
     } catch (IOException notLinux) {
       return "";
     }
   }
 
-  private static List<Interface> readInterfaces() {
+  private static List<Interface> readInterfaces(IpFamily family) {
     try {
       return NetworkInterface.networkInterfaces()
           .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-          .flatMap(each -> describeIfUp(each).stream())
+          .flatMap(each -> describeIfUp(each, family).stream())
           .toList();
     } catch (SocketException noInterfaces) {
       return List.of();
     }
   }
 
-  private static Optional<Interface> describeIfUp(NetworkInterface device) {
+  private static Optional<Interface> describeIfUp(NetworkInterface device, IpFamily family) {
     try {
       return device.isUp()
-          ? Optional.of(new Interface(device.getName(), typeOf(device), globalAddresses(device)))
+          ? Optional.of(
+              new Interface(device.getName(), typeOf(device), globalAddresses(device, family)))
           : Optional.empty();
     } catch (SocketException removedMeanwhile) {
       return Optional.empty();
@@ -106,12 +121,13 @@ record HostInterfaces(String routeTable, List<Interface> interfaces) {
 
   /// Java lists addresses in the reverse of the kernel's order, which would put a floating address
   /// before the primary one.
-  private static List<String> globalAddresses(NetworkInterface device) {
+  private static List<String> globalAddresses(NetworkInterface device, IpFamily family) {
     return device
         .inetAddresses()
-        .filter(address -> address instanceof Inet4Address)
         .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
-        .map(InetAddress::getHostAddress)
+        .flatMap(address -> AdvertisedAddress.withoutScope(address).stream())
+        .filter(address -> IpFamily.of(address) == family)
+        .map(IpAddress::toString)
         .toList()
         .reversed();
   }

@@ -1,6 +1,7 @@
 package io.binnacle.server.options;
 
 import io.binnacle.apimachinery.address.HostAndPort;
+import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.cluster.presence.IdentityLease;
 import io.binnacle.transport.tls.PeerSettings;
 import io.binnacle.transport.tls.ServingCertificates;
@@ -20,7 +21,11 @@ public final class ServerNames {
 
   public ServerNames(ServerOptions options) {
     this.options = options;
-    this.advertised = AdvertisedAddress.of(options.bindAddress(), options.advertisedHost());
+    this.advertised =
+        AdvertisedAddress.of(
+            options.bindAddress(),
+            options.advertisedHost(),
+            IpFamily.ofFirstRange(options.serviceClusterIpRange()));
   }
 
   /// Returns the names and addresses to add to the serving certificate, besides those that every

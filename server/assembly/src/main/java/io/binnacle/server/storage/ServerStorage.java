@@ -167,7 +167,10 @@ public final class ServerStorage implements AutoCloseable {
       throws SpiException, InterruptedException {
     ObjectStore store =
         new ObjectStore(
-            backend, BuiltInApis.storedResources(server.options().resources().eventTtl()), server.metrics().storage(), server.time());
+            backend,
+            BuiltInApis.storedResources(server.options().resources().eventTtl()),
+            server.metrics().storage(),
+            server.time());
     objectStore = store;
     dashboardStore = DashboardStore.of(store, backend, server.clock());
     StoreRetries.whileUnavailable(

@@ -2,6 +2,7 @@ package io.binnacle.server.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apis.allocation.IpFamily;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,6 @@ class AdvertisedAddressTest {
     "::ffff:10.0.0.1, 10.0.0.1",
   })
   void anAddressIsToldInTheFormThatEndpointsMustHave(String given, String told) {
-    assertThat(AdvertisedAddress.of(given, "").endpointAddress()).isEqualTo(told);
+    assertThat(AdvertisedAddress.of(given, "", IpFamily.IPV4).endpointAddress()).isEqualTo(told);
   }
 }

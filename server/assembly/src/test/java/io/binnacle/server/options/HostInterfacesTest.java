@@ -48,4 +48,26 @@ class HostInterfacesTest {
     assertThat(choose(List.of("10.9.9.9"), "")).contains("172.17.0.1");
     assertThat(new HostInterfaces("", List.of()).defaultAddress()).isEmpty();
   }
+
+  private static String ipv6Route(String device, int prefixLength, int metric) {
+    return "%1$s %2$02x %1$s 00 %1$s %3$08x 00000001 00000000 00000003 %4$8s\n"
+        .formatted("0".repeat(32), prefixLength, metric, device);
+  }
+
+  @Test
+  void choosesTheIpv6DefaultRouteWithTheLowestMetric() {
+    String routes =
+        ipv6Route("lo", 0, 1)
+            + ipv6Route("tun0", 1, 2)
+            + ipv6Route("docker0", 0, 1024)
+            + ipv6Route("eth0", 0, 255);
+    List<Interface> interfaces =
+        List.of(
+            new Interface("lo", HostInterfaces.Type.LOOPBACK, List.of("fd00::1")),
+            new Interface("tun0", HostInterfaces.Type.POINT_TO_POINT, List.of("fd00::2")),
+            new Interface("docker0", HostInterfaces.Type.ORDINARY, List.of("fd00::3")),
+            new Interface("eth0", HostInterfaces.Type.ORDINARY, List.of("fd00::4")));
+
+    assertThat(new HostInterfaces(routes, interfaces).defaultAddress()).contains("fd00::4");
+  }
 }

@@ -559,8 +559,8 @@ public enum Setting {
       Kind.TEXT,
       "10.244.0.0/16",
       "CIDR[,CIDR]",
-      "IPv4 range for pods. For dual-stack, append an IPv6 range: 10.244.0.0/16,fd00:10:244::/56."
-          + " Requires --real-nodes."),
+      "Range for pods. It must have the IP families of --service-cluster-ip-range, as in"
+          + " 10.244.0.0/16,fd00:10:244::/56. Requires --real-nodes."),
   CONTROL_PLANE_ENDPOINT(
       Topic.REAL_NODES,
       Kind.TEXT,
@@ -597,8 +597,9 @@ public enum Setting {
       Kind.CIDR,
       "10.96.0.0/16",
       "CIDR[,CIDR]",
-      "IPv4 range, /12 to /30, for the cluster IPs of Services. For dual-stack, append an IPv6"
-          + " range of /64 to /126: 10.96.0.0/16,fd00:10:96::/112. It becomes the ServiceCIDR"
+      "Range for the cluster IPs of Services: IPv4 of /12 to /30, or IPv6 of /64 to /126. For"
+          + " dual-stack, give one of each, the default family first:"
+          + " 10.96.0.0/16,fd00:10:96::/112. It becomes the ServiceCIDR"
           + " \"kubernetes\"; you can add more ServiceCIDRs while the cluster runs."),
   SERVICE_NODE_PORT_RANGE(
       Topic.NETWORKING,

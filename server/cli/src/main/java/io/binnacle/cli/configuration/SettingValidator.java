@@ -93,8 +93,8 @@ final class SettingValidator {
       case BOOLEAN -> "true or false";
       case LIST, REPEATED -> "a list";
       case CIDR ->
-          "an IPv4 range of /12 to /30 such as 10.96.0.0/16, optionally followed by an IPv6 range"
-              + " of /64 to /126 as in 10.96.0.0/16,fd00:10:96::/112";
+          "an IPv4 range of /12 to /30 such as 10.96.0.0/16, an IPv6 range of /64 to /126 such as"
+              + " fd00:10:96::/112, or one of each separated by a comma";
       case LEVEL -> "one of error, warn, info, debug, trace";
       case LOG_FORMAT -> "text or json";
       case DURATION, DURATION_FROM_ZERO -> "a duration such as 10s, 30m or 1h30m";
@@ -109,12 +109,15 @@ final class SettingValidator {
     return text.matches("\\d{1,5}") && Integer.parseInt(text) <= 65_535;
   }
 
-  /// The IPv4 range comes first, since the Service `kubernetes` has its address there.
   private static boolean areServiceRanges(String text) {
     int comma = text.indexOf(',');
-    return comma < 0
-        ? isIpv4Range(text)
-        : isIpv4Range(text.substring(0, comma)) && isIpv6Range(text.substring(comma + 1));
+    if (comma < 0) {
+      return isIpv4Range(text) || isIpv6Range(text);
+    }
+    String first = text.substring(0, comma);
+    String second = text.substring(comma + 1);
+    return (isIpv4Range(first) && isIpv6Range(second))
+        || (isIpv6Range(first) && isIpv4Range(second));
   }
 
   private static boolean isIpv6Range(String text) {

@@ -1,6 +1,7 @@
 package io.binnacle.cli.settings;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
@@ -45,21 +46,17 @@ public final class AdvertisedAddressCheck {
     if (address.isLoopback()) {
       return checkLoopback(host, address);
     }
-    if (address.isIpv4()) {
+    IpFamily primary = ServerSettings.primaryFamily(configuration);
+    if (IpFamily.of(address) == primary) {
       return Optional.empty();
     }
-    // Servers on IPv6 networks serve API clients well, and no Service range is IPv6 only. So the
-    // mismatch is an error only if the configuration has no other sign of such a network.
+    // API clients can use either family. So the mismatch is an error only if the configuration has
+    // no other sign of such a network.
     boolean isDualStack = configuration.list(Setting.SERVICE_CLUSTER_IP_RANGE).size() > 1;
     return problem(
-        "%s is an IPv6 address, but the first range of --service-cluster-ip-range is IPv4%s%s%s"
-            .formatted(
-                address,
-                UNREACHABLE,
-                "advertise an IPv4 address",
-                isDualStack || hasRealNodes()
-                    ? ""
-                    : " or, in a cluster without real nodes, append an IPv6 Service range"),
+        ("%s is an %s address, but the first range of --service-cluster-ip-range is %s%s"
+                + "advertise an %3$s address, or put an %2$s range first in a new cluster")
+            .formatted(address, IpFamily.of(address), primary, UNREACHABLE),
         hasRealNodes() || (!isDualStack && configuration.isSet(Setting.ADVERTISE_ADDRESS)));
   }
 
@@ -75,7 +72,9 @@ public final class AdvertisedAddressCheck {
     }
     if (!configuration.isSet(Setting.ADVERTISE_ADDRESS)) {
       return problem(
-          "this machine has no IPv4 address other than loopback"
+          "this machine has no "
+              + ServerSettings.primaryFamily(configuration)
+              + " address other than loopback"
               + UNREACHABLE
               + "connect the machine to a network, or set --advertise-address",
           hasRealNodes());

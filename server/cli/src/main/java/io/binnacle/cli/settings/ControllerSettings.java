@@ -1,5 +1,6 @@
 package io.binnacle.cli.settings;
 
+import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Selects the controllers, the scheduler and the hollow nodes from the configuration.
 final class ControllerSettings {
@@ -155,13 +157,25 @@ final class ControllerSettings {
                 .sections(ExtensionPoint.CONTROLLERS)
                 .at(HOLLOW_NODES, "count")
                 .isPresent();
-    ObjectValue settings =
-        ObjectValue.of("count", Value.of(count))
-            .with("yield-to-real-nodes", Value.of(!isRequested));
-    return configuration
+    ObjectValue.Builder settings =
+        ObjectValue.builder()
+            .put("count", Value.of(count))
+            .put("yield-to-real-nodes", Value.of(!isRequested));
+    configuration
         .path(Setting.CLIENT_CA_FILE)
-        .map(file -> settings.with("client-ca-file", Value.of(file.toString())))
-        .orElse(settings);
+        .ifPresent(file -> settings.put("client-ca-file", file.toString()));
+    List<IpFamily> families =
+        configuration.list(Setting.SERVICE_CLUSTER_IP_RANGE).stream()
+            .map(IpFamily::ofFirstRange)
+            .toList();
+    if (families.contains(IpFamily.IPV6)) {
+      settings.put(
+          "pod-cidr",
+          families.stream()
+              .map(family -> family == IpFamily.IPV4 ? "10.128.0.0/9" : "fd00:10:128::/64")
+              .collect(Collectors.joining(",")));
+    }
+    return settings.build();
   }
 
   private int hollowNodes() {

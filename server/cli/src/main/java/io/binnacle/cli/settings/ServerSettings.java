@@ -1,5 +1,6 @@
 package io.binnacle.cli.settings;
 
+import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -79,7 +80,14 @@ public final class ServerSettings {
 
   public static AdvertisedAddress advertisedAddress(Configuration configuration) {
     return AdvertisedAddress.of(
-        configuration.text(Setting.BIND_ADDRESS), configuration.text(Setting.ADVERTISE_ADDRESS));
+        configuration.text(Setting.BIND_ADDRESS),
+        configuration.text(Setting.ADVERTISE_ADDRESS),
+        primaryFamily(configuration));
+  }
+
+  /// Returns the IP family of the Service `kubernetes`.
+  static IpFamily primaryFamily(Configuration configuration) {
+    return IpFamily.ofFirstRange(configuration.text(Setting.SERVICE_CLUSTER_IP_RANGE));
   }
 
   /// Whether the configuration is for a node of a cluster.

@@ -39,7 +39,9 @@ final class TlsSettings {
       if (!SUITE.matcher(suite).matches()) {
         throw new ConfigurationException(
             configuration.sourceOf(Setting.TLS_CIPHER_SUITES),
-            "\"" + suite + "\" is not a cipher suite such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
+            "\""
+                + suite
+                + "\" is not a cipher suite such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
       }
       // Go has short aliases for these names.
       suites.add(suite.endsWith("_POLY1305") ? suite + "_SHA256" : suite);

@@ -52,4 +52,19 @@ class AdvertisedAddressCheckTest {
     assertThat(outcome(yaml, host, /* realNodes= */ false)).isEqualTo(usual);
     assertThat(outcome(yaml, host, /* realNodes= */ true)).isEqualTo(real);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "fd00::/112,                 fd77::5,  fine",
+    "'fd00::/112,10.96.0.0/16',  fd77::5,  fine",
+    "'fd00::/112,10.96.0.0/16',  10.0.0.1, warning",
+    "fd00::/112,                 10.0.0.1, error"
+  })
+  void anIpv6ClusterNeedsAnIpv6Address(String ranges, String host, String expected)
+      throws Exception {
+    String yaml =
+        "bind-address: '::', advertise-address: '%s', service-cluster-ip-range: '%s'"
+            .formatted(host, ranges);
+    assertThat(outcome(yaml, host, /* realNodes= */ false)).isEqualTo(expected);
+  }
 }
