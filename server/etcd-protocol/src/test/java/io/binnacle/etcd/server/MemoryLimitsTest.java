@@ -49,12 +49,17 @@ class MemoryLimitsTest {
     for (int i = 0; i < KEYS; i++) {
       client.put("k" + i, VALUE);
     }
-    await(() -> budget.reserved() == 0);
+    awaitRelease();
   }
 
   @AfterEach
   void stop() {
     cluster.close();
+    awaitRelease();
+  }
+
+  /// A client can get its response before the server has released the call's memory.
+  private void awaitRelease() {
     await(() -> budget.reserved() == 0);
   }
 
@@ -70,11 +75,14 @@ class MemoryLimitsTest {
 
     assertThatThrownBy(() -> client.transaction(all(ranges)))
         .hasMessageContainingAll("RESOURCE_EXHAUSTED", "-Xmx");
+    awaitRelease();
     try (JsonClient json = gateway()) {
       String request = ("{\"success\":[" + operations + "]}").formatted(JSON_RANGE);
       assertThat(json.post("/v3/kv/txn", request).statusCode()).isEqualTo(429);
+      awaitRelease();
       assertThat(json.post("/v3/kv/range", JSON_RANGE).statusCode()).isEqualTo(200);
     }
+    awaitRelease();
     assertThat(client.range(prefix("k")).getKvsCount()).isEqualTo(KEYS);
   }
 
@@ -85,6 +93,7 @@ class MemoryLimitsTest {
 
     assertThatThrownBy(() -> client.transaction(all(operations.toArray(Message.Builder[]::new))))
         .hasMessageContaining("a write may have been applied");
+    awaitRelease();
     assertThat(client.list("applied")).containsExactly("applied=yes");
   }
 
@@ -107,7 +116,7 @@ class MemoryLimitsTest {
 
     assertThat(unread.getFirst().next().getKvsCount()).isEqualTo(KEYS);
     unread.getLast().cancel();
-    await(() -> budget.reserved() == 0);
+    awaitRelease();
     assertThat(client.range(prefix("k")).getKvsCount()).isEqualTo(KEYS);
   }
 
@@ -118,7 +127,10 @@ class MemoryLimitsTest {
       open.add(client.open("KV/Txn", TxnResponse.getDefaultInstance()).send(all(put("a", VALUE))));
     }
 
-    assertThatThrownBy(open.getLast()::next).hasMessageContaining("too many requests");
+    // The requests arrive interleaved, so any of them can be the one that does not fit.
+    await(() -> open.stream().anyMatch(OpenCall::hasEnded));
+    assertThatThrownBy(open.stream().filter(OpenCall::hasEnded).findFirst().orElseThrow()::next)
+        .hasMessageContaining("too many requests");
   }
 
   @Test
@@ -167,6 +179,7 @@ class MemoryLimitsTest {
     URI consul = URI.create("https://127.0.0.1:" + server.consulAddress().orElseThrow().getPort());
     try (HttpClient http = HttpClient.newBuilder().sslContext(TestCluster.ROOT).build()) {
       assertThat(status(http, consul.resolve("/v1/kv/k?recurse"))).isEqualTo(429);
+      awaitRelease();
       assertThat(status(http, consul.resolve("/v1/kv/k0"))).isEqualTo(200);
     }
   }

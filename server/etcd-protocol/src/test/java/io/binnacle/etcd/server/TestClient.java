@@ -116,6 +116,10 @@ final class TestClient implements AutoCloseable {
       call.cancel("the test has had enough", null);
     }
 
+    boolean hasEnded() {
+      return end.isDone();
+    }
+
     R next() {
       call.request(1);
       try {
