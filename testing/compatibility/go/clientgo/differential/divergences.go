@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -16,8 +15,6 @@ var divergences = []func(outcome) bool{
 	isTieWithTerminatingVictim,
 	isLateDependentOfForegroundDeletion,
 	isRetentionPolicyNotApplied,
-	isRetentionPolicyHeldByTermination,
-	isScaleUpDuringTermination,
 	isAdoptedPodScheduledMeanwhile,
 	isAdoptedPodOfSeveralBudgets,
 }
@@ -122,51 +119,6 @@ func isRetentionPolicyNotApplied(first outcome) bool {
 	})
 	ownsClaim := len(before.ownerKinds(d.kind, d.name)) > 0
 	return deletesClaims != ownsClaim
-}
-
-// isRetentionPolicyHeldByTermination: Kubernetes changes no claim of an ordered StatefulSet from the first terminating
-// pod on that the set still needs.
-func isRetentionPolicyHeldByTermination(first outcome) bool {
-	if slices.ContainsFunc(first.differences, func(d difference) bool { return !retentionPolicy.MatchString(d.String()) }) {
-		return false
-	}
-	isTerminating := func(name string) bool {
-		return slices.ContainsFunc(first.reference().ofKind("Pod"), func(pod canonicalObject) bool {
-			return pod.name == name && pod.isBeingDeleted()
-		})
-	}
-	claimDiffers := func(pod string) bool { return first.concerns(claimOf(pod)) }
-	return first.reference().has("StatefulSet", func(set object) bool {
-		pods := neededPods(set)
-		held := slices.IndexFunc(pods, isTerminating)
-		return get[string](set, "spec", "podManagementPolicy") == "OrderedReady" &&
-			held >= 0 && !slices.ContainsFunc(pods[:held], claimDiffers)
-	})
-}
-
-// isScaleUpDuringTermination: a StatefulSet needs an ordinal again whose pod is still terminating. Kubernetes leaves
-// that pod as the owner of the claim, and deletes the claim with it.
-func isScaleUpDuringTermination(first outcome) bool {
-	return first.reference().has("StatefulSet", func(set object) bool {
-		return slices.ContainsFunc(neededPods(set), func(pod string) bool {
-			claim := claimOf(pod)
-			return first.concerns(claim) && slices.Contains(first.previous().ownerKinds(claim.kind, claim.name), "Pod")
-		})
-	})
-}
-
-// neededPods returns the names of the pods that the StatefulSet of the grammar should have.
-func neededPods(set object) []string {
-	var names []string
-	start := int(get[float64](set, "spec", "ordinals", "start"))
-	for i := range int(get[float64](set, "spec", "replicas")) {
-		names = append(names, fmt.Sprintf("web-%d", start+i))
-	}
-	return names
-}
-
-func claimOf(pod string) difference {
-	return difference{kind: "PersistentVolumeClaim", name: "data-" + pod}
 }
 
 // isAdoptedPodScheduledMeanwhile: a new pod is one too many for the controller that adopts it, and the deletion races

@@ -50,7 +50,6 @@ func about(kindName, name string) []difference {
 
 const (
 	unownedClaim = `{kind: PersistentVolumeClaim, metadata: {name: data-web-1}}`
-	claimOfPod   = `{kind: PersistentVolumeClaim, metadata: {name: data-web-1, ownerReferences: [{kind: Pod}]}}`
 	claimOfSet   = `{kind: PersistentVolumeClaim, metadata: {name: data-web-1, ownerReferences: [{kind: StatefulSet}]}}`
 )
 
@@ -191,41 +190,6 @@ func TestRetentionPolicyNotApplied(t *testing.T) {
 		"Kubernetes had applied the policy": func(o *outcome) { o.references[0] = state(set, claimOfSet) },
 		"the step deletes a pod":            func(o *outcome) { o.cause = parse(`{do: delete, kind: Pod}`) },
 		"a pod differs":                     func(o *outcome) { o.differences = about("Pod", "web-1") },
-	})
-}
-
-func TestRetentionPolicyHeldByTermination(t *testing.T) {
-	const terminating = `{kind: Pod, metadata: {name: web-1, deletionTimestamp: now}}`
-	set := func(policy string, replicas int) string {
-		return fmt.Sprintf(`{kind: StatefulSet, spec: {podManagementPolicy: %s, replicas: %d}}`, policy, replicas)
-	}
-	checkRecognizer(t, isRetentionPolicyHeldByTermination, func() outcome {
-		return outcome{
-			differences: []difference{{"PersistentVolumeClaim", "data-web-1", ".metadata.ownerReferences", "[{}]", absent}},
-			references:  []snapshot{state(set("OrderedReady", 2), terminating)},
-		}
-	}, nearMisses{
-		"the pod is scaled down": func(o *outcome) { o.references[0] = state(set("OrderedReady", 1), terminating) },
-		"the set is parallel":    func(o *outcome) { o.references[0] = state(set("Parallel", 2), terminating) },
-		"the pod stays": func(o *outcome) {
-			o.references[0] = state(set("OrderedReady", 2), `{kind: Pod, metadata: {name: web-1}}`)
-		},
-		"the claim of an earlier pod differs": func(o *outcome) { o.differences[0].name = "data-web-0" },
-		"a pod differs too":                   func(o *outcome) { o.differences = append(o.differences, about("Pod", "web-1")...) },
-	})
-}
-
-func TestScaleUpDuringTermination(t *testing.T) {
-	set := func(replicas int) string { return fmt.Sprintf(`{kind: StatefulSet, spec: {replicas: %d}}`, replicas) }
-	checkRecognizer(t, isScaleUpDuringTermination, func() outcome {
-		return outcome{
-			differences: about("PersistentVolumeClaim", "data-web-1"),
-			references:  []snapshot{state(set(1), claimOfPod), state(set(2), claimOfPod)},
-		}
-	}, nearMisses{
-		"the ordinal is not needed again": func(o *outcome) { o.references[1] = state(set(1), claimOfPod) },
-		"the pod did not own the claim":   func(o *outcome) { o.references[0] = state(set(1), claimOfSet) },
-		"another claim differs":           func(o *outcome) { o.differences = about("PersistentVolumeClaim", "data-web-0") },
 	})
 }
 

@@ -120,6 +120,11 @@ record PodReconciliation(
       control.delete(pod.get());
       return false;
     }
+    // As in Kubernetes, a pod that was scaled down takes its claims along even if it is needed
+    // again.
+    if (spec.isOrdered() && ObjectMeta.isBeingDeleted(pod.get())) {
+      return false;
+    }
     control.restore(pod.get(), ordinal);
     return isAvailable(pod.get());
   }

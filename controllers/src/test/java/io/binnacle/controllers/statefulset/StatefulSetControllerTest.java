@@ -322,6 +322,28 @@ class StatefulSetControllerTest {
     assertThat(ownersOf("disk-db-1")).containsExactly("db");
   }
 
+  @Test
+  void aTerminatingPodKeepsOwningItsClaimWhenItsOrdinalReturns() {
+    var _ = create("v1", 1, CLAIMS + "persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}");
+    awaitRunning("db-0 v1");
+    var _ = cluster.patch(Pods.RESOURCE, "db-0", "", "metadata: {finalizers: [example.com/a]}");
+    try {
+      change("spec: {replicas: 0}");
+      eventually(
+          "the pod terminates",
+          () -> ObjectMeta.isBeingDeleted(cluster.get(Pods.RESOURCE, "db-0")));
+      change("spec: {replicas: 1}");
+      eventually(
+          "the controller has seen the change",
+          () -> db().integer("status", "observedGeneration").orElse(0L) == 3);
+
+      assertThat(ownersOf("disk-db-0")).containsExactly("db-0");
+    } finally {
+      cluster.delete(SETS, "db", "");
+      var _ = cluster.patch(Pods.RESOURCE, "db-0", "", "metadata: {finalizers: null}");
+    }
+  }
+
   private static List<String> ownersOf(String claim) {
     return OwnerReference.of(cluster.get(VolumeClaims.RESOURCE, claim)).stream()
         .map(OwnerReference::name)
