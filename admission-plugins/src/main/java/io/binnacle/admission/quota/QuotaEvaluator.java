@@ -28,10 +28,12 @@ final class QuotaEvaluator {
           500, "InternalError", "Internal error occurred: resource quota evaluation timed out");
 
   private final QuotaAccessor accessor;
+  private final RequiredQuotas required;
   private final Map<String, NamespaceQueue> queues = new ConcurrentHashMap<>();
 
-  QuotaEvaluator(QuotaAccessor accessor) {
+  QuotaEvaluator(QuotaAccessor accessor, RequiredQuotas required) {
     this.accessor = accessor;
+    this.required = required;
   }
 
   /// The queue of the requests for one namespace. The thread that holds its lock evaluates a batch.
@@ -141,7 +143,11 @@ final class QuotaEvaluator {
 
   private void evaluateBatch(String namespace, List<Waiter> waiters) {
     try {
-      evaluateBatch(namespace, accessor.quotas(namespace), waiters, RETRIES);
+      List<Quota> quotas = accessor.quotas(namespace);
+      for (Waiter waiter : waiters) {
+        required.refusal(quotas, waiter.request, waiter.evaluator).ifPresent(waiter::refuse);
+      }
+      evaluateBatch(namespace, quotas, unevaluated(waiters), RETRIES);
     } catch (SpiException e) {
       unevaluated(waiters).forEach(waiter -> waiter.fail(e));
     }

@@ -41,7 +41,7 @@ class QuotaRaceTest {
       plugins.add(
           new ResourceQuotaAdmission(
               new EvaluatorRegistry(Clock.systemUTC()),
-              new QuotaEvaluator(new QuotaAccessor(client))));
+              new QuotaEvaluator(new QuotaAccessor(client), new RequiredQuotas(List.of()))));
     }
     CyclicBarrier start = new CyclicBarrier(REQUESTS);
     List<Callable<Verdict>> tries = new ArrayList<>();

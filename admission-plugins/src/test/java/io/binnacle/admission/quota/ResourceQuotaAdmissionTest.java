@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.admission.FakeClient;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
+import io.binnacle.admission.quota.ResourceQuotaSettings.LimitedResource;
+import io.binnacle.admission.quota.ResourceQuotaSettings.Scope;
 import io.binnacle.apimachinery.quota.EvaluatorRegistry;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,9 +33,13 @@ class ResourceQuotaAdmissionTest {
       Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC);
 
   private final FakeClient client = new FakeClient();
-  private final ResourceQuotaAdmission plugin =
-      new ResourceQuotaAdmission(
-          new EvaluatorRegistry(CLOCK), new QuotaEvaluator(new QuotaAccessor(client)));
+  private ResourceQuotaAdmission plugin = pluginWith();
+
+  private ResourceQuotaAdmission pluginWith(LimitedResource... limited) {
+    return new ResourceQuotaAdmission(
+        new EvaluatorRegistry(CLOCK),
+        new QuotaEvaluator(new QuotaAccessor(client), new RequiredQuotas(List.of(limited))));
+  }
 
   private void quota(String spec, String hard, String used) {
     client.put(
@@ -314,5 +323,49 @@ class ResourceQuotaAdmissionTest {
 
     assertThat(error(Requests.create(PODS, object("spec: {}")))).contains("exceeded quota: r,");
     assertThat(used().text("pods")).contains("0");
+  }
+
+  @Test
+  void aLimitedResourceNeedsAQuota() throws SpiException {
+    String gold = "gold.storageclass.storage.k8s.io/requests.storage";
+    plugin =
+        pluginWith(
+            new LimitedResource(
+                "", "persistentvolumeclaims", List.of(".io/requests.storage"), List.of()));
+    ObjectValue plain = object("spec: {resources: {requests: {storage: '3'}}}");
+    ObjectValue ofClass = plain.withAt(Value.of("gold"), "spec", "storageClassName");
+
+    assertThat(error(Requests.create(CLAIMS, plain))).isEmpty();
+    assertThat(error(Requests.update(CLAIMS, ofClass, ofClass))).isEmpty();
+    assertThat(error(Requests.create(CLAIMS, ofClass)))
+        .endsWith("is forbidden: insufficient quota to consume: " + gold);
+  }
+
+  @Test
+  void aQuotaCoversALimitedResource() throws SpiException {
+    plugin = pluginWith(new LimitedResource("", "pods", List.of("count/pods"), List.of()));
+    quota("{}", "{count/pods: '1'}", "{count/pods: '0'}");
+
+    assertThat(error(Requests.create(PODS, object("spec: {containers: [{name: a}]}")))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"other, low, true", "other, critical, false", "critical, critical, true"})
+  void aLimitedScopeNeedsAQuotaWithThatScope(String ofQuota, String ofPod, boolean isAllowed)
+      throws SpiException {
+    Scope critical = new Scope("PriorityClass", "In", List.of("critical", "vital"));
+    plugin = pluginWith(new LimitedResource("", "pods", List.of(), List.of(critical)));
+    quota(
+        "{scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: In, values: [%s]}]}}"
+            .formatted(ofQuota),
+        "{pods: '1'}",
+        "{pods: '0'}");
+    ObjectValue pod = object("spec: {priorityClassName: " + ofPod + ", containers: [{name: a}]}");
+
+    String message =
+        "insufficient quota to match these scopes: [{PriorityClass In [critical vital]}]";
+    assertThat(plugin.validate(Requests.create(PODS, pod)))
+        .isEqualTo(
+            isAllowed ? Verdict.allowed() : new Verdict.Denied(Status.failure(500, "", message)));
   }
 }

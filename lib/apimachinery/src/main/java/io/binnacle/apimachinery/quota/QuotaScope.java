@@ -14,7 +14,7 @@ public record QuotaScope(String name, String operator, List<String> values) {
   private static final String EXISTS = "Exists";
 
   /// Returns the scopes of a ResourceQuota; an object must match all of them.
-  static List<QuotaScope> ofQuota(ObjectValue quota) {
+  public static List<QuotaScope> ofQuota(ObjectValue quota) {
     List<QuotaScope> scopes = new ArrayList<>();
     for (String name : quota.texts("spec", "scopes")) {
       scopes.add(new QuotaScope(name, EXISTS, List.of()));
