@@ -171,6 +171,42 @@ class EnvtestCommandIT {
   }
 
   @Test
+  void etcdServesItsApi() throws Exception {
+    assertThat(request("POST", etcd().url() + "/v3/kv/put", "{\"key\":\"YQ==\"}")).isEqualTo(200);
+  }
+
+  @Test
+  void eachIgnoredFlagIsReportedOnce() throws Exception {
+    // Without an etcd, kube-apiserver fails after it has read its flags.
+    String script =
+        """
+        for gate in A A B; do
+          "$KUBEBUILDER_ASSETS/kube-apiserver" --etcd-servers=$0 --feature-gates=$gate=true 2>/dev/null
+        done
+        """;
+    assertThat(warnings("sh", "-c", script, "127.0.0.1:" + ReservedPorts.next()))
+        .containsExactly(
+            "binnacle: warning: kube-apiserver --feature-gates=A=true has no effect here",
+            "binnacle: warning: kube-apiserver --feature-gates=B=true has no effect here");
+  }
+
+  @Test
+  void aCommandWithoutAControlPlaneIsReported() throws Exception {
+    assertThat(warnings("true"))
+        .singleElement()
+        .asString()
+        .contains("started no control plane", "DownloadBinaryAssets");
+  }
+
+  private List<String> warnings(String... command) throws Exception {
+    Program program = start(envtest(directory, command), "");
+    exitStatus(program.process());
+    return Files.readAllLines(program.err()).stream()
+        .filter(line -> line.startsWith("binnacle: warning: "))
+        .toList();
+  }
+
+  @Test
   void aMissingCommandIs127() throws Exception {
     assertThat(exitStatus(envtest(directory, "no-such-command").start())).isEqualTo(127);
     assertThat(directory).isEmptyDirectory();

@@ -25,9 +25,9 @@ public final class Etcd {
       ParentProcessMonitor.start();
       Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
       try (ApiServerListener socket = ApiServerListener.open(flags.dataDirectory());
-          HealthPort port =
-              HealthPort.open(
-                  flags.clientUrls(), HealthPort.SOCKET_PATH, socket.path().toString())) {
+          ClientPort port =
+              ClientPort.open(
+                  flags.clientUrls(), ClientPort.SOCKET_PATH, socket.path().toString())) {
         Runtime.getRuntime().addShutdownHook(new Thread(socket::close, "shutdown"));
         port.start();
         // A process `kube-apiserver` that connects meanwhile waits in the socket's queue.

@@ -1,5 +1,7 @@
 package io.binnacle.cli.envtest;
 
+import java.util.Set;
+import java.util.function.Consumer;
 import io.binnacle.cli.envtest.StandIn.Call;
 import io.binnacle.cli.envtest.flags.ApiServerFlags;
 import io.binnacle.cli.envtest.flags.ApiServerFlags.Translation;
@@ -27,17 +29,24 @@ public final class SharedHost implements ControlPlaneHost {
   private final Path jarFolder = JarLocation.folder();
   private final Map<String, HostedEtcd> etcds = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> preloaded = new CompletableFuture<>();
+  private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
+  private volatile boolean hasRunApiServer;
 
   /// @param stopped completes when the program `etcd` has ended
   private record HostedEtcd(SharedMemoryStore objects, CompletableFuture<?> stopped) {}
 
   @Override
-  public void start(Path queue) throws IOException {
+  public void start(Path queue, Consumer<String> warnings) throws IOException {
     ServerOutput.install();
     // A pipe that is also open for writing does not end when a script closes it.
     RandomAccessFile pipe = new RandomAccessFile(queue.toFile(), "rw");
     Thread.ofPlatform().daemon().name("envtest-preload").start(this::preload);
-    Thread.ofPlatform().daemon().name("envtest-queue").start(() -> accept(pipe, queue));
+    Thread.ofPlatform().daemon().name("envtest-queue").start(() -> accept(pipe, queue, warnings));
+  }
+
+  @Override
+  public boolean hasRunApiServer() {
+    return hasRunApiServer;
   }
 
   /// Warms up while the command compiles its tests.
@@ -51,23 +60,25 @@ public final class SharedHost implements ControlPlaneHost {
     }
   }
 
-  private void accept(RandomAccessFile pipe, Path queue) {
+  private void accept(RandomAccessFile pipe, Path queue, Consumer<String> warnings) {
     try (pipe) {
       for (String name = pipe.readLine(); name != null; name = pipe.readLine()) {
         Path request = queue.resolveSibling(name);
-        Thread.ofPlatform().daemon().name("stand-in").start(() -> serve(request));
+        Thread.ofPlatform().daemon().name("stand-in").start(() -> serve(request, warnings));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private void serve(Path request) {
+  private void serve(Path request, Consumer<String> warnings) {
     try {
       StandIn.serve(
           request,
           (call, stop) ->
-              call.program().equals("etcd") ? runEtcd(call, stop) : runApiServer(call, stop));
+              call.program().equals("etcd")
+                  ? runEtcd(call, stop)
+                  : runApiServer(call, stop, warnings));
     } catch (IOException killed) {
       // Nobody is left to report to.
     }
@@ -75,9 +86,9 @@ public final class SharedHost implements ControlPlaneHost {
 
   private int runEtcd(Call call, CompletableFuture<?> stop) {
     String name = UUID.randomUUID().toString();
-    try (HealthPort port =
-            HealthPort.open(
-                EtcdFlags.parse(call.arguments()).clientUrls(), HealthPort.STORE_PATH, name);
+    try (ClientPort port =
+            ClientPort.open(
+                EtcdFlags.parse(call.arguments()).clientUrls(), ClientPort.STORE_PATH, name);
         SharedMemoryStore objects = new SharedMemoryStore()) {
       etcds.put(name, new HostedEtcd(objects, stop));
       port.start();
@@ -92,7 +103,8 @@ public final class SharedHost implements ControlPlaneHost {
     }
   }
 
-  private int runApiServer(Call call, CompletableFuture<?> stop) {
+  private int runApiServer(Call call, CompletableFuture<?> stop, Consumer<String> warnings) {
+    hasRunApiServer = true;
     Translation translation;
     try {
       translation =
@@ -103,10 +115,15 @@ public final class SharedHost implements ControlPlaneHost {
     } catch (SpiException e) {
       return ProgramErrors.ofApiServerFlags(e);
     }
-    translation.warnings().forEach(ProgramErrors::warn);
+    for (String warning : translation.warnings()) {
+      ProgramErrors.warn(warning);
+      if (printedWarnings.add(warning)) {
+        warnings.accept("kube-apiserver " + warning);
+      }
+    }
     Optional<HostedEtcd> etcd;
     try {
-      etcd = HealthPort.findLocation(translation.etcd(), HealthPort.STORE_PATH).map(etcds::get);
+      etcd = ClientPort.findLocation(translation.etcd(), ClientPort.STORE_PATH).map(etcds::get);
     } catch (IOException e) {
       return ProgramErrors.ofMissingEtcd(translation.etcd(), e);
     }

@@ -1,5 +1,10 @@
 package io.binnacle.etcd.server;
 
+import java.util.random.RandomGenerator;
+import java.time.Clock;
+import java.security.SecureRandom;
+import io.binnacle.spi.Meters;
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import com.google.common.net.HostAndPort;
 import io.binnacle.etcd.consul.ConsulServer;
 import io.binnacle.etcd.keyspace.KeySpace;
@@ -40,6 +45,9 @@ public final class EtcdServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdServer.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
+  /// etcd's default.
+  private static final Duration TEST_PROGRESS_INTERVAL = Duration.ofMinutes(10);
+
   private final GrpcServer grpc;
   private final InetSocketAddress address;
   private final Optional<URI> insecureUrl;
@@ -56,6 +64,13 @@ public final class EtcdServer implements AutoCloseable {
   private interface Listening<T> {
     T start() throws IOException;
   }
+
+  /// The options that do not concern listening.
+  private record Limits(
+      long quotaBytes,
+      Duration progressInterval,
+      BooleanSupplier memoryIsShort,
+      MemoryBudget memory) {}
 
   private EtcdServer(
       GrpcServer grpc,
@@ -84,9 +99,15 @@ public final class EtcdServer implements AutoCloseable {
     options.meters().gauge("bytes_in_use", changes.usage()::bytes);
     options.meters().gauge("quota_bytes", options::quotaBytes);
 
+    Limits limits =
+        new Limits(
+            options.quotaBytes(),
+            options.progressInterval(),
+            options.memoryIsShort(),
+            options.memory());
     GrpcServer grpc =
         new GrpcServer(
-            services(storage, keySpace, changes, members, options),
+            services(storage, keySpace, changes, members, limits, options.random()),
             new Probes(keySpace, hasLeader).byPath(),
             hasLeader,
             options.memory(),
@@ -118,12 +139,54 @@ public final class EtcdServer implements AutoCloseable {
       grpc.close();
       throw e;
     }
-    List<Thread> tasks =
-        List.of(
-            startTask("etcd-changes", changes::run),
-            startTask("etcd-leader-monitor", grpc::monitorLeader),
-            startTask("etcd-client-url", members::publishClientUrl));
-    return new EtcdServer(grpc, address, insecureUrl, consul, changes.usage(), tasks);
+    return new EtcdServer(
+        grpc, address, insecureUrl, consul, changes.usage(), startTasks(grpc, changes, members));
+  }
+
+  /// Starts to serve test data on a free loopback port, without TLS: every local user can read and
+  /// write all keys.
+  ///
+  /// @param storage a started store that has no API objects
+  /// @param clientUrl the URL in the member list
+  /// @param quotaBytes as in [EtcdOptions]
+  public static EtcdServer startForTests(StorageBackend storage, URI clientUrl, long quotaBytes)
+      throws IOException {
+    KeySpace keySpace = new KeySpace(storage.store(), Optional.empty(), Clock.systemUTC());
+    ChangeDispatcher changes = new ChangeDispatcher(storage.store(), Optional.empty());
+    ClusterMembers members = new ClusterMembers(storage, "default");
+    members.setClientUrl(clientUrl.toString());
+    members.setInsecureUrl(clientUrl.toString());
+    Limits limits =
+        new Limits(quotaBytes, TEST_PROGRESS_INTERVAL, () -> false, MemoryBudget.ofProcess());
+    GrpcServer grpc =
+        new GrpcServer(
+            services(storage, keySpace, changes, members, limits, new SecureRandom()),
+            new Probes(keySpace, () -> true).byPath(),
+            () -> true,
+            limits.memory(),
+            Meters.none());
+    InetSocketAddress address;
+    try {
+      address = grpc.listenInsecurely(0);
+    } catch (IOException e) {
+      grpc.close();
+      throw e;
+    }
+    return new EtcdServer(
+        grpc,
+        address,
+        Optional.of(clientUrl),
+        Optional.empty(),
+        changes.usage(),
+        startTasks(grpc, changes, members));
+  }
+
+  private static List<Thread> startTasks(
+      GrpcServer grpc, ChangeDispatcher changes, ClusterMembers members) {
+    return List.of(
+        startTask("etcd-changes", changes::run),
+        startTask("etcd-leader-monitor", grpc::monitorLeader),
+        startTask("etcd-client-url", members::publishClientUrl));
   }
 
   private static List<Service> services(
@@ -131,26 +194,26 @@ public final class EtcdServer implements AutoCloseable {
       KeySpace keySpace,
       ChangeDispatcher changes,
       ClusterMembers members,
-      EtcdOptions options) {
+      Limits limits,
+      RandomGenerator random) {
     ResponseHeaders headers = members.headers();
     Alarms alarms =
         new Alarms(
             keySpace,
             changes.usage(),
-            options.quotaBytes(),
-            options.memoryIsShort(),
+            limits.quotaBytes(),
+            limits.memoryIsShort(),
             headers.memberId());
-    ClientLeases leases =
-        new ClientLeases(keySpace, storage, changes, alarms, headers, options.random());
+    ClientLeases leases = new ClientLeases(keySpace, storage, changes, alarms, headers, random);
     KeyValues keys = new KeyValues(keySpace, storage.maintenance(), leases, alarms, headers);
     return List.of(
         KvService.of(keys),
-        new WatchService(keySpace, changes, headers, options.progressInterval(), options.memory())
+        new WatchService(keySpace, changes, headers, limits.progressInterval(), limits.memory())
             .service(),
         LeaseService.of(leases),
         new ClusterService(keySpace, members, headers).service(),
         new MaintenanceService(keySpace, storage, members, alarms, headers).service(),
-        new AuthService(keySpace, headers, options.random()).service(),
+        new AuthService(keySpace, headers, random).service(),
         new LockService(keys, leases, changes).service(),
         new ElectionService(keys, leases, changes).service());
   }

@@ -132,12 +132,15 @@ public final class ApiServerFlags {
       }
       return;
     }
-    String value =
+    // Flags such as --feature-gates add up when they are repeated.
+    List<String> given =
         flag.type() == FlagType.BOOL
-            ? Boolean.toString(FlagType.isTrue(values.getLast()))
-            : values.getLast();
-    if (!flag.isRead() && !flag.isFixedTo(value)) {
-      warnings.add("--" + flag.name() + "=" + value + " has no effect here");
+            ? List.of(Boolean.toString(FlagType.isTrue(values.getLast())))
+            : values;
+    if (!flag.isRead() && !flag.isFixedTo(given.getLast())) {
+      given.stream()
+          .distinct()
+          .forEach(value -> warnings.add("--" + flag.name() + "=" + value + " has no effect here"));
     }
   }
 

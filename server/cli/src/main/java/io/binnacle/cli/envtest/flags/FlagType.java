@@ -25,6 +25,8 @@ enum FlagType {
   INT32_SLICE("int32Slice"),
   /// `KEY=VALUE` pairs, separated by commas.
   MAP("mapStringString"),
+  /// The type of `--feature-gates`, whose syntax is not checked.
+  MULTIMAP("colonSeparatedMultimapStringString"),
   STRING_SLICE("stringSlice"),
   /// A list whose flag takes one value at a time, which may contain commas.
   STRING_ARRAY("stringArray"),
@@ -60,7 +62,7 @@ enum FlagType {
   /// Whether all values of a flag that is given several times count, and not only the last.
   boolean isList() {
     return switch (this) {
-      case INT32_SLICE, MAP, STRING_SLICE, STRING_ARRAY, NAMED_CERTIFICATE -> true;
+      case INT32_SLICE, MAP, MULTIMAP, STRING_SLICE, STRING_ARRAY, NAMED_CERTIFICATE -> true;
       default -> false;
     };
   }
@@ -78,7 +80,7 @@ enum FlagType {
       case INT32_SLICE -> checkIntegers(text);
       case MAP -> checkPairs(text);
       case NAMED_CERTIFICATE -> checkNamedCertificate(text);
-      case STRING_SLICE, STRING_ARRAY, VERSION, STRING, OTHER -> Optional.empty();
+      case MULTIMAP, STRING_SLICE, STRING_ARRAY, VERSION, STRING, OTHER -> Optional.empty();
     };
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.cli.envtest.run;
 
+import java.util.function.Consumer;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -8,5 +9,10 @@ public interface ControlPlaneHost {
   /// Starts to serve the scripts, and continues until the process ends.
   ///
   /// @param queue the named pipe to which the scripts write their requests
-  void start(Path queue) throws IOException;
+  /// @param warnings receives each distinct warning once, since envtest discards the output of the
+  ///   scripts
+  void start(Path queue, Consumer<String> warnings) throws IOException;
+
+  /// Whether the script `kube-apiserver` was called.
+  boolean hasRunApiServer();
 }

@@ -24,6 +24,10 @@ public final class EnvtestCommand {
   // A name instead of a class literal: the host depends on the command line, which uses this class.
   private static final String HOST_CLASS = "io.binnacle.cli.envtest.SharedHost";
 
+  private static final String NO_CONTROL_PLANE =
+      "the command started no control plane, so no test ran on Binnacle; check"
+          + " that nothing sets DownloadBinaryAssets, UseExistingCluster or KUBEBUILDER_ASSETS";
+
   private EnvtestCommand() {}
 
   /// Returns the exit status of the command.
@@ -44,8 +48,13 @@ public final class EnvtestCommand {
       var _ =
           AssetsFolder.callingHost(workspace.requests())
               .write(workspace.assets(), variables.getOrDefault("PATH", ""));
-      newHost().start(workspace.createQueue());
-      return command.run(workspace);
+      ControlPlaneHost host = newHost();
+      host.start(workspace.createQueue(), environment::warn);
+      int status = command.run(workspace);
+      if (TestCommand.hasRun(status) && !host.hasRunApiServer()) {
+        environment.warn(NO_CONTROL_PLANE);
+      }
+      return status;
     } catch (IOException e) {
       throw new StartException(
           ErrorKind.UNAVAILABLE,

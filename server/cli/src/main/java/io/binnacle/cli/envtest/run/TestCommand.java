@@ -50,6 +50,11 @@ final class TestCommand {
         .findFirst();
   }
 
+  /// Whether an exit status is that of a command that could be started.
+  static boolean hasRun(int status) {
+    return status != NOT_EXECUTABLE && status != NOT_FOUND;
+  }
+
   /// Runs the command, and then terminates the processes that it left running.
   ///
   /// @return its exit status, which is 128 plus the signal's number if a signal ended it

@@ -76,6 +76,14 @@ class ApiServerFlagsTest {
   }
 
   @Test
+  void eachValueOfARepeatedFlagIsAWarning() throws SpiException {
+    assertThat(translate("--feature-gates=A=true", "--feature-gates=B=false").warnings())
+        .containsExactly(
+            "--feature-gates=A=true has no effect here",
+            "--feature-gates=B=false has no effect here");
+  }
+
+  @Test
   void aFlagWithoutEffectIsOneWarning() throws SpiException {
     Translation translation =
         translate("--goaway-chance=0.1", "--allow-privileged=true", "--watch-cache=false");

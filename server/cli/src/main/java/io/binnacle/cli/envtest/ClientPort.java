@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Answers `GET /health` on etcd's client addresses, and tells `kube-apiserver` where the objects
-/// are. It does not speak etcd's own protocol.
-final class HealthPort implements AutoCloseable {
+/// are. Passes all other connections to an [EtcdApi].
+final class ClientPort implements AutoCloseable {
   /// Returns the path of the Unix domain socket of an [ApiServerListener].
   static final String SOCKET_PATH = "/binnacle/socket";
 
@@ -27,13 +27,13 @@ final class HealthPort implements AutoCloseable {
   /// Every local user can connect, and all control planes share the heap.
   static final int MAX_MESSAGE_BYTES = 8 << 10;
 
-  private static final String HTTP2_PREFACE = "PRI * HTTP/2.0";
-
   private final List<ServerSocket> serverSockets;
   private final String path;
   private final String location;
+  private final EtcdApi api;
 
-  private HealthPort(List<ServerSocket> serverSockets, String path, String location) {
+  private ClientPort(List<ServerSocket> serverSockets, String path, String location, EtcdApi api) {
+    this.api = api;
     this.serverSockets = List.copyOf(serverSockets);
     this.path = path;
     this.location = location;
@@ -41,7 +41,7 @@ final class HealthPort implements AutoCloseable {
 
   /// @param path [#SOCKET_PATH] or [#STORE_PATH]
   /// @param location the response at that path
-  static HealthPort open(List<URI> urls, String path, String location) throws IOException {
+  static ClientPort open(List<URI> urls, String path, String location) throws IOException {
     List<ServerSocket> serverSockets = new ArrayList<>();
     for (URI url : urls) {
       ServerSocket server = new ServerSocket();
@@ -54,7 +54,7 @@ final class HealthPort implements AutoCloseable {
         throw new IOException("cannot listen on " + url + ": " + e.getMessage(), e);
       }
     }
-    return new HealthPort(serverSockets, path, location);
+    return new ClientPort(serverSockets, path, location, new EtcdApi(urls.getFirst()));
   }
 
   /// Requests the location that [#open] was given.
@@ -82,7 +82,7 @@ final class HealthPort implements AutoCloseable {
 
   void start() {
     for (ServerSocket server : serverSockets) {
-      Thread.ofPlatform().daemon().name("health").start(() -> accept(server));
+      Thread.ofPlatform().daemon().name("etcd-port").start(() -> accept(server));
     }
   }
 
@@ -90,7 +90,7 @@ final class HealthPort implements AutoCloseable {
     while (!server.isClosed()) {
       try {
         Socket client = server.accept();
-        Thread.ofVirtual().name("health-client").start(() -> answer(client));
+        Thread.ofVirtual().name("etcd-client").start(() -> answer(client));
       } catch (IOException e) {
         if (!server.isClosed()) {
           System.err.println("etcd: cannot accept a connection: " + e.getMessage());
@@ -102,25 +102,27 @@ final class HealthPort implements AutoCloseable {
   private void answer(Socket client) {
     try (client) {
       client.setSoTimeout(TIMEOUT_MILLIS);
-      String requestLine = readHead(client).lines().findFirst().orElse("");
+      InputStream in = new BufferedInputStream(client.getInputStream());
+      in.mark(MAX_MESSAGE_BYTES);
+      String requestLine = readHead(in).lines().findFirst().orElse("");
       if (requestLine.isEmpty()) {
         return;
       }
-      if (requestLine.equals(HTTP2_PREFACE)) {
-        System.err.println(
-            "etcd: a client requested the etcd protocol, which this stand-in does not serve; use"
-                + " kube-apiserver and etcd from the same directory");
-        return;
+      Optional<String> response = ownResponse(requestLine);
+      if (response.isPresent()) {
+        client.getOutputStream().write(response.get().getBytes(StandardCharsets.UTF_8));
+      } else {
+        in.reset();
+        api.serve(client, in);
       }
-      client.getOutputStream().write(response(requestLine).getBytes(StandardCharsets.UTF_8));
     } catch (IOException gone) {
       // The client has closed the connection.
     }
   }
 
-  /// Reads up to the first empty line; returns nothing if the head is too long.
-  private static String readHead(Socket client) throws IOException {
-    InputStream in = new BufferedInputStream(client.getInputStream());
+  /// Reads up to the first empty line, which the preface of HTTP/2 also has; returns nothing if the
+  /// head is too long.
+  private static String readHead(InputStream in) throws IOException {
     StringBuilder head = new StringBuilder();
     for (int i = 0; i < MAX_MESSAGE_BYTES; i++) {
       int next = in.read();
@@ -134,13 +136,15 @@ final class HealthPort implements AutoCloseable {
     return "";
   }
 
-  private String response(String requestLine) {
+  /// Returns the response to a request that does not need the etcd API.
+  private Optional<String> ownResponse(String requestLine) {
     return switch (requestLine.replaceFirst(" HTTP/1\\.[01]$", "")) {
       case "GET /health", "GET /readyz", "GET /livez" ->
-          response("200 OK", "application/json", "{\"health\":\"true\",\"reason\":\"\"}");
+          Optional.of(
+              response("200 OK", "application/json", "{\"health\":\"true\",\"reason\":\"\"}"));
       case String line when line.equals("GET " + path) ->
-          response("200 OK", "text/plain", location);
-      default -> response("404 Not Found", "text/plain", "404 page not found\n");
+          Optional.of(response("200 OK", "text/plain", location));
+      default -> Optional.empty();
     };
   }
 
@@ -158,6 +162,7 @@ final class HealthPort implements AutoCloseable {
   @Override
   public void close() {
     closeAll(serverSockets);
+    api.close();
   }
 
   private static void closeAll(List<ServerSocket> serverSockets) {
