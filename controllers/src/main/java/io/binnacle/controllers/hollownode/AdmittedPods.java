@@ -21,17 +21,29 @@ final class AdmittedPods {
   record Usage(int pods, Resources requests, List<HostPort> ports) {
     private static final Usage NONE = new Usage(0, Resources.NONE, List.of());
 
+    static Usage of(List<ObjectValue> pods) {
+      Usage usage = NONE;
+      for (ObjectValue pod : pods) {
+        usage = usage.plus(pod);
+      }
+      return usage;
+    }
+
+    private static Resources grantedTo(ObjectValue pod) {
+      return Resources.requestedBy(Allocation.granted(pod));
+    }
+
     private Usage plus(ObjectValue pod) {
       return new Usage(
           pods + 1,
-          requests.plus(Resources.requestedBy(pod)),
+          requests.plus(grantedTo(pod)),
           Stream.concat(ports.stream(), HostPort.of(pod).stream()).toList());
     }
 
     private Usage minus(ObjectValue pod) {
       List<HostPort> others = new ArrayList<>(ports);
       HostPort.of(pod).forEach(others::remove);
-      return new Usage(pods - 1, requests.minus(Resources.requestedBy(pod)), List.copyOf(others));
+      return new Usage(pods - 1, requests.minus(grantedTo(pod)), List.copyOf(others));
     }
   }
 
@@ -47,7 +59,7 @@ final class AdmittedPods {
     }
   }
 
-  private static boolean isAdmitted(ObjectValue pod) {
+  static boolean isAdmitted(ObjectValue pod) {
     return !PodAdmission.isNew(pod) && !Pods.hasEnded(pod);
   }
 

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 record ContainerSimulation(
     ObjectValue pod, ObjectValue spec, Role role, ContainerRules rules, PodRuntime runtime) {
   private static final int KILLED = 137;
+  private static final String BACKOFF = "CrashLoopBackOff";
   private static final String CONFIG_ERROR = "CreateContainerConfigError";
 
   static ContainerSimulation of(ObjectValue pod, ObjectValue spec, Role role, PodRuntime runtime) {
@@ -27,7 +28,9 @@ record ContainerSimulation(
             .of(
                 spec.text("name").orElse(""),
                 role,
-                role == Role.MAIN ? runtime.outcome(spec) : Optional.empty());
+                role == Role.MAIN || role == Role.EPHEMERAL
+                    ? runtime.outcome(spec)
+                    : Optional.empty());
     return new ContainerSimulation(pod, spec, role, rules, runtime);
   }
 
@@ -58,12 +61,36 @@ record ContainerSimulation(
   /// @param status the previous status
   /// @param mayStart whether the containers before it allow it to start
   ObjectValue advance(ObjectValue status, boolean mayStart, Instant now) {
+    ObjectValue current = run(withChangeApplied(status, now), mayStart, now);
+    return current.has("containerID")
+        ? Allocation.ofContainer(spec, current)
+        : current.with("image", Value.of(spec.text("image").orElse("")));
+  }
+
+  /// Makes a container start again at once if a change of its `spec` requires that, whatever its
+  /// restart policy is.
+  private ObjectValue withChangeApplied(ObjectValue status, Instant now) {
+    ContainerChange change = new ContainerChange(pod, spec, status);
+    if (status.hasTextAt(BACKOFF, "state", "waiting", "reason") && change.endsBackoff()) {
+      return status.with("state", waiting("ContainerCreating", ""));
+    }
+    boolean isRestarted =
+        (role == Role.MAIN || role == Role.SIDECAR)
+            && status.object("state", "running").isPresent()
+            && change.restartMessage().isPresent();
+    return isRestarted
+        ? awaitingRestart(
+            terminated(status, rules.exitCodeOfTermination(), now), "ContainerCreating", "")
+        : status;
+  }
+
+  private ObjectValue run(ObjectValue status, boolean mayStart, Instant now) {
     ObjectValue current = status;
     while (true) {
       if (current.object("state", "running").isPresent()) {
         Optional<Integer> exitCode = runtime.exitCode(current);
         if (exitCode.isEmpty() && end(current).filter(end -> !end.isAfter(now)).isEmpty()) {
-          return withResources(withReadiness(current, now));
+          return withReadiness(current, now);
         }
         current = ended(current, exitCode.orElse(rules.exitCodeOf(seed(current))), now);
       } else if (current.object("state", "terminated").isPresent()) {
@@ -116,7 +143,7 @@ record ContainerSimulation(
 
   /// Returns when a waiting container may start.
   private static Instant start(ObjectValue status) {
-    return status.object("lastState", "terminated").isEmpty()
+    return !status.hasTextAt(BACKOFF, "state", "waiting", "reason")
         ? Instant.EPOCH
         : time(status, "lastState", "terminated", "finishedAt")
             .plus(restartDelay(status, "lastState"));
@@ -161,20 +188,6 @@ record ContainerSimulation(
     return role == Role.EPHEMERAL ? status : status.with("ready", Value.of(isReady));
   }
 
-  /// Adds the resources of the container, which are always those of its current specification.
-  private ObjectValue withResources(ObjectValue status) {
-    Optional<ObjectValue> resources = spec.object("resources").filter(value -> !value.isEmpty());
-    if (resources.isEmpty()) {
-      return status;
-    }
-    ObjectValue updated = status.with("resources", resources.get());
-    return resources
-        .get()
-        .object("requests")
-        .map(requests -> updated.with("allocatedResources", requests))
-        .orElse(updated);
-  }
-
   /// Returns the status after a run has ended: it waits if the container is restarted.
   private ObjectValue ended(ObjectValue status, int exitCode, Instant now) {
     ObjectValue terminated = terminated(status, exitCode, now);
@@ -190,9 +203,14 @@ record ContainerSimulation(
                 ObjectMeta.name(pod),
                 ObjectMeta.namespace(pod),
                 ObjectMeta.uid(pod));
+    return awaitingRestart(terminated, BACKOFF, message);
+  }
+
+  private static ObjectValue awaitingRestart(
+      ObjectValue terminated, String reason, String message) {
     return terminated
         .with("lastState", terminated.object("state").orElse(ObjectValue.empty()))
-        .with("state", waiting("CrashLoopBackOff", message))
+        .with("state", waiting(reason, message))
         .with("ready", Value.of(false));
   }
 

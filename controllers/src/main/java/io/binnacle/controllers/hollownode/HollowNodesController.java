@@ -168,12 +168,19 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
       keys.add(NodeLeases.key(name));
       cluster.podsOn(name).forEach(pod -> keys.add(ObjectMeta.key(pod)));
     }
+    if (!allocatable(before).equals(allocatable(after))) {
+      keys.addAll(pods.waitingForRoom(name));
+    }
     if (settings.yieldToRealNodes()
         && (becomes(RealNodes::isReal, before, after)
             || becomes(HollowNodes::isExported, before, after))) {
       keys.addAll(ownNodes());
     }
     return keys;
+  }
+
+  private static Optional<ObjectValue> allocatable(Optional<ObjectValue> node) {
+    return node.flatMap(present -> present.object("status", "allocatable"));
   }
 
   private static boolean becomes(

@@ -36,6 +36,7 @@ final class HollowPods {
   private final PodAddresses addresses;
   private final ReferencedObjects objects;
   private final Clock clock;
+  private final ResizeAdmission resizes;
   private final WaitingPods waiting = new WaitingPods();
   private final PodEventRecorder events = new PodEventRecorder();
   private final AdmittedPods admitted = new AdmittedPods();
@@ -56,17 +57,25 @@ final class HollowPods {
     this.addresses = addresses;
     this.objects = objects;
     this.clock = clock;
+    this.resizes = new ResizeAdmission(pods);
   }
 
-  /// Records a change of a pod, and returns the pod's key if it is assigned to a node.
+  /// Records a change of a pod, and returns the pod's key if it is assigned to a node, and the pods
+  /// for whose resize it may have made room.
   List<ObjectKey> changed(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    String node = before.map(Pods::node).orElse("");
+    AdmittedPods.Usage usage = admitted.on(node);
     admitted.update(before, after);
-    return after
-        .or(() -> before)
-        .filter(pod -> !Pods.node(pod).isEmpty())
-        .map(ObjectMeta::key)
-        .stream()
+    return Stream.concat(
+            after.or(() -> before).filter(pod -> !Pods.node(pod).isEmpty()).stream()
+                .map(ObjectMeta::key),
+            usage.equals(admitted.on(node)) ? Stream.empty() : waitingForRoom(node).stream())
         .toList();
+  }
+
+  /// Returns the pods of a node whose resize is deferred.
+  List<ObjectKey> waitingForRoom(String node) {
+    return resizes.deferredOn(node);
   }
 
   /// Returns the pods that may start after a change of a ConfigMap or Secret.
@@ -75,6 +84,7 @@ final class HollowPods {
   }
 
   Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+    resizes.release(key);
     Optional<ObjectValue> found = pods.get(key);
     if (found.filter(pod -> !Pods.hasEnded(pod)).isEmpty()) {
       addresses.release(key);
@@ -107,15 +117,25 @@ final class HollowPods {
         return new Result.Done();
       }
     }
-    return simulate(pod, addresses(pod, node.get()), now, client);
+    Optional<String> shortage =
+        Allocation.isResized(pod) && !Pods.hasEnded(pod)
+            ? resizes.reserve(pod, Node.of(hollowNode.report(node.get(), now)))
+            : Optional.empty();
+    return simulate(pod, addresses(pod, node.get()), shortage, now, client);
   }
 
+  /// @param shortage why the pod's resize is deferred
   private Result simulate(
-      ObjectValue pod, List<String> podIps, Instant now, ControllerClient client)
+      ObjectValue pod,
+      List<String> podIps,
+      Optional<String> shortage,
+      Instant now,
+      ControllerClient client)
       throws SpiException {
     PodRuntime runtime =
         new PodRuntime(pod, requiresReferences, objects.current(), cluster.processes());
-    PodSimulation.Step step = new PodSimulation(pod, hostAddress, podIps, runtime, now).advance();
+    PodSimulation.Step step =
+        new PodSimulation(pod, hostAddress, podIps, runtime, now).advance(shortage);
     // The runtime holds the pod's data, and must not outlast the writes below, which block.
     List<String> mountErrors = runtime.mountErrors();
     Set<Reference> awaited = runtime.awaited();

@@ -1,5 +1,8 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.spi.value.Value;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.controller.EventType;
@@ -27,19 +30,64 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
     }
   }
 
-  /// Returns the Events of the containers that have started.
-  List<Event> starts() {
+  /// Returns the Events of a resize, and of the containers that have started or were restarted.
+  List<Event> changes() {
     List<Event> events = new ArrayList<>();
+    boolean isResized =
+        Allocation.isResized(before) && !Pods.hasEnded(after) && !ObjectMeta.isBeingDeleted(after);
+    Optional<ObjectValue> deferral = Conditions.find(after, Allocation.PENDING);
+    if (isResized && deferral.isEmpty()) {
+      events.add(Event.normal("ResizeStarted", resizeMessage("started", Optional.empty())));
+    } else if (isResized && isNewGeneration()) {
+      events.add(
+          Event.warning(
+              "ResizeDeferred",
+              resizeMessage("Deferred", deferral.flatMap(it -> it.text("message")))));
+    }
     for (ContainerState container : ContainerState.of(after)) {
       ObjectValue earlier = container.statusIn(before);
       if (container.hasStarted()
           && !container.status().text("containerID").equals(earlier.text("containerID"))) {
+        if (earlier.object("state", "running").isPresent()) {
+          new ContainerChange(before, container.spec(), earlier)
+              .restartMessage()
+              .ifPresent(message -> events.add(Event.normal("Killing", message)));
+        }
         events.addAll(pull(container.spec()));
         events.add(Event.normal("Created", "Container created"));
         events.add(Event.normal("Started", "Container started"));
       }
     }
+    if (isResized && deferral.isEmpty()) {
+      events.add(Event.normal("ResizeCompleted", resizeMessage("completed", Optional.empty())));
+    }
     return events;
+  }
+
+  private boolean isNewGeneration() {
+    return ObjectMeta.generation(before)
+        > before.integer("status", "observedGeneration").orElse(0L);
+  }
+
+  private String resizeMessage(String state, Optional<String> error) {
+    ObjectValue.Builder summary = ObjectValue.builder();
+    for (String field : List.of("initContainers", "containers")) {
+      List<Value> containers =
+          after.objects("spec", field).stream()
+              .<Value>map(
+                  spec ->
+                      ObjectValue.builder()
+                          .put("name", spec.text("name").orElse(""))
+                          .put("resources", spec.object("resources").orElse(ObjectValue.empty()))
+                          .build())
+              .toList();
+      if (!containers.isEmpty()) {
+        summary.put(field, new ListValue(containers));
+      }
+    }
+    summary.put("generation", ObjectMeta.generation(after));
+    error.ifPresent(message -> summary.put("error", message));
+    return "Pod resize " + state + ": " + summary.build().toJson();
   }
 
   /// Returns the Events that describe the pod for as long as it waits or terminates.

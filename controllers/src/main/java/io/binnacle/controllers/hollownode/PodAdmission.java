@@ -64,7 +64,7 @@ record PodAdmission(Node node, AdmittedPods.Usage used) {
                     "Failed to admit pod as the OS field doesn't match node OS"));
   }
 
-  private Optional<Rejection> checkResources(ObjectValue pod) {
+  Optional<Rejection> checkResources(ObjectValue pod) {
     if (used.pods() >= node.maxPods()) {
       return outOf("pods", 1, used.pods(), node.maxPods());
     }

@@ -34,22 +34,22 @@ final class PodEventRecorder {
   /// @param hash identifies the pod and its lasting Events, without keeping their messages
   private record Report(int hash, Instant repeat) {}
 
-  /// Records the starts of containers, and the lasting Events unless they were recorded recently.
+  /// Records the changes of the pod, and the lasting Events unless they were recorded recently.
   ///
   /// @return when to call again, to repeat the lasting Events
   Optional<Instant> record(KubeletEvents events, Instant now, Consumer<Event> writer) {
     ObjectValue pod = events.after();
-    List<Event> starts = events.starts();
+    List<Event> changes = events.changes();
     List<Event> lasting = events.lasting();
     ObjectKey key = ObjectMeta.key(pod);
-    write(starts, now, writer);
+    write(changes, now, writer);
     if (lasting.isEmpty()) {
       forget(key);
       return Optional.empty();
     }
     int hash = List.of(ObjectMeta.uid(pod), lasting).hashCode();
     Report last = reports.get(key);
-    if (last == null || last.hash() != hash || !last.repeat().isAfter(now) || !starts.isEmpty()) {
+    if (last == null || last.hash() != hash || !last.repeat().isAfter(now) || !changes.isEmpty()) {
       write(lasting, now, writer);
       last = new Report(hash, now.plus(REPEAT_AFTER));
       reports.put(key, last);

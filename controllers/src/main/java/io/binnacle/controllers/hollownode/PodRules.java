@@ -21,7 +21,7 @@ import java.util.Optional;
 /// | `start-delay` | how long the pod is in ContainerCreating; for the whole pod | `0s` |
 /// | `waiting-reason` | why the container never starts, e.g. `ImagePullBackOff` | it starts |
 /// | `ready-delay` | when it becomes ready after its start, or `never` | `0s` |
-/// | `duration` | how long it runs, or `forever` | that of its command if simulated, `1s` in Jobs and Helm hooks, `0s` for init containers, otherwise `forever` |
+/// | `duration` | how long it runs, or `forever` | that of its command if simulated, `1s` in Jobs and hooks, `0s` for init containers, otherwise `forever` |
 /// | `exit-code` | its exit code when it ends after `duration` | that of its command if simulated, otherwise `0` |
 /// | `failure-probability` | the probability that it ends with `exit-code`, or with 1 if that is 0; otherwise it ends with 0 | |
 /// | `termination-delay` | how long it takes to end when the pod is deleted | `0s` |
@@ -36,6 +36,9 @@ record PodRules(ObjectValue pod) {
   private static final String NEVER = "never";
   private static final String FOREVER = "forever";
   private static final Duration DURATION_OF_JOBS = Duration.ofSeconds(1);
+
+  /// The annotations of pods whose end a deployment tool waits for.
+  private static final List<String> HOOKS = List.of("helm.sh/hook", "argocd.argoproj.io/hook");
 
   /// The kinds of containers, which have different defaults.
   enum Role {
@@ -152,7 +155,7 @@ record PodRules(ObjectValue pod) {
             .filter(owner -> owner.kind().kind().equals("Job"))
             .isPresent();
     boolean isHook =
-        ObjectMeta.annotation(pod, "helm.sh/hook").isPresent()
+        HOOKS.stream().anyMatch(hook -> ObjectMeta.annotation(pod, hook).isPresent())
             && !pod.hasTextAt("Always", "spec", "restartPolicy");
     return role == Role.MAIN && (isOfJob || isHook)
         ? Optional.of(DURATION_OF_JOBS)

@@ -53,7 +53,15 @@ record PodSimulation(
     }
   }
 
-  Step advance() {
+  /// @param shortage why the node has no room for the pod's resize; empty if it has
+  Step advance(Optional<String> shortage) {
+    ObjectValue granted = shortage.isPresent() ? Allocation.granted(pod) : pod;
+    Step step = new PodSimulation(granted, hostAddress, podAddresses, runtime, now).advance();
+    ObjectValue result = step.pod().with("spec", pod.object("spec").orElse(ObjectValue.empty()));
+    return new Step(Allocation.withCondition(result, shortage, now), step.next(), step.isOver());
+  }
+
+  private Step advance() {
     boolean isOver = ObjectMeta.isBeingDeleted(pod) && gracePeriod() > 0;
     if (Pods.hasEnded(pod)) {
       return new Step(pod, Optional.empty(), isOver);
@@ -245,7 +253,7 @@ record PodSimulation(
               .with("podIP", Value.of(podAddresses.getFirst()))
               .with("podIPs", new ListValue(entries));
     }
-    status = withStatuses(status, INIT_STATUSES, containers.init());
+    status = withStatuses(Allocation.ofPod(pod, status), INIT_STATUSES, containers.init());
     status =
         withStatuses(
             status,

@@ -1,5 +1,8 @@
 package io.binnacle.controllers.hollownode;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.controllers.meta.ObjectMeta;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
@@ -36,7 +39,7 @@ class PodSimulationTest {
         new PodRuntime(pod, false, objects.current(), new Processes(false, objects, _ -> {}));
     return new PodSimulation(
             pod, "10.0.0.1", List.of("10.1.0.2"), runtime, START.plusSeconds(second))
-        .advance();
+        .advance(Optional.empty());
   }
 
   /// Lets a pod live, each time until something changes.
@@ -91,6 +94,9 @@ class PodSimulationTest {
         "'binnacle.io/duration: 5s, binnacle.io/exit-code: \"2\"' # 'restartPolicy: OnFailure'"
             + " # '0 Running ready/0, 5 Running ready/1, 10 Running CrashLoopBackOff/1,"
             + " 20 Running ready/2, 25 Running CrashLoopBackOff/2, 45 Running ready/3, ...'",
+        "helm.sh/hook: test # 'restartPolicy: Never' # 0 Running ready/0, 1 Succeeded exit0/0",
+        "argocd.argoproj.io/hook: PostSync # 'restartPolicy: Never' # 0 Running ready/0, 1 Succeeded exit0/0",
+        "argocd.argoproj.io/hook: PostSync # 'restartPolicy: Always' # 0 Running ready/0",
         "'' # 'activeDeadlineSeconds: 7' # 0 Running ready/0, 7 Failed exit0/0",
         "binnacle.io/duration.init: 3s # 'initContainers: [{name: init}, {name: side,"
             + " restartPolicy: Always}]' # '0 Pending ready/0 PodInitializing/0 PodInitializing/0,"
@@ -171,6 +177,117 @@ class PodSimulationTest {
                 .getFirst()
                 .integer("allocatedResources", "cpu"))
         .contains(2L);
+  }
+
+  /// Returns the next generation of a pod.
+  private static ObjectValue changed(ObjectValue pod, String spec) {
+    return pod("", spec)
+        .with("metadata", pod.object("metadata").orElseThrow())
+        .withAt(Value.of(ObjectMeta.generation(pod) + 1), "metadata", "generation")
+        .with("status", pod.object("status").orElseThrow());
+  }
+
+  private static ObjectValue firstStatus(ObjectValue pod) {
+    return ContainerState.of(pod).getFirst().status();
+  }
+
+  private static List<String> events(ObjectValue before, ObjectValue after) {
+    return new KubeletEvents(before, after, List.of())
+        .changes().stream().map(event -> event.reason() + ": " + event.message()).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      textBlock =
+          """
+          containers: [{name: c, image: 'a:%d'}] # Container c definition changed, will be restarted
+          restartPolicy: Never, containers: [{name: c, image: 'a:%d'}] # Container c definition changed, will be restarted
+          initContainers: [{name: c, image: 'a:%d', restartPolicy: Always}], containers: [{name: d}] # Init container c definition changed
+          containers: [{name: c, resources: {requests: {cpu: %d}}, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}] # Container c resize requires restart
+          resources: {limits: {cpu: %d}}, containers: [{name: c, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}] # Container c resize requires restart
+          """)
+  void eachChangeRestartsTheContainerAtOnce(String spec, String message) {
+    ObjectValue pod = at(0, pod("", spec.formatted(1))).pod();
+    for (int restarts = 1; restarts <= 2; restarts++) {
+      ObjectValue before = changed(pod, spec.formatted(restarts + 1));
+      pod = at(restarts, before).pod();
+
+      assertThat(state(firstStatus(pod))).isEqualTo("ready/" + restarts);
+      assertThat(firstStatus(pod).text("lastState", "terminated", "containerID"))
+          .isEqualTo(firstStatus(before).text("containerID"))
+          .isNotEqualTo(firstStatus(pod).text("containerID"));
+      assertThat(events(before, pod)).contains("Killing: " + message);
+      assertThat(at(restarts, pod).pod()).isEqualTo(pod);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "containers: [{name: c, resources: {requests: {cpu: %d}}}]",
+        "containers: [{name: c, resources: {requests: {cpu: %d}}, resizePolicy: [{resourceName: memory, restartPolicy: RestartContainer}]}]",
+        "initContainers: [{name: done, image: 'a:%d'}], containers: [{name: c}]",
+        "containers: [{name: c}, {name: other, image: 'a:%d'}]"
+      })
+  void otherChangesRestartNothing(String spec) {
+    ObjectValue before = at(0, pod("", spec.formatted(1))).pod();
+    ObjectValue after = at(1, changed(before, spec.formatted(2))).pod();
+    assertThat(firstStatus(after).get("state")).isEqualTo(firstStatus(before).get("state"));
+    assertThat(firstStatus(after).integer("restartCount")).contains(0L);
+  }
+
+  @Test
+  void aNewImageEndsTheBackoff() {
+    String spec = "containers: [{name: c, image: 'example.com/a:%d'}]";
+    ObjectValue pod = pod("binnacle.io/duration: 5s", spec.formatted(1));
+    for (int second = 0; second <= 10; second += 5) {
+      pod = at(second, pod).pod();
+    }
+    assertThat(state(firstStatus(pod))).isEqualTo("CrashLoopBackOff/1");
+
+    ObjectValue status = firstStatus(at(11, changed(pod, spec.formatted(2))).pod());
+
+    assertThat(state(status)).isEqualTo("ready/2");
+    assertThat(status.text("image")).contains("example.com/a:2");
+  }
+
+  @Test
+  void aCopiedPodKeepsRunningIfItsRuntimeNamedTheImageDifferently() {
+    ObjectValue pod = at(0, pod("", "containers: [{name: c, image: a}]")).pod();
+    ListValue copied = ListValue.of(firstStatus(pod).with("image", Value.of("sha256:0123")));
+    assertThat(state(firstStatus(at(1, pod.withAt(copied, "status", "containerStatuses")).pod())))
+        .isEqualTo("ready/0");
+  }
+
+  @Test
+  void aResizeHasTheEventsOfAKubelet() {
+    String spec = "containers: [{name: c, resources: {requests: {cpu: %dm}}}]";
+    ObjectValue before = changed(at(0, pod("", spec.formatted(1))).pod(), spec.formatted(2));
+    String summary =
+        """
+        {"containers":[{"name":"c","resources":{"requests":{"cpu":"2m"}}}],"generation":2}\
+        """;
+    assertThat(events(before, at(1, before).pod()))
+        .containsExactly(
+            "ResizeStarted: Pod resize started: " + summary,
+            "ResizeCompleted: Pod resize completed: " + summary);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "command: [echo, hi] # exit0/0",
+        "command: ['false'] # exit1/0",
+        "tty: true # runs/0",
+        "command: [zsh] # runs/0"
+      })
+  void aDebugContainerWithAClientRunsItsCommand(String spec, String state) {
+    String debugger = "ephemeralContainers: [{name: d, stdin: true, %s}]".formatted(spec);
+    ObjectValue pod = at(0, pod("", "containers: [{name: c}], " + debugger)).pod();
+    assertThat(state(ContainerState.of(pod).getLast().status())).isEqualTo(state);
+    assertThat(Pods.isReady(pod)).isTrue();
   }
 
   @Test

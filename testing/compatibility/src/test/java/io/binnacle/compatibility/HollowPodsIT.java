@@ -73,6 +73,16 @@ class HollowPodsIT {
     assertThat(shell.status()).isEqualTo(7);
   }
 
+  @Test
+  void kubectlDebugPrintsTheOutputOfItsCommand() throws Exception {
+    kubectl.ok("run", "target", "--image=nginx");
+    kubectl.ok("wait", "pod/target", "--for=condition=Ready", WAIT);
+    assertThat(
+            kubectl.okWith(
+                "", "debug", "target", "-i", "-q", "--image=busybox", "--", "echo", "hi"))
+        .isEqualTo("hi\n");
+  }
+
   private static ProcessResult run(String name, String input, String... command) throws Exception {
     List<String> arguments =
         new ArrayList<>(

@@ -41,6 +41,15 @@ record Container(ObjectValue pod, ObjectValue spec, boolean isMain, Optional<Obj
     return spec.text("name").orElse("");
   }
 
+  /// Whether its command may be simulated, unlike that of an init container.
+  boolean mayRunCommand() {
+    return isMain || isEphemeral(pod, spec);
+  }
+
+  static boolean isEphemeral(ObjectValue pod, ObjectValue spec) {
+    return pod.objects("spec", "ephemeralContainers").contains(spec);
+  }
+
   /// Returns the id of the current run.
   Optional<String> id() {
     return status.flatMap(present -> present.text("containerID"));

@@ -55,7 +55,7 @@ record ContainerLog(
         .annotation("logs")
         .or(
             () ->
-                container.isMain()
+                container.mayRunCommand()
                     ? processes
                         .outcome(container.pod(), container.spec(), start, new PodBudget())
                         .map(Processes.Outcome::output)

@@ -42,7 +42,7 @@ public final class Processes {
       String output, Optional<Duration> duration, int exitCode, boolean readsInput) {}
 
   /// @param runsCommands whether all containers that may finish run their command; those of
-  ///   `kubectl run --stdin` always do
+  ///   `kubectl run --stdin` and `kubectl debug --stdin` always do
   /// @param onExit receives the pod of a container that an attached client has ended
   public Processes(boolean runsCommands, ReferencedObjects objects, Consumer<ObjectKey> onExit) {
     this.runsCommands = runsCommands;
@@ -50,7 +50,8 @@ public final class Processes {
     this.onExit = onExit;
   }
 
-  /// Returns what the command of a regular container does; empty if it is not simulated.
+  /// Returns what the command of a regular or ephemeral container does; empty if it is not
+  /// simulated.
   ///
   /// @param start the time that `date` prints
   /// @param budget if the command needs more, it is not simulated
@@ -63,22 +64,26 @@ public final class Processes {
     List<String> command = command(container);
     Optional<Outcome> outcome =
         run(pod, container, command.isEmpty() && hasClient ? SHELL : command, start, budget);
-    // The client waits for the end, even of a program that the shell does not know.
-    return hasClient && outcome.isEmpty()
+    // The client waits for the end, even of a program that the shell does not know. For
+    // `kubectl debug`, such a program is usually another shell, so the client gets this one.
+    return hasClient && outcome.isEmpty() && !Container.isEphemeral(pod, container)
         ? Optional.of(new Outcome("", Optional.of(Duration.ZERO), 0, /* readsInput= */ false))
         : outcome;
   }
 
   private static boolean mayFinish(ObjectValue pod, ObjectValue container) {
-    return container
-        .text("restartPolicy")
-        .or(() -> pod.text("spec", "restartPolicy"))
-        .filter(policy -> !policy.equals("Always"))
-        .isPresent();
+    return Container.isEphemeral(pod, container)
+        || container
+            .text("restartPolicy")
+            .or(() -> pod.text("spec", "restartPolicy"))
+            .filter(policy -> !policy.equals("Always"))
+            .isPresent();
   }
 
   private static boolean endsWithClient(ObjectValue pod, ObjectValue container) {
-    return container.flag("stdin") && container.flag("stdinOnce") && mayFinish(pod, container);
+    return container.flag("stdin")
+        && (Container.isEphemeral(pod, container)
+            || (container.flag("stdinOnce") && mayFinish(pod, container)));
   }
 
   /// The image's entrypoint is unknown, so `args` alone count as a command, as in busybox.
@@ -137,8 +142,8 @@ public final class Processes {
   boolean takesInput(Container container, Instant now) {
     return !endsWithClient(container.pod(), container.spec())
         || outcome(container.pod(), container.spec(), now, new PodBudget())
-            .filter(Outcome::readsInput)
-            .isPresent();
+            .map(Outcome::readsInput)
+            .orElse(true);
   }
 
   /// Connects a client to the process of a container until that process exits.
@@ -158,7 +163,7 @@ public final class Processes {
                   : shellWithoutObjects(pod, spec, clock).start(SHELL, console))
               .orElse(0);
     } finally {
-      if (container.isMain() && endsWithClient(pod, spec)) {
+      if (container.mayRunCommand() && endsWithClient(pod, spec)) {
         exits
             .computeIfAbsent(ObjectMeta.key(pod), _ -> new ConcurrentHashMap<>())
             .put(container.id().orElse(""), code);

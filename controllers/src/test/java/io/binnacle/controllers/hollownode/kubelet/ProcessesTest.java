@@ -247,6 +247,26 @@ class ProcessesTest {
     assertThat(processes.exitCode(key, "id")).contains(7);
   }
 
+  @Test
+  void aDebugContainerHasALogAndEndsWithItsShell() throws Exception {
+    ObjectValue pod =
+        TestCluster.parse(
+            """
+            metadata: {name: web, namespace: default}
+            spec:
+              restartPolicy: Always
+              ephemeralContainers: [{name: echo, command: [echo, hi]}, {name: shell, stdin: true}]
+            status: {ephemeralContainerStatuses: [{name: shell, containerID: id}]}
+            """);
+    ObjectValue status = TestCluster.parse("state: {running: {startedAt: '2026-01-01T00:00:00Z'}}");
+
+    assertThat(ContainerLog.of(Container.of(pod).getFirst(), status, "state", processes))
+        .map(ContainerLog::text)
+        .contains(List.of("hi"));
+    assertThat(attach(Container.of(pod).getLast(), "exit 7")).isEmpty();
+    assertThat(processes.exitCode(ObjectMeta.key(pod), "id")).contains(7);
+  }
+
   private String attach(Container container, String line) throws IOException {
     RecordingConsole output = new RecordingConsole();
     processes.attach(
