@@ -80,8 +80,9 @@ mkdir -p "$TMPDIR"
 ip link set lo up
 ip address add $ADDRESS/32 dev lo
 
-# The cluster with kube-apiserver has neither a default StorageClass nor the Metrics API.
+# The cluster with kube-apiserver has no default StorageClass, Metrics API or ingress controller.
 CONTROLLERS='*,bootstrap-signer-controller,token-cleaner-controller,-default-storage-class-controller,-hollow-metrics-controller'
+CONTROLLERS+=',-hollow-ingress-controller'
 case $server in
   binnacle)
     # Specs take the kubelet's usual port for granted.

@@ -113,4 +113,24 @@ class NodeRetirementTest {
       remains("the node stays deleted", () -> cluster.find(Nodes.RESOURCE, "hollow-0").isEmpty());
     }
   }
+
+  @Test
+  void anIngressGetsNoSimulatedAddressWhileThereIsARealNode() throws Exception {
+    GroupVersionResource ingresses =
+        new GroupVersionResource("networking.k8s.io", "v1", "ingresses");
+    try (TestCluster cluster = TestCluster.start(directory, "hollow-ingress-controller")) {
+      createNode(cluster, "real", "kubelet", "containerd://2.1.0");
+      var _ =
+          cluster.create(
+              ingresses,
+              "{metadata: {name: web}, spec: {defaultBackend: {service: {name: a, port: {name: b}}}}}");
+      TestCluster.Call<Boolean> waits =
+          () -> cluster.get(ingresses, "web").items("status", "loadBalancer", "ingress").isEmpty();
+      TestCluster.remains("it has no address", waits);
+
+      cluster.delete(Nodes.RESOURCE, "real", "");
+
+      eventually("it has an address", () -> !TestCluster.call(waits));
+    }
+  }
 }

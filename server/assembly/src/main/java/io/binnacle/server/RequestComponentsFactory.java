@@ -139,6 +139,7 @@ final class RequestComponentsFactory {
               case CONTROLLERS -> storage.runsDefaultControllers();
               case NODE_AUTHORIZATION -> nodes.isEnabled();
               case SIMULATION -> storage.simulatesByDefault();
+              case SIMULATED_INGRESS -> storage.simulatesIngressByDefault();
             };
     AdmissionChain admission =
         new AdmissionChain(

@@ -43,7 +43,9 @@ record EffectiveExtensions(ServerOptions options, ClusterDefaults defaults) {
   }
 
   List<ExtensionChoice> controllers() {
-    return options.controllers().inCluster(defaults.runsControllers(), defaults.simulates());
+    return options
+        .controllers()
+        .inCluster(defaults.runsControllers(), defaults.simulates(), defaults.simulatesIngress());
   }
 
   static List<String> names(List<ExtensionChoice> choices) {

@@ -23,6 +23,9 @@ public record ControllerOptions(
   /// The controller with which the server serves `metrics.k8s.io` for hollow nodes.
   public static final String HOLLOW_METRICS = "hollow-metrics-controller";
 
+  /// The controller that gives Ingresses a simulated address.
+  public static final String HOLLOW_INGRESS = "hollow-ingress-controller";
+
   public ControllerOptions {
     enabled = List.copyOf(enabled);
     byDefault = List.copyOf(byDefault);
@@ -52,12 +55,15 @@ public record ControllerOptions(
   ///
   /// @param runsDefaults whether the cluster has the default `CONTROLLERS`
   /// @param simulates whether the cluster has the default `SIMULATION`
-  public List<ExtensionChoice> inCluster(boolean runsDefaults, boolean simulates) {
+  /// @param simulatesIngress whether the cluster has the default `SIMULATED_INGRESS`
+  public List<ExtensionChoice> inCluster(
+      boolean runsDefaults, boolean simulates, boolean simulatesIngress) {
+    List<ExtensionChoice> simulated =
+        simulation.filter(_ -> simulates).orElse(List.of()).stream()
+            .filter(choice -> simulatesIngress || !choice.name().equals(HOLLOW_INGRESS))
+            .toList();
     Map<String, ExtensionChoice> choices = new LinkedHashMap<>();
-    Stream.of(
-            enabled,
-            runsDefaults ? byDefault : List.<ExtensionChoice>of(),
-            simulation.filter(_ -> simulates).orElse(List.of()))
+    Stream.of(enabled, runsDefaults ? byDefault : List.<ExtensionChoice>of(), simulated)
         .flatMap(List::stream)
         .forEach(choice -> choices.put(choice.name(), choice));
     return List.copyOf(choices.values());

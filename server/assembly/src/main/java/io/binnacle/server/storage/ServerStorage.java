@@ -54,6 +54,7 @@ public final class ServerStorage implements AutoCloseable {
   private final ObjectStoreHealthChecks healthChecks;
   private volatile boolean runsDefaultControllers = true;
   private volatile boolean simulatesByDefault;
+  private volatile boolean simulatesIngressByDefault;
   private volatile OperationDispatcher operations;
   private volatile @Nullable ObjectStore objectStore;
   private volatile @Nullable DashboardStore dashboardStore;
@@ -98,6 +99,10 @@ public final class ServerStorage implements AutoCloseable {
       simulatesByDefault =
           server.options().controllers().simulation().isPresent()
               && StoreRetries.whileUnavailable(() -> hasSimulationDefault(storage.store()));
+      simulatesIngressByDefault =
+          simulatesByDefault
+              && StoreRetries.whileUnavailable(
+                  () -> ClusterDefault.SIMULATED_INGRESS.enableIfNew(storage.store()));
       components.nodeAuthorization().followCluster(storage.store());
     }
     ObjectStore store = startObjectStore(maintenance.storageForObjects());
@@ -128,9 +133,17 @@ public final class ServerStorage implements AutoCloseable {
     return simulatesByDefault;
   }
 
+  /// Whether this server follows the cluster's default [ClusterDefault#SIMULATED_INGRESS].
+  public boolean simulatesIngressByDefault() {
+    return simulatesIngressByDefault;
+  }
+
   /// The controllers that run on this store, once it is open.
   public List<ExtensionChoice> controllers() {
-    return server.options().controllers().inCluster(runsDefaultControllers, simulatesByDefault);
+    return server
+        .options()
+        .controllers()
+        .inCluster(runsDefaultControllers, simulatesByDefault, simulatesIngressByDefault);
   }
 
   private ServedDefinitions serveDefinitions(ObjectStore store)
@@ -250,7 +263,11 @@ public final class ServerStorage implements AutoCloseable {
   /// @param authorizesNodes whether the cluster's default has enabled the Node authorizer
   public void startDoctor(boolean authorizesNodes) {
     administration.startDoctor(
-        new ClusterDefaults(runsDefaultControllers, simulatesByDefault, authorizesNodes));
+        new ClusterDefaults(
+            runsDefaultControllers,
+            simulatesByDefault,
+            simulatesIngressByDefault,
+            authorizesNodes));
   }
 
   /// The size of keys and values in bytes; 0 while it is unknown.

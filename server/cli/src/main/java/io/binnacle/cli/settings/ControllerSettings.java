@@ -30,7 +30,10 @@ final class ControllerSettings {
 
   /// The controllers that `*` also selects in a new `dev` cluster with hollow nodes.
   private static final Set<String> WITH_HOLLOW_NODES =
-      Set.of("default-storage-class-controller", ControllerOptions.HOLLOW_METRICS);
+      Set.of(
+          "default-storage-class-controller",
+          ControllerOptions.HOLLOW_METRICS,
+          ControllerOptions.HOLLOW_INGRESS);
 
   private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
   private static final String SERVICE_ACCOUNT_ADMISSION = "service-account";

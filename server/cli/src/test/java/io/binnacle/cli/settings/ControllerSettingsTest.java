@@ -61,7 +61,8 @@ class ControllerSettingsTest {
 
   private static List<ExtensionChoice> inNewCluster(Map<Setting, String> flags)
       throws SpiException {
-    return select(flags).inCluster(/* runsDefaults= */ true, /* simulates= */ true);
+    return select(flags)
+        .inCluster(/* runsDefaults= */ true, /* simulates= */ true, /* simulatesIngress= */ true);
   }
 
   private static List<ObjectValue> hollowNodes(List<ExtensionChoice> choices) {
@@ -76,7 +77,8 @@ class ControllerSettingsTest {
     List<ExtensionChoice> fresh = inNewCluster(Map.of(Setting.NODES, "3"));
     List<ExtensionChoice> existing =
         select(Map.of(Setting.NODES, "3"))
-            .inCluster(/* runsDefaults= */ true, /* simulates= */ false);
+            .inCluster(
+                /* runsDefaults= */ true, /* simulates= */ false, /* simulatesIngress= */ false);
 
     assertThat(names(fresh)).contains(STORAGE, METRICS);
     assertThat(hollowNodes(fresh)).singleElement().matches(it -> it.flag("require-references"));
@@ -100,11 +102,30 @@ class ControllerSettingsTest {
 
     List<ExtensionChoice> choices =
         ControllerSettings.of(configuration, PLUGINS)
-            .inCluster(/* runsDefaults= */ true, /* simulates= */ true);
+            .inCluster(
+                /* runsDefaults= */ true, /* simulates= */ true, /* simulatesIngress= */ true);
 
     assertThat(hollowNodes(choices))
         .singleElement()
         .matches(it -> !it.flag(disabled) && it.flag(other));
+  }
+
+  private static List<String> inClusterWithoutIngress(Map<Setting, String> flags)
+      throws SpiException {
+    return names(
+        select(flags)
+            .inCluster(
+                /* runsDefaults= */ true, /* simulates= */ true, /* simulatesIngress= */ false));
+  }
+
+  @Test
+  void anExistingDevClusterSimulatesIngressesOnlyOnRequest() throws Exception {
+    String ingress = "hollow-ingress-controller";
+    assertThat(names(inNewCluster(Map.of()))).contains(ingress);
+    assertThat(inClusterWithoutIngress(Map.of())).contains(METRICS).doesNotContain(ingress);
+    assertThat(inClusterWithoutIngress(Map.of(Setting.CONTROLLERS, "*"))).doesNotContain(ingress);
+    assertThat(inClusterWithoutIngress(Map.of(Setting.CONTROLLERS, "*," + ingress)))
+        .contains(ingress);
   }
 
   @Test

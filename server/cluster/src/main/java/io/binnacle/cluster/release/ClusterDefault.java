@@ -24,7 +24,10 @@ public enum ClusterDefault {
 
   /// Hollow nodes come with a default StorageClass and the Metrics API, and their pods wait for
   /// missing ConfigMaps and Secrets. Only `dev` records this default.
-  SIMULATION("/binnacle/simulation-by-default");
+  SIMULATION("/binnacle/simulation-by-default"),
+
+  /// [#SIMULATION] includes addresses for Ingresses, which release 0.3.0 did not simulate.
+  SIMULATED_INGRESS("/binnacle/simulated-ingress-by-default");
 
   private static final Bytes ENABLED = Bytes.utf8("true");
 

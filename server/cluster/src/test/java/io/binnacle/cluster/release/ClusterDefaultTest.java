@@ -25,7 +25,8 @@ class ClusterDefaultTest {
   @CsvSource({
     "CONTROLLERS, /binnacle/controllers-by-default",
     "NODE_AUTHORIZATION, /binnacle/node-authorization-by-default",
-    "SIMULATION, /binnacle/simulation-by-default"
+    "SIMULATION, /binnacle/simulation-by-default",
+    "SIMULATED_INGRESS, /binnacle/simulated-ingress-by-default"
   })
   void anExistingClusterHasOnlyTheDefaultsThatItRecorded(ClusterDefault setting, String key)
       throws Exception {
