@@ -1,12 +1,12 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.spi.value.Value;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package io.binnacle.cli.envtest;
 
-import java.util.Set;
-import java.util.function.Consumer;
 import io.binnacle.cli.envtest.StandIn.Call;
 import io.binnacle.cli.envtest.flags.ApiServerFlags;
 import io.binnacle.cli.envtest.flags.ApiServerFlags.Translation;
@@ -20,9 +18,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /// Runs every `etcd` and `kube-apiserver` of `binnacle envtest` in this process. Thread-safe.
 public final class SharedHost implements ControlPlaneHost {

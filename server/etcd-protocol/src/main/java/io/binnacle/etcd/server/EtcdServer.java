@@ -1,11 +1,7 @@
 package io.binnacle.etcd.server;
 
-import java.util.random.RandomGenerator;
-import java.time.Clock;
-import java.security.SecureRandom;
-import io.binnacle.spi.Meters;
-import io.binnacle.apimachinery.memory.MemoryBudget;
 import com.google.common.net.HostAndPort;
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.etcd.consul.ConsulServer;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.KeySpaceUsage;
@@ -27,16 +23,20 @@ import io.binnacle.etcd.service.Probes;
 import io.binnacle.etcd.service.WatchService;
 import io.binnacle.etcd.watch.ChangeDispatcher;
 import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

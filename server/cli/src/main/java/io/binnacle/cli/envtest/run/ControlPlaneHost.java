@@ -1,8 +1,8 @@
 package io.binnacle.cli.envtest.run;
 
-import java.util.function.Consumer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /// Does the work of the scripts `etcd` and `kube-apiserver`.
 public interface ControlPlaneHost {
