@@ -1,5 +1,7 @@
 package io.binnacle.apis.allocation;
 
+import io.binnacle.apimachinery.apply.FieldManager;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -17,19 +19,21 @@ public final class AllocationObjects {
   private static final GroupVersionResource IP_ADDRESSES =
       new GroupVersionResource("networking.k8s.io", "v1", "ipaddresses");
 
-  private final ResourceDefinition addresses;
+  private static final String FIELD_MANAGER = "kube-apiserver";
+
+  private final ServedResource addresses;
   private final Clock clock;
   private final RandomGenerator random;
 
   public AllocationObjects(ResourceCatalog catalog, Clock clock, RandomGenerator random) {
-    this.addresses = catalog.find(IP_ADDRESSES).orElseThrow();
+    this.addresses = catalog.findServed(IP_ADDRESSES).orElseThrow();
     this.clock = clock;
     this.random = random;
   }
 
   public ResourceDefinition resource(Allocation.Type type) {
     return switch (type) {
-      case IP_ADDRESS -> addresses;
+      case IP_ADDRESS -> addresses.definition();
       case NODE_PORT -> StoredAllocations.NODE_PORTS;
     };
   }
@@ -49,11 +53,19 @@ public final class AllocationObjects {
             .put("name", owner.name())
             .build();
     GroupVersionKind kind = resource(allocation.type()).kind();
-    return ObjectValue.builder()
-        .put("kind", kind.kind())
-        .put("apiVersion", kind.apiVersion())
-        .put("metadata", metadata.build())
-        .put("spec", ObjectValue.of("parentRef", parent))
-        .build();
+    ObjectValue object =
+        ObjectValue.builder()
+            .put("kind", kind.kind())
+            .put("apiVersion", kind.apiVersion())
+            .put("metadata", metadata.build())
+            .put("spec", ObjectValue.of("parentRef", parent))
+            .build();
+    // Clients cannot read the objects of node ports.
+    return allocation.type() == Allocation.Type.IP_ADDRESS ? withFieldManager(object) : object;
+  }
+
+  private ObjectValue withFieldManager(ObjectValue address) {
+    FieldManager manager = addresses.fieldManagers().of("");
+    return manager.update(manager.zero(), address, FIELD_MANAGER, clock.instant());
   }
 }

@@ -35,7 +35,7 @@ public final class ServiceAllocations {
         IpAddress.parse(address).ifPresent(a -> allocations.add(Allocation.address(a.toString())));
       }
     }
-    if (Services.needsNodePort(service) || Services.isLoadBalancer(service)) {
+    if (Services.mayHaveNodePorts(service)) {
       for (Value value : service.items("spec", "ports")) {
         if (value instanceof ObjectValue port) {
           addNodePort(port.integer("nodePort").orElse(0L), allocations);

@@ -31,6 +31,12 @@ public final class Services {
     return service.text("spec", "clusterIP").orElse("").equals("None");
   }
 
+  /// Whether the type of the Service allows node ports, even if the server allocates none.
+  public static boolean mayHaveNodePorts(ObjectValue service) {
+    return type(service).equals("NodePort") || isLoadBalancer(service);
+  }
+
+  /// Whether the server gives a node port to each port that lacks one.
   public static boolean needsNodePort(ObjectValue service) {
     return type(service).equals("NodePort")
         || (isLoadBalancer(service)
@@ -46,8 +52,7 @@ public final class Services {
 
   /// Whether the Service gets traffic from outside the cluster.
   public static boolean isExternallyAccessible(ObjectValue service) {
-    return isLoadBalancer(service)
-        || type(service).equals("NodePort")
+    return mayHaveNodePorts(service)
         || (type(service).equals("ClusterIP") && !service.items("spec", "externalIPs").isEmpty());
   }
 

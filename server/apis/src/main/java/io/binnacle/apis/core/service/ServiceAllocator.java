@@ -183,7 +183,7 @@ final class ServiceAllocator {
   private void allocateNodePorts() {
     List<Value> ports = service.items("spec", "ports");
     boolean needed = Services.needsNodePort(service);
-    if (ports.isEmpty() || !(needed || Services.isLoadBalancer(service))) {
+    if (ports.isEmpty() || !Services.mayHaveNodePorts(service)) {
       return;
     }
     List<Value> allocated = new ArrayList<>();

@@ -34,7 +34,7 @@ final class ServiceIpFamilies {
       return submitted;
     }
     ObjectValue service = submitted;
-    if (policy(service).isEmpty()) {
+    if (service.text("spec", "ipFamilyPolicy").isEmpty()) {
       String inferred =
           old.map(ServiceIpFamilies::policy)
               .filter(before -> !before.isEmpty())

@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.service;
 
+import java.util.stream.Collectors;
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.Services;
 import io.binnacle.apis.kind.ClusterLookups;
@@ -12,7 +13,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,12 +107,7 @@ final class ServiceStrategy implements Strategy {
         oldNodePorts.put(port.text("name").orElse(""), port.integer("nodePort").orElse(0L));
       }
     }
-    Set<Long> givenNodePorts = new HashSet<>();
-    for (Value value : service.items("spec", "ports")) {
-      if (value instanceof ObjectValue port) {
-        port.integer("nodePort").ifPresent(givenNodePorts::add);
-      }
-    }
+    Set<Long> givenNodePorts = nodePorts(service);
     List<Value> ports = new ArrayList<>();
     for (Value value : service.items("spec", "ports")) {
       if (value instanceof ObjectValue port && port.integer("nodePort").orElse(0L) == 0) {
@@ -128,16 +123,25 @@ final class ServiceStrategy implements Strategy {
     return ports.isEmpty() ? service : service.withAt(new ListValue(ports), "spec", "ports");
   }
 
+  private static Set<Long> nodePorts(ObjectValue service) {
+    return service.objects("spec", "ports").stream()
+        .map(port -> port.integer("nodePort").orElse(0L))
+        .filter(number -> number != 0)
+        .collect(Collectors.toSet());
+  }
+
   /// Drops fields that the new type does not have, as upstream's `dropTypeDependentFields` does. A
   /// field that the client changed too is kept, so that validation refuses it.
   private static ObjectValue withoutTypeDependentFields(ObjectValue updated, ObjectValue old) {
     ObjectValue service = updated;
     if (!Services.isExternalName(old) && Services.isExternalName(service)) {
-      for (String member : List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
-        service = withoutUnchanged(service, old, member);
-      }
+      service = withoutUnchanged(service, old, "clusterIP", "clusterIPs");
+      service = withoutUnchanged(service, old, "ipFamilies");
+      service = withoutUnchanged(service, old, "ipFamilyPolicy");
     }
-    if (Services.needsNodePort(old) && !Services.needsNodePort(service)) {
+    if (Services.mayHaveNodePorts(old)
+        && !Services.mayHaveNodePorts(service)
+        && nodePorts(old).containsAll(nodePorts(service))) {
       service = withoutNodePorts(service);
     }
     if (Services.needsHealthCheckPort(old) && !Services.needsHealthCheckPort(service)) {
@@ -180,9 +184,16 @@ final class ServiceStrategy implements Strategy {
     return value.isPresent() ? service.withAt(value.get(), "spec", member) : service;
   }
 
-  private static ObjectValue withoutUnchanged(ObjectValue service, ObjectValue old, String member) {
-    return service.at("spec", member).equals(old.at("spec", member))
-        ? service.withoutAt("spec", member)
-        : service;
+  /// Drops fields of the specification if the update changes none of them.
+  private static ObjectValue withoutUnchanged(
+      ObjectValue service, ObjectValue old, String... members) {
+    ObjectValue result = service;
+    for (String member : members) {
+      if (!service.at("spec", member).equals(old.at("spec", member))) {
+        return service;
+      }
+      result = result.withoutAt("spec", member);
+    }
+    return result;
   }
 }
