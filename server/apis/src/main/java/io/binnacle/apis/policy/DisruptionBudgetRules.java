@@ -1,5 +1,6 @@
 package io.binnacle.apis.policy;
 
+import io.binnacle.apis.validation.ConditionRules;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apis.validation.Formats;
 import io.binnacle.apis.validation.GoStruct;
@@ -28,6 +29,7 @@ public final class DisruptionBudgetRules implements KindRules {
 
   @Override
   public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    ConditionRules.check(object.field("status", "conditions"));
     for (String member :
         List.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods")) {
       object.field("status", member).requireNotNegative();

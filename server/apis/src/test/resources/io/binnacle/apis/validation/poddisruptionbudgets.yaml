@@ -15,5 +15,7 @@ create:
 - change: {/spec/unhealthyPodEvictionPolicy: X}
   errors: ["spec.unhealthyPodEvictionPolicy: Unsupported value: \"X\": supported values: \"AlwaysAllow\", \"IfHealthyBudget\""]
 status:
+- change: {/status/conditions: [{type: A, status: Maybe, reason: R, lastTransitionTime: "2026-01-01T00:00:00Z"}]}
+  errors: ["status.conditions[0].status: Unsupported value: \"Maybe\": supported values: \"False\", \"True\", \"Unknown\""]
 - change: {/status/expectedPods: -1}
   errors: ["status.expectedPods: Invalid value: -1: must be greater than or equal to 0"]

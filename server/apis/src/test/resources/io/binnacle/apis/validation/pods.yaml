@@ -861,6 +861,21 @@ update:
   - "metadata.annotations[kubernetes.io/config.mirror]: Forbidden: may not add mirror pod annotation"
 status:
 - change: {/status: {phase: Running}}
+- change: {/status: {containerStatuses: [{name: c, user: {linux: {uid: 0, gid: 0}}, allocatedResourcesStatus: [{name: cpu, resources: [{resourceID: a, health: Healthy}]}]}]}}
+- change: {/status: {initContainerStatuses: [{name: i, user: {linux: {uid: -1, gid: 1, supplementalGroups: [2147483648]}}}]}}
+  errors:
+  - "status.initContainerStatuses[0].user.linux.uid: Invalid value: -1: must be between 0 and 2147483647, inclusive"
+  - "status.initContainerStatuses[0].user.linux.supplementalGroups[0]: Invalid value: 2147483648: must be between 0 and 2147483647, inclusive"
+- change: {/status: {containerStatuses: [{name: c, allocatedResourcesStatus: [{name: cpu, resources: [{resourceID: a, health: Fine}, {resourceID: a, health: Unknown, message: ""}]}]}]}}
+  errors:
+  - "status.containerStatuses[0].allocatedResourcesStatus[0].resources[0].health: Unsupported value: \"Fine\": supported values: \"Healthy\", \"Unhealthy\", \"Unknown\""
+  - "status.containerStatuses[0].allocatedResourcesStatus[0].resources[1].message: Required value: must be non-empty if specified"
+  - "status.containerStatuses[0].allocatedResourcesStatus[0].resources[1].resourceID: Duplicate value: \"a\""
+- change: {/status: {containerStatuses: [{name: c, allocatedResourcesStatus: [{name: example.com/gpu}, {name: "claim:a"}]}], ephemeralContainerStatuses: [{name: e, allocatedResourcesStatus: [{name: cpu}]}]}}
+  errors:
+  - "status.containerStatuses[0].allocatedResourcesStatus[0].name: Invalid value: \"example.com/gpu\": must match one of the container's resource requests"
+  - "status.containerStatuses[0].allocatedResourcesStatus[1].name: Invalid value: \"claim:a\": must match one of the container's resource claims in a format 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty"
+  - "status.ephemeralContainerStatuses[0].allocatedResourcesStatus: Forbidden: must not be specified in container status"
 - change: {/status: {resourceClaimStatuses: [{name: a, resourceClaimName: A}, {name: a}]}}
   errors:
   - "status.resourceClaimStatuses[0].name: Invalid value: \"a\": must match the name of an entry in `spec.resourceClaims`"

@@ -54,6 +54,7 @@ final class PodStatusRules {
       hosts.items().getFirst().field("ip").reportInvalid("must be equal to `hostIP`");
     }
     checkAddresses(hosts, old.field("status", "hostIPs"));
+    ContainerStatusRules.check(status, pod.field("spec"));
   }
 
   private static void checkGeneration(ValidatedField generation) {
