@@ -96,22 +96,4 @@ class FieldsV1Test {
         .isTrue();
     assertThat(other.has(List.of(new PathElement.FieldName("d")))).isFalse();
   }
-
-  @Test
-  void aPathMayResetAllButSomeWays() throws Exception {
-    ResetFields only =
-        new ResetFields.ResetAllExcept(
-            ResetFields.SetMatcher.prefix("spec", "list", "*", "size")
-                .merge(ResetFields.SetMatcher.prefix("spec", "list", "*", "policy")));
-
-    assertThat(
-            only.filter(
-                set(
-                    "{'f:spec':{'f:list':{'k:{\\'n\\':1}':{'.':{},'f:size':{'f:x':{}},'f:other':{}},"
-                        + "'k:{\\'n\\':2}':{'f:policy':{}}},'f:else':{}},'f:status':{}}")))
-        .isEqualTo(
-            set(
-                "{'f:spec':{'f:list':{'k:{\\'n\\':1}':{'.':{},'f:size':{'f:x':{}}},"
-                    + "'k:{\\'n\\':2}':{'f:policy':{}}}}}"));
-  }
 }

@@ -95,17 +95,6 @@ public final class PodKind {
           .resetFields(
               "status",
               ResetFields.only("spec", "metadata.deletionTimestamp", "metadata.ownerReferences"))
-          .resetFields(
-              "ephemeralcontainers",
-              new ResetFields.ResetAllExcept(
-                  ResetFields.SetMatcher.prefix("spec", "ephemeralContainers")))
-          .resetFields(
-              "resize",
-              new ResetFields.ResetAllExcept(
-                  containerField("containers", "resources")
-                      .merge(containerField("containers", "resizePolicy"))
-                      .merge(containerField("initContainers", "resources"))
-                      .merge(containerField("initContainers", "resizePolicy"))))
           .fieldLabels(
               FieldLabels.of(
                       "metadata.name",
@@ -124,10 +113,6 @@ public final class PodKind {
           .build();
 
   private PodKind() {}
-
-  private static ResetFields.SetMatcher containerField(String list, String member) {
-    return ResetFields.SetMatcher.prefix("spec", list, "*", member);
-  }
 
   private static Operation stream(ApiDependencies server, String kubeletPath) {
     return new PodStreamOperation(
