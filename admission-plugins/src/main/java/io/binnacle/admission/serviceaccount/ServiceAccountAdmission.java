@@ -65,7 +65,10 @@ final class ServiceAccountAdmission implements MutatingAdmission, ValidatingAdmi
     if (account.isEmpty()) {
       return new Mutation.Denied(AdmissionErrors.forbidden(request, notFound(request, name)));
     }
-    ObjectValue changed = pod.withAt(Value.of(name), "spec", "serviceAccountName");
+    // Later plugins and webhooks may read the field by its deprecated name.
+    ObjectValue changed =
+        pod.withAt(Value.of(name), "spec", "serviceAccountName")
+            .withAt(Value.of(name), "spec", "serviceAccount");
     if (mountsToken(account.get(), pod)) {
       changed = TokenVolume.addTo(changed, random);
     }

@@ -109,7 +109,8 @@ class ServiceAccountAdmissionTest {
             .flatMap(volume -> ((ObjectValue) volume).text("name").stream())
             .findFirst()
             .orElse("");
-    assertThat(made)
+    assertThat(made.text("serviceAccount")).isEqualTo(made.text("serviceAccountName"));
+    assertThat(made.without("serviceAccount"))
         .isEqualTo(
             Notation.object(
                 expected.replace("MOUNT", MOUNT).replace("TOKEN", VOLUME).replace("VOLUME", name)));

@@ -124,7 +124,7 @@ public final class AdmissionChain {
             case Mutation.Unchanged _ -> request;
             case Mutation.Changed changed -> {
               changed.warnings().forEach(scope.warnings());
-              yield request.withObject(changed.object());
+              yield request.withObject(objects.normalize(request, changed.object()));
             }
             case Mutation.Denied denied -> throw admission.denial(denied.status());
           };

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.admission;
 
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiException;
@@ -204,10 +206,7 @@ public final class AdmissionObjectConverter {
   /// @return the object and the dropped fields
   NormalizedObject decode(AdmissionRequest request, ObjectValue document) throws IllTypedException {
     ResourceCatalog served = catalog.get();
-    Optional<ServedResource> resource =
-        served
-            .findServed(request.resource())
-            .filter(found -> found.definition().kind().equals(request.kind()));
+    Optional<ServedResource> resource = resourceOfObject(served, request);
     if (resource.isEmpty()) {
       return ObjectNormalizer.normalize(document, KindSchemas.of(served, request.kind()));
     }
@@ -218,6 +217,31 @@ public final class AdmissionObjectConverter {
     return new NormalizedObject(
         resource.get().normalize(resource.get().withDefaults(decoded.object())),
         resource.get().goType().isEmpty() ? List.of() : decoded.unknownFields());
+  }
+
+  /// Normalizes the object that a plugin returns like one that a client sends. Upstream converts it
+  /// to the internal version at this point, so later plugins and validation see only one form.
+  ///
+  /// @throws ApiException if upstream could not convert the object
+  ObjectValue normalize(AdmissionRequest request, ObjectValue mutated) {
+    Optional<Strategy> strategy =
+        resourceOfObject(catalog.get(), request).map(ServedResource::strategy);
+    if (strategy.isEmpty()) {
+      return mutated;
+    }
+    Optional<String> error = strategy.get().conversionError(mutated);
+    if (error.isPresent()) {
+      throw ApiErrors.withoutReason(error.get());
+    }
+    return strategy.get().normalize(mutated);
+  }
+
+  /// Returns the resource of a request; empty if its object has another kind, such as Scale.
+  private static Optional<ServedResource> resourceOfObject(
+      ResourceCatalog served, AdmissionRequest request) {
+    return served
+        .findServed(request.resource())
+        .filter(found -> found.definition().kind().equals(request.kind()));
   }
 
   /// Whether server-side apply left nulls in a custom resource. They must reach validation even if

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.catalog;
 
+import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
@@ -29,8 +30,16 @@ public interface StorageConversion {
     return stored.stream().map(this::toServed).toList();
   }
 
-  /// Returns whether an object is stored in another version than the current storage version.
-  default boolean isOutdated(ObjectValue stored) {
+  /// Returns false if [#toServed] would leave an object as it is, so that it need not be parsed.
+  ///
+  /// @param stored the JSON of the object
+  default boolean mayChange(Bytes stored) {
+    return true;
+  }
+
+  /// Returns whether writing an object back as it is served may change what is stored: its version,
+  /// or values that are set or dropped on reading.
+  default boolean mayBeOutdated(ObjectValue stored, ObjectValue served) {
     return false;
   }
 
@@ -42,6 +51,11 @@ public interface StorageConversion {
 
   /// The conversion of resources that are stored in the served version.
   record None() implements StorageConversion {
+    @Override
+    public boolean mayChange(Bytes stored) {
+      return false;
+    }
+
     @Override
     public ObjectValue toStorage(ObjectValue served) {
       return served;

@@ -18,8 +18,7 @@ public sealed interface DeletionPlan {
 
   /// The object is removed.
   ///
-  /// @param last the object for the response, with its deletionTimestamp if the deletion was
-  ///   graceful
+  /// @param last the object for the response
   record Remove(ObjectValue last) implements DeletionPlan {}
 
   /// The object gets a deletionTimestamp and stays until its finalizers are removed or its grace
@@ -27,6 +26,12 @@ public sealed interface DeletionPlan {
   ///
   /// @param object the object with its deletionTimestamp
   record Mark(ObjectValue object) implements DeletionPlan {}
+
+  /// The grace period is 0: the object is stored with its deletionTimestamp and then removed, so
+  /// that watchers see it terminate.
+  ///
+  /// @param object the object with its deletionTimestamp
+  record MarkAndRemove(ObjectValue object) implements DeletionPlan {}
 
   /// The object is being deleted already, and nothing changes.
   record NoChange() implements DeletionPlan {}
@@ -122,7 +127,7 @@ public sealed interface DeletionPlan {
             .map(f -> Metadata.withFinalizers(gracePeriod.object(), f))
             .orElse(gracePeriod.object());
     return Metadata.finalizers(changed).isEmpty() && gracePeriod.seconds() == 0
-        ? new Remove(changed)
+        ? new MarkAndRemove(changed)
         : new Mark(changed);
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.codec.JsonReader;
 import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
 
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -360,6 +361,33 @@ public final class ObjectStore implements AutoCloseable {
     if (isNewest) {
       current = readNewest(resource, key, deadline);
     }
+    return update(resource, key, current, isNewest, change, deadline);
+  }
+
+  /// Changes an object again that the caller has just written, and that the cache may not have yet.
+  public Optional<ObjectVersion> updateAgain(
+      ResourceDefinition resource,
+      ObjectVersion written,
+      Function<Optional<ObjectVersion>, UpdateAction> change,
+      Deadline deadline) {
+    return update(
+        resource,
+        written.key(),
+        Optional.of(written),
+        /* startIsNewest= */ false,
+        change,
+        deadline);
+  }
+
+  private Optional<ObjectVersion> update(
+      ResourceDefinition resource,
+      ObjectKey key,
+      Optional<ObjectVersion> start,
+      boolean startIsNewest,
+      Function<Optional<ObjectVersion>, UpdateAction> change,
+      Deadline deadline) {
+    Optional<ObjectVersion> current = start;
+    boolean isNewest = startIsNewest;
     while (true) {
       UpdateAction action;
       try {
@@ -402,6 +430,25 @@ public final class ObjectStore implements AutoCloseable {
             "too many conflicting updates; please try again", StorageErrors.RETRY_SECONDS);
       }
     }
+  }
+
+  /// Returns whether writing an object back as it is served would change what is stored. This is
+  /// how clients migrate objects to another storage version, and make defaults permanent.
+  public boolean isOutdated(ResourceDefinition resource, ObjectVersion object, Deadline deadline) {
+    if (!object.mayBeOutdated()) {
+      return false;
+    }
+    // The cache has only the served form. If the object has changed since, the write conflicts.
+    Optional<Entry> stored =
+        readNewestEntry(resource, object.key(), deadline)
+            .filter(entry -> entry.modRevision() == object.revision());
+    if (stored.isEmpty() || UnreadableValue.reasonOf(stored.get().value()).isPresent()) {
+      return true;
+    }
+    Bytes rewritten =
+        committer.encode(resource, object.key(), object.value(), List.of()).write().stored();
+    return !JsonReader.readStored(rewritten.unsafeArray())
+        .equals(JsonReader.readStored(stored.get().value().unsafeArray()));
   }
 
   /// Deletes an object that cannot be decrypted, whatever finalizers it may have.

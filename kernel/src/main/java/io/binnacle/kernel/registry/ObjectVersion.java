@@ -172,7 +172,7 @@ public final class ObjectVersion implements ObjectHandle {
   /// Converts objects from the storage version to the served version, in as few calls as memory
   /// allows.
   static List<ObjectVersion> toServed(List<ObjectVersion> stored, StorageConversion conversion) {
-    if (conversion.equals(StorageConversion.none()) || stored.isEmpty()) {
+    if (stored.stream().noneMatch(object -> conversion.mayChange(object.stored))) {
       return stored;
     }
     List<ObjectVersion> served = new ArrayList<>(stored.size());
@@ -199,7 +199,7 @@ public final class ObjectVersion implements ObjectHandle {
     List<ObjectVersion> served = new ArrayList<>(stored.size());
     for (int i = 0; i < stored.size(); i++) {
       ObjectVersion object = stored.get(i);
-      boolean outdated = conversion.isOutdated(before.get(i));
+      boolean outdated = conversion.mayBeOutdated(before.get(i), after.get(i));
       boolean same = after.get(i).equals(before.get(i));
       // An object that is stored as it is served stays the same instance, with its encodings.
       if (!outdated && same) {
@@ -229,9 +229,8 @@ public final class ObjectVersion implements ObjectHandle {
     return revision;
   }
 
-  /// Whether the object is stored in a version that is no longer the storage version. Writing it
-  /// back unchanged stores it in the current one, which is how objects are migrated.
-  public boolean isOutdated() {
+  /// See [StorageConversion#mayBeOutdated].
+  boolean mayBeOutdated() {
     return outdated;
   }
 

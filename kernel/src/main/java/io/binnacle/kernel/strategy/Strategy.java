@@ -24,7 +24,7 @@ public interface Strategy {
 
   /// Normalizes a submitted object whose defaults are set, as upstream's conversion to the internal
   /// version does: a field that can be written in two forms gets one form. The client's field
-  /// manager owns the result.
+  /// manager owns the result. Called again after each admission plugin that changes the object.
   default ObjectValue normalize(ObjectValue object) {
     return object;
   }

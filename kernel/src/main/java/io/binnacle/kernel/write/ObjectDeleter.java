@@ -1,5 +1,7 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.error.ApiException;
+import java.util.function.Predicate;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.operation.DeleteOptions;
 import io.binnacle.kernel.operation.DeletionPlan;
@@ -14,6 +16,8 @@ import java.util.Optional;
 
 /// Deletes objects of any kind, or marks them as being deleted. Thread-safe.
 public final class ObjectDeleter {
+  private static final int INSUFFICIENT_STORAGE = 507;
+
   private final ObjectStore store;
   private final WriteSteps steps;
 
@@ -41,82 +45,125 @@ public final class ObjectDeleter {
 
   private DeletionResult delete(
       RequestTarget target, DeleteOptions options, boolean needsAdmission) {
-    Attempts attempts = new Attempts(target, options, needsAdmission);
-    return attempts.result(
-        store.update(
-            target.definition(), target.key(), attempts::nextAction, target.request().deadline()));
+    return new Deletion(target, options, needsAdmission).run();
   }
 
-  /// The attempts of one deletion. Confined to the request's thread.
-  private final class Attempts {
+  /// One deletion with its attempts. Confined to the request's thread.
+  private final class Deletion {
     private final RequestTarget target;
-    private final DeletionStrategy deletion;
+    private final DeletionStrategy strategy;
     private final DeleteOptions options;
     private final boolean needsAdmission;
-    private ObjectValue result = ObjectValue.empty();
-    private boolean wasDeleted;
-    private boolean marked;
-    private boolean removed;
 
-    Attempts(RequestTarget target, DeleteOptions options, boolean needsAdmission) {
+    /// The plan of the latest attempt.
+    private DeletionPlan plan = new DeletionPlan.NoChange();
+
+    private boolean isStoreFull;
+
+    Deletion(RequestTarget target, DeleteOptions options, boolean needsAdmission) {
       this.target = target;
-      this.deletion = target.handlers().deletion();
+      this.strategy = target.handlers().deletion();
       this.options = options;
       this.needsAdmission = needsAdmission;
     }
 
-    UpdateAction nextAction(Optional<ObjectVersion> current) {
+    DeletionResult run() {
+      // A removed object has the revision of its removal.
+      ObjectVersion written = write();
+      boolean dryRun = options.dryRun();
+      return switch (plan) {
+        case DeletionPlan.Remove(ObjectValue last) ->
+            new DeletionResult(dryRun ? last : written.value(), /* wasDeleted= */ true);
+        case DeletionPlan.Mark(ObjectValue marked) ->
+            new DeletionResult(dryRun ? marked : written.value(), /* wasDeleted= */ false);
+        case DeletionPlan.MarkAndRemove(ObjectValue marked) ->
+            new DeletionResult(dryRun ? marked : removeMarked(written), /* wasDeleted= */ true);
+        case DeletionPlan.NoChange _ -> new DeletionResult(written.value(), /* wasDeleted= */ true);
+      };
+    }
+
+    private ObjectVersion write() {
+      try {
+        return store
+            .update(
+                target.definition(), target.key(), this::nextAction, target.request().deadline())
+            .orElseThrow();
+      } catch (ApiException failed) {
+        if (failed.status().code() != INSUFFICIENT_STORAGE
+            || !(plan instanceof DeletionPlan.MarkAndRemove)) {
+          throw failed;
+        }
+        // Deleting objects is how users make room, so it must not need any.
+        isStoreFull = true;
+        return write();
+      }
+    }
+
+    private UpdateAction nextAction(Optional<ObjectVersion> current) {
       if (current.isEmpty()) {
         throw ApiErrors.notFound(target.definition().address(), target.key().name());
       }
       ObjectValue object = current.get().value();
       // Like upstream, checks the preconditions before admission.
-      DeletionPlan plan = deletion.plan(target, object, options, steps.now());
-      if (needsAdmission && !isUnderWay(plan, object)) {
-        steps.admitDeletion(
-            target, deletion.optionsForAdmission(object, options), Optional.of(object));
+      plan = strategy.plan(target, object, options, steps.now());
+      if (isStoreFull && plan instanceof DeletionPlan.MarkAndRemove(ObjectValue marked)) {
+        plan = new DeletionPlan.Remove(marked);
       }
-      removed = false;
+      if (!isUnderWay(object)) {
+        admit(object);
+      }
+      if (options.dryRun()) {
+        return new UpdateAction.None();
+      }
       return switch (plan) {
-        case DeletionPlan.Remove removal -> {
-          result = removal.last();
-          wasDeleted = true;
-          marked = false;
-          removed = !options.dryRun();
-          yield options.dryRun()
-              ? new UpdateAction.None()
-              : new UpdateAction.Delete(
-                  removal.last(), target.relatedWrites(current, Optional.empty()));
-        }
-        case DeletionPlan.Mark mark -> {
-          result = mark.object();
-          wasDeleted = false;
-          marked = true;
-          yield options.dryRun() || mark.object().equals(object)
-              ? new UpdateAction.None()
-              : new UpdateAction.Put(mark.object());
-        }
-        case DeletionPlan.NoChange _ -> {
-          result = object;
-          wasDeleted = true;
-          marked = false;
-          yield new UpdateAction.None();
-        }
+        case DeletionPlan.Remove(ObjectValue last) -> removal(current, last);
+        case DeletionPlan.Mark(ObjectValue marked) ->
+            marked.equals(object) ? new UpdateAction.None() : new UpdateAction.Put(marked);
+        case DeletionPlan.MarkAndRemove(ObjectValue marked) -> new UpdateAction.Put(marked);
+        case DeletionPlan.NoChange _ -> new UpdateAction.None();
       };
     }
 
     /// Returns whether the object is being deleted already and this request changes nothing, so
     /// that it needs no admission.
-    private boolean isUnderWay(DeletionPlan plan, ObjectValue object) {
+    private boolean isUnderWay(ObjectValue object) {
       return plan instanceof DeletionPlan.NoChange
-          || (Metadata.isBeingDeleted(object) && deletion.hasOwnFinalizers(object));
+          || (Metadata.isBeingDeleted(object) && strategy.hasOwnFinalizers(object));
     }
 
-    DeletionResult result(Optional<ObjectVersion> version) {
-      // A removed object has the revision of its removal.
-      boolean written = removed || (marked && !options.dryRun());
-      ObjectValue object = written ? version.orElseThrow().value() : result;
-      return new DeletionResult(object, wasDeleted);
+    /// Removes the object that this request has marked, and returns its last state. As upstream,
+    /// admission is called again. If the request fails or the server stops before the removal, the
+    /// next update or deletion of the object removes it.
+    private ObjectValue removeMarked(ObjectVersion marked) {
+      String uid = Metadata.uid(marked.value());
+      Predicate<ObjectVersion> isSame = found -> Metadata.uid(found.value()).equals(uid);
+      return store
+          .updateAgain(
+              target.definition(),
+              marked,
+              current -> {
+                if (current.filter(isSame).isEmpty()) {
+                  // Another request has removed the object, and may have created a successor.
+                  return new UpdateAction.None();
+                }
+                admit(current.get().value());
+                return removal(current, current.get().value());
+              },
+              target.request().deadline())
+          .filter(isSame)
+          .orElse(marked)
+          .value();
+    }
+
+    private void admit(ObjectValue object) {
+      if (needsAdmission) {
+        steps.admitDeletion(
+            target, strategy.optionsForAdmission(object, options), Optional.of(object));
+      }
+    }
+
+    private UpdateAction removal(Optional<ObjectVersion> current, ObjectValue last) {
+      return new UpdateAction.Delete(last, target.relatedWrites(current, Optional.empty()));
     }
   }
 }

@@ -267,9 +267,7 @@ public final class ObjectWriter {
           options.dryRun()
               ? Optional.of(afterConversion(target, object))
               : Optional.of(object).filter(_ -> deletes);
-      // An object in an outdated storage version is written even if it does not change.
-      boolean isOutdated = current.filter(ObjectVersion::isOutdated).isPresent();
-      if (options.dryRun() || (!deletes && !isOutdated && object.equals(old))) {
+      if (options.dryRun() || (!deletes && object.equals(old) && !isOutdated(current))) {
         return new UpdateAction.None();
       }
       List<RelatedWrite> related =
@@ -277,6 +275,13 @@ public final class ObjectWriter {
       return deletes
           ? new UpdateAction.Delete(object, related)
           : new UpdateAction.Put(object, related);
+    }
+
+    private boolean isOutdated(Optional<ObjectVersion> current) {
+      return current
+          .filter(
+              object -> store.isOutdated(target.definition(), object, target.request().deadline()))
+          .isPresent();
     }
 
     WriteResult result(Optional<ObjectVersion> version) {

@@ -31,10 +31,15 @@ public final class ReviewOperation implements Operation {
     ObjectValue submitted =
         steps.withFieldManagers(
             steps.writeRequest(target, create.options(), create.submitted(), ObjectValue.empty()),
-            create.objectInNamespace(target));
+            reviewer.withDefaults(create.objectInNamespace(target)));
     ObjectValue review = steps.mutateUnstored(target, create.options(), submitted);
-    steps.validateUnstored(target, create.options(), review);
-    ObjectValue reviewed = reviewer.review(target.request(), review);
+    ObjectValue reviewed =
+        reviewer.review(
+            target.request(),
+            review,
+            complete ->
+                steps.validateUnstored(
+                    target, create.options(), target.view().normalize(complete)));
     ObjectMemory.reserveFor(reviewed, review);
     return rendering.object(target, target.view(), format, 201, target.view().normalize(reviewed));
   }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import java.util.function.Consumer;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.spi.value.ObjectValue;
 
@@ -7,9 +8,17 @@ import io.binnacle.spi.value.ObjectValue;
 @FunctionalInterface
 public interface Reviewer {
 
+  /// Returns a submitted review with its defaults, as mutating admission sees it.
+  default ObjectValue withDefaults(ObjectValue review) {
+    return review;
+  }
+
   /// Returns the review with its status.
   ///
   /// @param request the request, with its user
-  /// @throws io.binnacle.apimachinery.error.ApiException when the review is invalid
-  ObjectValue review(OperationRequest request, ObjectValue review);
+  /// @param validatingAdmission must be called with the complete review before it is answered;
+  ///   throws if a plugin denies it
+  /// @throws io.binnacle.apimachinery.error.ApiException when the review is invalid or denied
+  ObjectValue review(
+      OperationRequest request, ObjectValue review, Consumer<ObjectValue> validatingAdmission);
 }

@@ -36,8 +36,9 @@ final class CustomStorageConversion implements StorageConversion {
   }
 
   @Override
-  public boolean isOutdated(ObjectValue stored) {
-    return !stored.text("apiVersion").orElse("").equals(versions.storageApiVersion());
+  public boolean mayBeOutdated(ObjectValue stored, ObjectValue served) {
+    return !stored.text("apiVersion").orElse("").equals(versions.storageApiVersion())
+        || !stored.equals(served);
   }
 
   @Override

@@ -41,4 +41,11 @@ final class CustomVersionConverter implements VersionConverter {
   public boolean serves(ObjectValue object, String apiVersion) {
     return versions.has(apiVersion);
   }
+
+  @Override
+  public Optional<String> managerVersionError(String apiVersion) {
+    return versions.has(apiVersion)
+        ? Optional.empty()
+        : Optional.of("request to convert CR to an invalid group/version: " + apiVersion);
+  }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.apply;
 
+import java.util.Optional;
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
@@ -116,6 +117,10 @@ public final class FieldManager {
         return ManagedFields.withEntries(content, new ListValue(entries));
       }
       ManagedFields managed = ManagedFields.decodeOrEmpty(entries);
+      if (versionError(managed).isPresent()) {
+        // As upstream, the object loses all its managers, after which an apply succeeds again.
+        return content;
+      }
       if (!areStored) {
         managed.dropEncodedForms();
       }
@@ -157,6 +162,12 @@ public final class FieldManager {
       managed.times().put(self, time(now));
     }
     managed.capUpdateManagers();
+  }
+
+  private Optional<String> versionError(ManagedFields managed) {
+    return managed.fields().values().stream()
+        .flatMap(owned -> converter.managerVersionError(owned.apiVersion()).stream())
+        .findFirst();
   }
 
   /// Returns whether each entry has a served version and a manager of its own.
@@ -225,6 +236,10 @@ public final class FieldManager {
     if (!errors.isEmpty()) {
       throw internalError(
           "failed to create typed patch object (" + describe(patch) + "): " + errors);
+    }
+    Optional<String> versionError = versionError(managed);
+    if (versionError.isPresent()) {
+      throw internalError(versionError.get());
     }
     try {
       return apply(managed, live, before, patch, manager, force, now);

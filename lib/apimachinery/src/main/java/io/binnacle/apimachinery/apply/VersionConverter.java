@@ -18,6 +18,12 @@ public interface VersionConverter {
   /// Returns whether a version of the kind is served.
   boolean serves(ObjectValue object, String apiVersion);
 
+  /// Returns the error for an object that has a manager in this version. Empty if the version is
+  /// served, or if managers in unknown versions are simply dropped, as for built-in kinds.
+  default Optional<String> managerVersionError(String apiVersion) {
+    return Optional.empty();
+  }
+
   /// Returns the type of a version without converting an object, which could call a webhook; empty
   /// if the version is not served.
   default Optional<ObjectType> typeOf(String apiVersion) {

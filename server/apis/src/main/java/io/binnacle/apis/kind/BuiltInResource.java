@@ -65,7 +65,7 @@ public final class BuiltInResource implements ServedResource {
             .<StorageConversion>map(
                 known ->
                     new BuiltInStorageConversion(known, schema, BuiltInSchemas.of(storageKind())))
-            .orElse(StorageConversion.none());
+            .orElse(kind.repair());
     this.fieldManagers =
         new Lazy<>(
             () ->

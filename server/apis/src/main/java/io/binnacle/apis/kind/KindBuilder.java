@@ -1,5 +1,6 @@
 package io.binnacle.apis.kind;
 
+import io.binnacle.kernel.catalog.StorageConversion;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 import static io.binnacle.kernel.operation.Verb.DELETE;
 import static io.binnacle.kernel.operation.Verb.DELETE_COLLECTION;
@@ -70,6 +71,7 @@ public final class KindBuilder {
   private String storagePath;
   private StorageTraits storage = StorageTraits.DEFAULT;
   private Optional<Conversion> conversion = Optional.empty();
+  private StorageConversion repair = StorageConversion.none();
   private KindTraits traits = KindTraits.plain();
   private BiFunction<KindTraits, ClusterLookups, Strategy> strategy =
       (given, _) -> new PlainStrategy(given);
@@ -169,7 +171,11 @@ public final class KindBuilder {
         server ->
             server
                 .engine()
-                .review((request, object) -> review.answer(server.reviews(), request, object)));
+                .review(
+                    (request, object, validatingAdmission) -> {
+                      validatingAdmission.accept(object);
+                      return review.answer(server.reviews(), request, object);
+                    }));
   }
 
   /// Sets the place of the objects below `/registry/`, where upstream's is not the plural name.
@@ -187,6 +193,13 @@ public final class KindBuilder {
   /// Stores the objects in another version.
   public KindBuilder conversion(Conversion toStorage) {
     conversion = Optional.of(toStorage);
+    return this;
+  }
+
+  /// Corrects objects that an earlier release stored wrongly whenever they are read. Not for kinds
+  /// with a [#conversion].
+  public KindBuilder repair(StorageConversion onReading) {
+    repair = onReading;
     return this;
   }
 
@@ -311,6 +324,7 @@ public final class KindBuilder {
             storagePath,
             storage),
         conversion,
+        repair,
         deprecation,
         bind(strategy, traits),
         defaults,

@@ -1,5 +1,6 @@
 package io.binnacle.apis.kind;
 
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.table.TablePrinter;
@@ -40,6 +41,7 @@ import java.util.function.Supplier;
 public record KindDefinition(
     ResourceDefinition resource,
     Optional<Conversion> conversion,
+    StorageConversion repair,
     Optional<String> deprecation,
     Function<ClusterLookups, Strategy> strategy,
     List<TypeDefault> defaults,

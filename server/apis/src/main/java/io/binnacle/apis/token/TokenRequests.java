@@ -1,5 +1,6 @@
 package io.binnacle.apis.token;
 
+import java.util.function.Consumer;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -38,7 +39,9 @@ public final class TokenRequests {
   private static final GroupVersionResource ERROR_RESOURCE =
       new GroupVersionResource(GROUP, "v1", "TokenRequest");
 
-  private static final long DEFAULT_SECONDS = 60 * 60;
+  /// The default of `spec.expirationSeconds`.
+  public static final int DEFAULT_SECONDS = 60 * 60;
+
   private static final long MIN_SECONDS = 10 * 60;
   private static final long MAX_SECONDS = 1L << 32;
 
@@ -67,12 +70,26 @@ public final class TokenRequests {
     this.random = random;
   }
 
+  /// Returns a TokenRequest with the defaults that do not depend on the server or the account.
+  public static ObjectValue withDefaults(ObjectValue request) {
+    return request.withAt(Value.of(seconds(request)), "spec", "expirationSeconds");
+  }
+
+  private static long seconds(ObjectValue request) {
+    return request.integer("spec", "expirationSeconds").orElse((long) DEFAULT_SECONDS);
+  }
+
   /// Issues a token and returns the TokenRequest with it.
   ///
   /// @param account the service account's namespace and name
+  /// @param validatingAdmission gets the complete and valid request; throws to deny it
   /// @param context gets warnings, and the token's ID for the audit log
   /// @throws ApiException when there is no such account, or the request is invalid
-  public ObjectValue answer(ObjectKey account, ObjectValue request, AuthenticationContext context) {
+  public ObjectValue answer(
+      ObjectKey account,
+      ObjectValue request,
+      Consumer<ObjectValue> validatingAdmission,
+      AuthenticationContext context) {
     checkName(account, request);
     ObjectValue serviceAccount = find(ACCOUNTS, account);
     String uid = serviceAccount.text("metadata", "uid").orElse("");
@@ -87,13 +104,26 @@ public final class TokenRequests {
               + uid
               + ")");
     }
-    Instant now = clock.instant();
     List<String> audiences = request.texts("spec", "audiences");
     if (audiences.isEmpty()) {
       audiences = settings.audiences();
     }
-    long seconds = request.integer("spec", "expirationSeconds").orElse(DEFAULT_SECONDS);
+    long seconds = seconds(request);
     checkSeconds(seconds);
+    ObjectValue complete =
+        withDefaults(request)
+            .withAt(Value.of(account.name()), "metadata", "name")
+            .withAt(Value.of(account.namespace()), "metadata", "namespace")
+            .withAt(Value.of(uid), "metadata", "uid")
+            .withAt(Value.of(time(clock.instant())), "metadata", "creationTimestamp")
+            .withAt(
+                new ListValue(audiences.stream().<Value>map(Value::of).toList()),
+                "spec",
+                "audiences")
+            .without("status");
+    validatingAdmission.accept(complete);
+    // Webhooks can take a while, which must not shorten the life of the token.
+    Instant now = clock.instant();
     Binding binding = findBinding(account, request);
     if (settings.maxSeconds() > 0 && seconds > settings.maxSeconds()) {
       context.warn(
@@ -121,23 +151,8 @@ public final class TokenRequests {
                     extended ? EXTENDED_SECONDS : seconds,
                     extended ? Optional.of(now.plusSeconds(seconds)) : Optional.empty())
                 .toValue(settings.issuer(), tokenId));
-    ObjectValue metadata =
-        request
-            .object("metadata")
-            .orElse(ObjectValue.empty())
-            .with("name", Value.of(account.name()))
-            .with("namespace", Value.of(account.namespace()))
-            .with("uid", Value.of(uid))
-            .with("creationTimestamp", Value.of(time(now)));
-    ObjectValue spec =
-        request
-            .object("spec")
-            .orElse(ObjectValue.empty())
-            .with("audiences", new ListValue(audiences.stream().<Value>map(Value::of).toList()))
-            .with("expirationSeconds", Value.of(seconds));
-    return request
-        .with("metadata", metadata)
-        .with("spec", spec)
+    return complete
+        .withAt(Value.of(seconds), "spec", "expirationSeconds")
         .with(
             "status",
             ObjectValue.builder()

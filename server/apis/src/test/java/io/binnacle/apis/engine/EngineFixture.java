@@ -48,7 +48,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
   public final ObjectStore store;
   public final OperationDispatcher operations;
 
-  private final StorageBackend backend;
+  final StorageBackend backend;
 
   public EngineFixture() throws Exception {
     this(new OpenAdmission());

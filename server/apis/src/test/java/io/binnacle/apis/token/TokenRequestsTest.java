@@ -1,5 +1,7 @@
 package io.binnacle.apis.token;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -36,6 +38,7 @@ class TokenRequestsTest {
 
   private final Map<String, ObjectValue> objects = new HashMap<>();
   private final RequestNotes notes = new RequestNotes();
+  private final List<ObjectValue> admitted = new ArrayList<>();
   private KeyPair pair = new KeyPair(null, null);
 
   private final class Objects implements ObjectReader {
@@ -93,7 +96,11 @@ class TokenRequestsTest {
             new Objects(),
             Clock.fixed(Instant.ofEpochSecond(NOW, 500_000_000), ZoneOffset.UTC),
             new Random(1))
-        .answer(ACCOUNT, json("{'metadata':" + metadata + ",'spec':" + spec + "}"), notes);
+        .answer(
+            ACCOUNT,
+            json("{'metadata':" + metadata + ",'spec':" + spec + "}"),
+            admitted::add,
+            notes);
   }
 
   private static ObjectValue part(ObjectValue answer, int part) {
@@ -247,5 +254,17 @@ class TokenRequestsTest {
 
     assertThat(catchThrowableOfType(ApiException.class, () -> answer("{}")).status().message())
         .isEqualTo("serviceaccounts \"sa\" not found");
+  }
+
+  @Test
+  void validatingAdmissionSeesOnlyCompleteAndValidRequests() {
+    assertThatThrownBy(() -> answer("{'expirationSeconds':1}")).hasMessageContaining("10 minutes");
+    answer("{}");
+
+    assertThat(admitted)
+        .containsExactly(
+            json(
+                "{'metadata':{'name':'sa','namespace':'ns','uid':'u1','creationTimestamp':'2026-01-01T00:00:00Z'},"
+                    + "'spec':{'audiences':['api'],'expirationSeconds':3600}}"));
   }
 }

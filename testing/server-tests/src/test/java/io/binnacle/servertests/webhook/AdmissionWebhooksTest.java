@@ -312,4 +312,60 @@ class AdmissionWebhooksTest {
         .containsExactly("299 - \"mind the gap\"");
     server.remove(configuration);
   }
+
+  private static String onCreationOf(String resource) {
+    return """
+    {"rules": [{"operations": ["CREATE"], "apiGroups": [""], "apiVersions": ["v1"],
+                "resources": ["%s"]}],
+     "objectSelector": {"matchLabels": {"hooked": "yes"}}}
+    """
+        .formatted(resource);
+  }
+
+  @Test
+  void stringDataFromAWebhookIsMergedBeforeValidation() throws Exception {
+    TestWebhooks.Answer fill =
+        TestWebhooks.patch(
+            "[{\"op\": \"add\", \"path\": \"/stringData\", \"value\": {\"password\": \"new\"}}]");
+    String mutating =
+        server.configure("mutating", webhooks.webhook("filling", fill, onCreationOf("secrets")));
+    Answer created =
+        server.create(
+            "/api/v1/namespaces/default/secrets?dryRun=All",
+            """
+            {"metadata": {"name": "filled", "labels": {"hooked": "yes"}},
+             "type": "kubernetes.io/basic-auth"}
+            """);
+    server.remove(mutating);
+
+    assertThat(created.code()).as(created.message()).isEqualTo(201);
+    assertThat(created.body().text("data", "password")).contains("bmV3");
+    assertThat(created.body().has("stringData")).isFalse();
+  }
+
+  @Test
+  void webhooksSeeTheDefaultsOfATokenRequest() throws Exception {
+    String accounts = "/api/v1/namespaces/default/serviceaccounts";
+    String rules = onCreationOf("serviceaccounts/token");
+    server.create(accounts, "{\"metadata\": {\"name\": \"robot\"}}");
+    String mutating = server.configure("mutating", webhooks.webhook("early", ALLOW, rules));
+    String validating = server.configure("validating", webhooks.webhook("late", DENY, rules));
+    Answer answer =
+        server.create(
+            accounts + "/robot/token", "{\"metadata\": {\"labels\": {\"hooked\": \"yes\"}}}");
+    server.remove(mutating);
+    server.remove(validating);
+
+    assertThat(answer.message()).contains("\"late.example.com\" denied");
+    assertThat(
+            webhooks
+                .received("early")
+                .getLast()
+                .integer("request", "object", "spec", "expirationSeconds"))
+        .contains(3600L);
+    ObjectValue late =
+        webhooks.received("late").getLast().object("request", "object").orElseThrow();
+    assertThat(late.text("metadata", "name")).contains("robot");
+    assertThat(late.items("spec", "audiences")).isNotEmpty();
+  }
 }

@@ -14,6 +14,7 @@ public final class SecretKind {
   public static final KindDefinition DEFINITION =
       KindDefinition.namespaced("v1", "Secret", "secrets")
           .storage(StorageTraits.observableInPart())
+          .repair(new StringDataRepair())
           .strategy(SecretStrategy::new)
           .defaults(constant("core.v1.Secret", "type", "Opaque"))
           .metadataChecks("", AS_CHANGED, AS_NEW)

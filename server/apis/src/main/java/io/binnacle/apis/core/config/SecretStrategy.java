@@ -41,7 +41,7 @@ record SecretStrategy(KindTraits traits) implements Strategy {
     return Base64.getMimeDecoder().decode(secret.text("data", key).orElse(""));
   }
 
-  private static ObjectValue withMergedStringData(ObjectValue secret) {
+  static ObjectValue withMergedStringData(ObjectValue secret) {
     Optional<ObjectValue> texts = secret.object("stringData");
     if (texts.isEmpty()) {
       return secret;

@@ -1,5 +1,8 @@
 package io.binnacle.apis.core.serviceaccount;
 
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.function.Consumer;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
@@ -28,11 +31,15 @@ public final class ServiceAccountKind {
           .subresource(
               "token",
               new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest"),
-              server -> server.engine().review(tokenRequests(server.tokens())),
+              server -> server.engine().review(new TokenIssuer(server.tokens())),
               CREATE)
           .traits(KindTraits.plain().withDeletedObjectReturned())
           .strategy(ServiceAccountStrategy::new)
-          .defaults(constant("authentication.v1.TokenRequestSpec", "expirationSeconds", 3600))
+          .defaults(
+              constant(
+                  "authentication.v1.TokenRequestSpec",
+                  "expirationSeconds",
+                  TokenRequests.DEFAULT_SECONDS))
           .metadataChecks("", AS_CHANGED, AS_NEW)
           .warnings(new ServiceAccountWarnings())
           .table(ServiceAccountKind.class, o -> row(o.name(), o.age()))
@@ -58,11 +65,22 @@ public final class ServiceAccountKind {
     }
   }
 
-  private static Reviewer tokenRequests(TokenRequests tokens) {
-    return (request, tokenRequest) ->
-        tokens.answer(
-            new ObjectKey(request.namespace(), request.name()),
-            tokenRequest,
-            new RequestNotes(request.warnings(), request.audit()));
+  private record TokenIssuer(TokenRequests tokens) implements Reviewer {
+    @Override
+    public ObjectValue withDefaults(ObjectValue tokenRequest) {
+      return TokenRequests.withDefaults(tokenRequest);
+    }
+
+    @Override
+    public ObjectValue review(
+        OperationRequest request,
+        ObjectValue tokenRequest,
+        Consumer<ObjectValue> validatingAdmission) {
+      return tokens.answer(
+          new ObjectKey(request.namespace(), request.name()),
+          tokenRequest,
+          validatingAdmission,
+          new RequestNotes(request.warnings(), request.audit()));
+    }
   }
 }
