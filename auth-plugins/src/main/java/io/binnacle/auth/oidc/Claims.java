@@ -44,13 +44,16 @@ record Claims(ObjectValue values) {
     return value.get();
   }
 
-  /// Returns a claim that is a text or a list of texts.
+  /// Returns a claim that is a text or a list of texts. As in Go, null in a list is an empty text.
   ///
   /// @throws InvalidTokenException when the claim is missing or is something else
   List<String> texts(String claim) throws InvalidTokenException {
     if (requireClaim(claim) instanceof ListValue list
-        && list.items().stream().allMatch(item -> item instanceof TextValue)) {
-      return list.items().stream().map(item -> ((TextValue) item).text()).toList();
+        && list.items().stream()
+            .allMatch(item -> item instanceof TextValue || item instanceof NullValue)) {
+      return list.items().stream()
+          .map(item -> item instanceof TextValue(String text) ? text : "")
+          .toList();
     }
     return requireClaim(claim) == NullValue.NULL ? List.of() : List.of(text(claim));
   }

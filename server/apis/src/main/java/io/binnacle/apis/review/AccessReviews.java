@@ -1,5 +1,6 @@
 package io.binnacle.apis.review;
 
+import java.util.stream.Stream;
 import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
@@ -173,12 +174,11 @@ public final class AccessReviews {
     return review.with("status", status.build());
   }
 
+  /// Upstream's first authenticator knows only the server's own token, and fails for all others.
   private static String errorText(List<String> rejections) {
-    return switch (rejections.size()) {
-      case 0 -> "invalid bearer token";
-      case 1 -> rejections.getFirst();
-      default -> rejections.toString();
-    };
+    List<String> errors =
+        Stream.concat(Stream.of("invalid bearer token"), rejections.stream()).distinct().toList();
+    return errors.size() == 1 ? errors.getFirst() : errors.toString();
   }
 
   private static AccessRequest accessRequest(UserInfo user, ObjectValue review) {

@@ -61,7 +61,9 @@ class AccessReviewsTest {
                         ? new AuthenticationResult.Authenticated(
                             new UserInfo("u", "7", List.of("g"), Map.of("k", List.of("v"))),
                             credentials.audiences())
-                        : AuthenticationResult.noOpinion()),
+                        : credentials.bearerToken().filter("old"::equals).isPresent()
+                            ? new AuthenticationResult.Rejected("expired")
+                            : AuthenticationResult.noOpinion()),
             List.of("api")),
         new AuthorizationChain(List.of(authorizer)),
         List.of("api"),
@@ -262,5 +264,13 @@ class AccessReviewsTest {
             failure(() -> reviews().answerTokenReview(json("{'spec':{}}"), new RequestNotes()))
                 .message())
         .isEqualTo("token is required for TokenReview in authentication");
+  }
+
+  @Test
+  void aFailedTokenReviewListsTheReasonsAfterTheGeneralOne() {
+    ObjectValue review =
+        reviews().answerTokenReview(json("{'spec':{'token':'old'}}"), new RequestNotes());
+
+    assertThat(status(review).text("error")).contains("[invalid bearer token, expired]");
   }
 }

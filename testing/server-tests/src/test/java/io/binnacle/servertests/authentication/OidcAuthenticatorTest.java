@@ -1,5 +1,6 @@
 package io.binnacle.servertests.authentication;
 
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -233,6 +234,21 @@ class OidcAuthenticatorTest {
                 authenticate(
                     authenticator, TestProvider.sign(firstKey, claims.claim("hd", "x").build()))))
         .isEqualTo("oidc: required claim hd value does not match. Got = x, want = example.com");
+  }
+
+  @Test
+  void readsNullAmongTheGroupsAsAnEmptyName() throws Exception {
+    Authenticator authenticator =
+        start(
+            """
+            claimMappings:
+              username: {claim: sub, prefix: ""}
+              groups: {claim: groups, prefix: "id:"}
+            """);
+    String token =
+        TestProvider.sign(firstKey, claims().claim("groups", Arrays.asList("devs", null)).build());
+
+    assertThat(user(authenticate(authenticator, token)).groups()).containsExactly("id:devs", "id:");
   }
 
   /// Groups too many for a token lie at another address, in a token of their own.
