@@ -36,11 +36,16 @@ final class EndpointsController implements Controller {
   private static final String MANAGER = "endpoint-controller";
   private static final String OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
 
+  /// The key for deleting Endpoints whose Service was deleted while no controller ran. No Service
+  /// has it.
+  private static final ObjectKey LEFTOVERS = new ObjectKey("", "leftovers");
+
   private final BatchPeriod batches;
   private final Informer services;
   private final Informer endpoints;
   private final ServicePods servicePods;
   private final TriggerTimes triggerTimes = new TriggerTimes();
+  private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   /// @param batchPeriod how long a change of a pod may wait, so that several are handled together
   EndpointsController(Duration batchPeriod, PluginContext context) {
@@ -58,8 +63,10 @@ final class EndpointsController implements Controller {
   }
 
   @Override
-  public void setQueue(ReconcileQueue queue) {
-    batches.setQueue(queue);
+  public void setQueue(ReconcileQueue keys) {
+    queue = Optional.of(keys);
+    batches.setQueue(keys);
+    keys.add(LEFTOVERS);
   }
 
   @Override
@@ -71,14 +78,20 @@ final class EndpointsController implements Controller {
         new ChangeTrigger(ENDPOINTS, this::affectedBy));
   }
 
-  /// Returns the key of deleted Endpoints whose Service exists, so that they are created again. At
-  /// the start also returns the keys of this controller's own Endpoints, since their Service may
-  /// have been deleted while no controller ran.
+  /// Returns the key of deleted Endpoints whose Service exists, so that they are created again. New
+  /// Endpoints are left alone: backup tools restore them before their Service.
   private List<ObjectKey> affectedBy(Optional<ObjectValue> before, Optional<ObjectValue> after) {
     return after.isEmpty()
         ? before.map(ObjectMeta::key).filter(key -> services.get(key).isPresent()).stream().toList()
-        : after.filter(found -> before.isEmpty() && isOwn(found)).map(ObjectMeta::key).stream()
-            .toList();
+        : List.of();
+  }
+
+  private void queueLeftovers() {
+    endpoints.list("").stream()
+        .filter(EndpointsController::isOwn)
+        .map(ObjectMeta::key)
+        .filter(key -> services.get(key).isEmpty())
+        .forEach(key -> queue.ifPresent(keys -> keys.add(key)));
   }
 
   private static boolean isOwn(ObjectValue existing) {
@@ -87,6 +100,10 @@ final class EndpointsController implements Controller {
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+    if (key.equals(LEFTOVERS)) {
+      queueLeftovers();
+      return new Result.Done();
+    }
     Optional<ObjectValue> service = services.get(key);
     Optional<ObjectValue> existing = endpoints.get(key);
     if (service.isEmpty()) {

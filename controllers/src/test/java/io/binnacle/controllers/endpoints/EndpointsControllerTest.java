@@ -1,5 +1,6 @@
 package io.binnacle.controllers.endpoints;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -120,5 +121,32 @@ class EndpointsControllerTest {
         cluster.create(
             ServicePods.SERVICES, "{metadata: {name: own}, spec: {ports: [{port: 80}]}}");
     remains("they are the same", () -> subsets("own").size() == 1);
+  }
+
+  private static void restore(String name) {
+    var _ =
+        cluster.create(
+            ENDPOINTS,
+            """
+            metadata:
+              name: %s
+              labels: {endpoints.kubernetes.io/managed-by: endpoint-controller}
+            """
+                .formatted(name));
+  }
+
+  @Test
+  void keepsEndpointsThatAreRestoredBeforeTheirService() {
+    restore("restored");
+    remains("they exist", () -> cluster.find(ENDPOINTS, "restored").isPresent());
+    cluster.delete(ENDPOINTS, "restored", "");
+  }
+
+  @Test
+  void deletesItsEndpointsWithoutAServiceWhenItStarts() {
+    restore("leftover");
+    // The check restarts the controllers, and reports what they write then.
+    assertThatThrownBy(cluster::assertResyncWritesNothing).hasMessageContaining("leftover");
+    assertThat(cluster.find(ENDPOINTS, "leftover")).isEmpty();
   }
 }
