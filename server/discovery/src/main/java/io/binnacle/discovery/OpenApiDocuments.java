@@ -28,6 +28,22 @@ final class OpenApiDocuments {
 
   private static final GroupVersionKind CORE = new GroupVersionKind("", "v1", "");
 
+  /// The paths with which others verify service account tokens, without the leading slash.
+  private static final Map<String, ApiOperation> ISSUER_OPERATIONS =
+      Map.of(
+          ".well-known/openid-configuration",
+          issuerOperation(
+              "getServiceAccountIssuerOpenIDConfiguration",
+              "get service account issuer OpenID configuration, also known as the 'OIDC discovery doc'",
+              "WellKnown",
+              "application/json"),
+          "openid/v1/jwks",
+          issuerOperation(
+              "getServiceAccountIssuerOpenIDKeyset",
+              "get service account issuer OpenID JSON Web Key Set (contains public token verification keys)",
+              "openid",
+              "application/jwk-set+json"));
+
   private final ResourceCatalog catalog;
 
   /// @param catalog the catalog of the built-in resources
@@ -39,6 +55,7 @@ final class OpenApiDocuments {
   /// leading slash, e.g. `apis/apps/v1`.
   SortedSet<String> names() {
     SortedSet<String> names = new TreeSet<>(List.of("api", "apis", "version"));
+    names.addAll(ISSUER_OPERATIONS.keySet());
     catalog
         .groups()
         .forEach(
@@ -54,7 +71,8 @@ final class OpenApiDocuments {
   ObjectValue openApi3(String name) {
     String[] parts = name.split("/", -1);
     boolean core = parts[0].equals("api");
-    boolean ofGroupVersion = core ? parts.length == 2 : parts.length == 3;
+    boolean ofGroupVersion =
+        core ? parts.length == 2 : parts[0].equals("apis") && parts.length == 3;
     Map<String, List<ApiOperation>> paths = new TreeMap<>();
     SchemaDescriptions descriptions = SchemaDescriptions.load();
     List<GroupVersionKind> groups = new ArrayList<>(List.of(CORE));
@@ -139,7 +157,7 @@ final class OpenApiDocuments {
         && !WITH_FINALIZERS.contains(resource.definition().address().qualifiedResource());
   }
 
-  /// Adds the path of a discovery document or of `/version`.
+  /// Adds the path of a discovery document, of `/version` or of the token issuer.
   private static void addDiscoveryPaths(String name, Map<String, List<ApiOperation>> paths) {
     String[] parts = name.split("/", -1);
     Optional<ApiOperation> operation =
@@ -160,7 +178,7 @@ final class OpenApiDocuments {
                           "get available API versions",
                           "core",
                           META + "APIVersions"));
-          default ->
+          case "apis" ->
               switch (parts.length) {
                 case 1 ->
                     Optional.of(
@@ -178,6 +196,7 @@ final class OpenApiDocuments {
                             META + "APIGroup"));
                 default -> Optional.empty();
               };
+          default -> Optional.ofNullable(ISSUER_OPERATIONS.get(name));
         };
     operation.ifPresent(found -> paths.put("/" + name + "/", List.of(found)));
   }
@@ -201,6 +220,22 @@ final class OpenApiDocuments {
         mediaTypes);
   }
 
+  private static ApiOperation issuerOperation(
+      String id, String text, String tag, String mediaType) {
+    return new ApiOperation(
+        "get",
+        id,
+        text,
+        tag,
+        "",
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        PathOperations.responses("string", 200),
+        List.of(),
+        List.of(mediaType));
+  }
+
   private ObjectValue document(
       Map<String, List<ApiOperation>> paths,
       SchemaDescriptions descriptions,
@@ -220,7 +255,7 @@ final class OpenApiDocuments {
     ObjectValue info =
         ObjectValue.builder()
             .put("title", "Kubernetes")
-            .put("version", ServerVersion.KUBERNETES)
+            .put("version", ServerVersion.MAJOR + "." + ServerVersion.MINOR)
             .build();
     if (format == Format.V3) {
       return ObjectValue.builder()

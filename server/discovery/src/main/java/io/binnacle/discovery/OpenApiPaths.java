@@ -48,7 +48,7 @@ final class OpenApiPaths {
 
   private ObjectValue operation(ApiOperation operation, List<Parameter> shared) {
     ObjectValue.Builder written = ObjectValue.builder();
-    if (!isOpenApi3) {
+    if (!isOpenApi3 && !operation.consumes().isEmpty()) {
       written.put("consumes", TextLists.of(operation.consumes()));
     }
     written.put("description", operation.description());

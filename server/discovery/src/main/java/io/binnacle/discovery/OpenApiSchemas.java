@@ -283,7 +283,7 @@ final class OpenApiSchemas {
   }
 
   private void describe(ObjectValue.Builder into, String name, List<String> enumValues) {
-    String text = descriptions.find(name).orElse("");
+    String text = descriptions.find(name).or(() -> extras.description(name)).orElse("");
     if (!enumValues.isEmpty()) {
       StringBuilder description = new StringBuilder(text).append("\n\nPossible enum values:");
       enumValues.forEach(value -> description.append("\n - `\"").append(value).append("\"`"));

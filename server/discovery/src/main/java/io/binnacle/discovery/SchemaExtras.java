@@ -24,6 +24,7 @@ final class SchemaExtras {
   private final Map<String, List<ObjectValue>> unions = new HashMap<>();
   private final Map<String, List<String>> enums = new HashMap<>();
   private final Map<String, List<String>> itemEnums = new HashMap<>();
+  private final Map<String, String> descriptions = new HashMap<>();
   private final Set<String> nullable = new HashSet<>();
   private final Set<String> granular = new HashSet<>();
 
@@ -42,10 +43,12 @@ final class SchemaExtras {
     String[] parts = line.split(" ", -1);
     String name = "io.k8s." + parts[1];
     List<String> values = List.of(parts).subList(2, parts.length);
+    String rest = String.join(" ", values);
     switch (parts[0]) {
       case "union" -> unions.computeIfAbsent(name, type -> new ArrayList<>()).add(union(values));
-      case "enum" -> enums.put(name, List.of(parts[2].split(",", -1)));
-      case "enums" -> itemEnums.put(name, List.of(parts[2].split(",", -1)));
+      case "enum" -> enums.put(name, List.of(rest.split(",", -1)));
+      case "enums" -> itemEnums.put(name, List.of(rest.split(",", -1)));
+      case "description" -> descriptions.put(name, rest);
       case "nullable" -> nullable.add(name);
       case "granular" -> granular.add(name);
       default -> throw new IllegalArgumentException("extras.txt has an invalid line: " + line);
@@ -82,6 +85,11 @@ final class SchemaExtras {
   /// Returns the values of the enum that a list contains; none for other fields.
   List<String> itemEnumValues(String field) {
     return itemEnums.getOrDefault(field, List.of());
+  }
+
+  /// Returns the description of a type or field that [SchemaDescriptions] lacks.
+  Optional<String> description(String name) {
+    return Optional.ofNullable(descriptions.get(name));
   }
 
   /// Returns whether a field that is always written can be null.

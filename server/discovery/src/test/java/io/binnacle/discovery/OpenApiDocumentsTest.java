@@ -39,7 +39,8 @@ class OpenApiDocumentsTest {
         .orElseThrow()
         .names()
         .forEach(schema -> known.add("#/components/schemas/" + schema));
-    assertThat(references(document)).isNotEmpty().isSubsetOf(known);
+    assertThat(references(document)).isSubsetOf(known);
+    assertThat(references(document).isEmpty()).isEqualTo(name.contains("openid"));
   }
 
   @Test
@@ -102,6 +103,7 @@ class OpenApiDocumentsTest {
         "/api/v1/watch/namespaces/{namespace}/pods|get|watchCoreV1NamespacedPodList"
             + "|watch individual changes to a list of Pod. deprecated: use the 'watch' parameter"
             + " with a list operation instead.",
+        "/openid/v1/jwks/|get|getServiceAccountIssuerOpenIDKeyset|get service account issuer OpenID JSON Web Key Set (contains public token verification keys)",
         "/apis/apps/|get|getAppsAPIGroup|get information of a group",
         "/apis/apps/v1/|get|getAppsV1APIResources|get available resources"
       })
@@ -136,6 +138,23 @@ class OpenApiDocumentsTest {
     assertThat(older.get("default")).isEmpty();
     assertThat(older.text("$ref"))
         .contains("#/definitions/io.k8s.api.core.v1.ResourceRequirements");
+  }
+
+  @Test
+  void enumValuesMayContainSpaces() {
+    String spec = "io.k8s.api.certificates.v1.CertificateSigningRequestSpec";
+    assertThat(VERSION_2.texts("definitions", spec, "properties", "usages", "items", "enum"))
+        .hasSize(23)
+        .contains("client auth");
+  }
+
+  @Test
+  void theDocumentHasTheMinorVersionAndDescribesQuantities() {
+    assertThat(VERSION_2.text("info", "version")).contains("1.36");
+    assertThat(
+            VERSION_2.text(
+                "definitions", "io.k8s.apimachinery.pkg.api.resource.Quantity", "description"))
+        .isPresent();
   }
 
   @Test
