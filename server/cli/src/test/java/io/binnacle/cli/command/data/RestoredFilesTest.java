@@ -35,7 +35,7 @@ class RestoredFilesTest {
     "backup-hook, /bin/hook",
     "plugins-dir, /tmp/plugins",
     "kubeconfig, /tmp/exec.yaml",
-    "audit-log-path, /root/.profile",
+    "audit-log-path, /home/admin/.profile",
     "storage, jdbc:postgresql://db?socketFactory=x"
   })
   void aSettingThatCouldRunCodeBecomesAComment(String key, String value) throws Exception {
