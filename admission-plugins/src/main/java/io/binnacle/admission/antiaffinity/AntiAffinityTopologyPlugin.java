@@ -12,7 +12,7 @@ public final class AntiAffinityTopologyPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "limit-pod-hard-anti-affinity-topology", ORDER, _ -> new HardAntiAffinityTopology()));
   }
 }

@@ -18,15 +18,15 @@ public final class CertificatePlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "certificate-approval",
             APPROVAL_ORDER,
             context -> new CertificateApproval(new SignerAuthorization(context.authorizer()))),
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "certificate-signing",
             SIGNING_ORDER,
             context -> new CertificateSigning(new SignerAuthorization(context.authorizer()))),
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "certificate-subject-restriction",
             SUBJECT_ORDER,
             _ -> new CertificateSubjectRestriction()));

@@ -12,7 +12,7 @@ public final class PersistentVolumeClaimResizePlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "persistent-volume-claim-resize",
             ORDER,
             context -> new PersistentVolumeClaimResize(context.objects())));

@@ -12,7 +12,7 @@ public final class DeclaredFeaturePlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "node-declared-feature-validator",
             ORDER,
             context -> new NodeDeclaredFeatureValidator(context.objects())));

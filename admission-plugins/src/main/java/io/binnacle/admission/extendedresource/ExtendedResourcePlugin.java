@@ -12,7 +12,7 @@ public final class ExtendedResourcePlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "extended-resource-toleration", ORDER, _ -> new ExtendedResourceToleration()));
   }
 }

@@ -12,7 +12,7 @@ public final class ExternalIpPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "deny-service-external-ips", ORDER, _ -> new DenyServiceExternalIps()));
   }
 }

@@ -19,6 +19,6 @@ public final class FeatureGatePlugin implements Plugin {
   }
 
   private static AdmissionFactory<?> inactive(String name, int order) {
-    return new SimpleAdmissionFactory(name, order, _ -> new InactiveAdmission());
+    return SimpleAdmissionFactory.of(name, order, _ -> new InactiveAdmission());
   }
 }

@@ -12,6 +12,6 @@ public final class ImagePullPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory("always-pull-images", ORDER, _ -> new AlwaysPullImages()));
+        SimpleAdmissionFactory.of("always-pull-images", ORDER, _ -> new AlwaysPullImages()));
   }
 }

@@ -12,7 +12,7 @@ public final class DefaultIngressClassPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "default-ingress-class", ORDER, context -> new DefaultIngressClass(context.objects())));
   }
 }

@@ -12,7 +12,7 @@ public final class LimitRangerPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "limit-ranger", ORDER, context -> new LimitRanger(context.objects())));
   }
 }

@@ -15,15 +15,15 @@ public final class NamespacePlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "namespace-auto-provision",
             AUTO_PROVISION_ORDER,
             context -> new NamespaceAutoProvision(context.client())),
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "namespace-lifecycle",
             LIFECYCLE_ORDER,
             context -> new NamespaceLifecycle(context.objects())),
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "namespace-exists", EXISTS_ORDER, context -> new NamespaceExists(context.objects())));
   }
 }

@@ -12,7 +12,7 @@ public final class NodeRestrictionPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "node-restriction",
             ORDER,
             context -> new NodeRestriction(context.objects(), context.authorizer())));

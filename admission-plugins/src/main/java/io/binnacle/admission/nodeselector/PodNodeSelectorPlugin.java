@@ -1,15 +1,15 @@
 package io.binnacle.admission.nodeselector;
 
+import io.binnacle.admission.SimpleAdmissionFactory;
 import io.binnacle.spi.Plugin;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.admission.AdmissionFactory;
-import io.binnacle.spi.admission.AdmissionPlugin;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /// Offers the admission plugin `pod-node-selector`.
 public final class PodNodeSelectorPlugin implements Plugin {
+  private static final int ORDER = 750;
   private static final String CLUSTER_DEFAULT = "cluster-default-node-selector";
 
   /// The configuration of the plugin.
@@ -45,30 +45,13 @@ public final class PodNodeSelectorPlugin implements Plugin {
     }
   }
 
-  private record Factory() implements AdmissionFactory<PodNodeSelectorSettings> {
-    @Override
-    public String name() {
-      return "pod-node-selector";
-    }
-
-    @Override
-    public int order() {
-      return 750;
-    }
-
-    @Override
-    public Class<PodNodeSelectorSettings> configType() {
-      return PodNodeSelectorSettings.class;
-    }
-
-    @Override
-    public AdmissionPlugin create(PodNodeSelectorSettings settings, PluginContext context) {
-      return settings.plugin();
-    }
-  }
-
   @Override
   public List<AdmissionFactory<?>> admission() {
-    return List.of(new Factory());
+    return List.of(
+        new SimpleAdmissionFactory<>(
+            "pod-node-selector",
+            ORDER,
+            PodNodeSelectorSettings.class,
+            (settings, _) -> settings.plugin()));
   }
 }

@@ -12,7 +12,7 @@ public final class OwnerReferencePlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "owner-references-permission-enforcement",
             ORDER,
             context -> new OwnerReferencePermissions(context.authorizer())));

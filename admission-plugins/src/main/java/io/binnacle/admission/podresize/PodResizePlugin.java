@@ -12,7 +12,7 @@ public final class PodResizePlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "pod-resize-validator", ORDER, context -> new PodResizeValidator(context.objects())));
   }
 }

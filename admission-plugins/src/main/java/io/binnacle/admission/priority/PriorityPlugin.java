@@ -12,7 +12,7 @@ public final class PriorityPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "priority", ORDER, context -> new PriorityAdmission(context.objects())));
   }
 }

@@ -12,7 +12,7 @@ public final class StorageProtectionPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "storage-object-in-use-protection", ORDER, _ -> new StorageObjectInUseProtection()));
   }
 }

@@ -12,7 +12,7 @@ public final class RuntimeClassPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "runtime-class", ORDER, context -> new RuntimeClassAdmission(context.objects())));
   }
 }

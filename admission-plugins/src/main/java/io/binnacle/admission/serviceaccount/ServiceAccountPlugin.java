@@ -12,7 +12,7 @@ public final class ServiceAccountPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "service-account",
             ORDER,
             context ->

@@ -12,7 +12,7 @@ public final class DefaultStorageClassPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "default-storage-class", ORDER, context -> new DefaultStorageClass(context.objects())));
   }
 }

@@ -12,7 +12,7 @@ public final class NodeTaintPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "taint-nodes-by-condition", ORDER, _ -> new TaintNodesByCondition()));
   }
 }

@@ -1,13 +1,13 @@
 package io.binnacle.admission.tolerationrestriction;
 
+import io.binnacle.admission.SimpleAdmissionFactory;
 import io.binnacle.spi.Plugin;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.admission.AdmissionFactory;
-import io.binnacle.spi.admission.AdmissionPlugin;
 import java.util.List;
 
 /// Offers the admission plugin `pod-toleration-restriction`.
 public final class PodTolerationRestrictionPlugin implements Plugin {
+  private static final int ORDER = 950;
 
   /// The configuration of the plugin.
   ///
@@ -18,32 +18,15 @@ public final class PodTolerationRestrictionPlugin implements Plugin {
   record PodTolerationRestrictionSettings(
       List<ConfiguredToleration> defaultTolerations, List<ConfiguredToleration> whitelist) {}
 
-  private record Factory() implements AdmissionFactory<PodTolerationRestrictionSettings> {
-    @Override
-    public String name() {
-      return "pod-toleration-restriction";
-    }
-
-    @Override
-    public int order() {
-      return 950;
-    }
-
-    @Override
-    public Class<PodTolerationRestrictionSettings> configType() {
-      return PodTolerationRestrictionSettings.class;
-    }
-
-    @Override
-    public AdmissionPlugin create(
-        PodTolerationRestrictionSettings settings, PluginContext context) {
-      return new PodTolerationRestriction(
-          settings.defaultTolerations(), settings.whitelist(), context);
-    }
-  }
-
   @Override
   public List<AdmissionFactory<?>> admission() {
-    return List.of(new Factory());
+    return List.of(
+        new SimpleAdmissionFactory<>(
+            "pod-toleration-restriction",
+            ORDER,
+            PodTolerationRestrictionSettings.class,
+            (settings, context) ->
+                new PodTolerationRestriction(
+                    settings.defaultTolerations(), settings.whitelist(), context)));
   }
 }

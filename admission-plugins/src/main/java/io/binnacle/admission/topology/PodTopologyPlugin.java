@@ -12,7 +12,7 @@ public final class PodTopologyPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory(
+        SimpleAdmissionFactory.of(
             "pod-topology-labels", ORDER, context -> new PodTopologyLabels(context.objects())));
   }
 }

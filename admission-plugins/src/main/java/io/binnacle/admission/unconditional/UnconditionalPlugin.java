@@ -13,7 +13,7 @@ public final class UnconditionalPlugin implements Plugin {
   @Override
   public List<AdmissionFactory<?>> admission() {
     return List.of(
-        new SimpleAdmissionFactory("always-admit", ADMIT_ORDER, _ -> new AlwaysAdmit()),
-        new SimpleAdmissionFactory("always-deny", DENY_ORDER, _ -> new AlwaysDeny()));
+        SimpleAdmissionFactory.of("always-admit", ADMIT_ORDER, _ -> new AlwaysAdmit()),
+        SimpleAdmissionFactory.of("always-deny", DENY_ORDER, _ -> new AlwaysDeny()));
   }
 }

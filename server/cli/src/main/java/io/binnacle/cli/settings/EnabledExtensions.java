@@ -40,7 +40,7 @@ public record EnabledExtensions(
           "taint-nodes-by-condition",
           "pod-security",
           "priority",
-          TolerationSettings.PLUGIN,
+          SectionFlags.TOLERATIONS.extension(),
           "default-storage-class",
           "storage-object-in-use-protection",
           "pod-group-protection",
@@ -158,7 +158,7 @@ public record EnabledExtensions(
     for (String name : names) {
       ExtensionChoice choice =
           choice(configuration, ExtensionPoint.ADMISSION, name, Setting.ENABLE_ADMISSION_PLUGINS);
-      choices.add(TolerationSettings.configure(configuration, file.configure(choice)));
+      choices.add(SectionFlags.TOLERATIONS.configure(configuration, file.configure(choice)));
     }
     return choices;
   }
@@ -199,8 +199,8 @@ public record EnabledExtensions(
             configuration.section(point, name).orElse(ObjectValue.empty()),
             path,
             configuration.sourceOf(setting));
-    return point.equals(ExtensionPoint.STORAGE) && name.equals(EtcdStoreSettings.STORE)
-        ? EtcdStoreSettings.configure(configuration, choice)
+    return point.equals(ExtensionPoint.STORAGE)
+        ? SectionFlags.ETCD_STORE.configure(configuration, choice)
         : choice;
   }
 

@@ -1,17 +1,12 @@
 package io.binnacle.cluster.maintenance;
 
+import io.binnacle.kernel.registry.DelegatingBackend;
 import io.binnacle.kernel.registry.DelegatingStore;
 import io.binnacle.spi.Meters;
-import io.binnacle.spi.SpiException;
 import io.binnacle.spi.Ticker;
-import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
-import io.binnacle.spi.storage.Leadership;
-import io.binnacle.spi.storage.Leases;
-import io.binnacle.spi.storage.Maintenance;
-import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
@@ -20,13 +15,12 @@ import io.binnacle.spi.storage.Store;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /// A store whose health and problems include commits that keep failing, whatever the store says of
 /// itself. It stays readable then, so that the server stays ready for reads. Thread-safe.
-public final class MonitoredBackend implements StorageBackend {
+public final class MonitoredBackend implements DelegatingBackend {
   /// With less time, a timeout says more about the client than about the store.
   private static final Duration SHORTEST_FAIR_TIMEOUT = Duration.ofSeconds(2);
 
@@ -121,38 +115,8 @@ public final class MonitoredBackend implements StorageBackend {
   }
 
   @Override
-  public void start() throws SpiException {
-    backend.start();
-  }
-
-  @Override
-  public void close() {
-    backend.close();
-  }
-
-  @Override
-  public Leases leases() {
-    return backend.leases();
-  }
-
-  @Override
-  public Maintenance maintenance() {
-    return backend.maintenance();
-  }
-
-  @Override
-  public Optional<Membership> membership() {
-    return backend.membership();
-  }
-
-  @Override
-  public Optional<Leadership> leadership() {
-    return backend.leadership();
-  }
-
-  @Override
-  public Set<Capability> capabilities() {
-    return backend.capabilities();
+  public StorageBackend backend() {
+    return backend;
   }
 
   @Override

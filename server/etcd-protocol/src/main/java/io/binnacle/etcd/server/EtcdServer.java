@@ -3,6 +3,7 @@ package io.binnacle.etcd.server;
 import com.google.common.net.HostAndPort;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.etcd.consul.ConsulServer;
+import io.binnacle.etcd.keyspace.ApiObjects;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.KeySpaceUsage;
 import io.binnacle.etcd.kv.Alarms;
@@ -72,19 +73,29 @@ public final class EtcdServer implements AutoCloseable {
       BooleanSupplier memoryIsShort,
       MemoryBudget memory) {}
 
-  private EtcdServer(
+  /// A server that does not listen yet.
+  private record Parts(
       GrpcServer grpc,
+      KeySpace keySpace,
+      ChangeDispatcher changes,
+      ClusterMembers members,
+      BooleanSupplier hasLeader) {}
+
+  private EtcdServer(
+      Parts parts,
       InetSocketAddress address,
       Optional<URI> insecureUrl,
-      Optional<ConsulServer> consul,
-      KeySpaceUsage usage,
-      List<Thread> tasks) {
-    this.grpc = grpc;
+      Optional<ConsulServer> consul) {
+    this.grpc = parts.grpc();
     this.address = address;
     this.insecureUrl = insecureUrl;
     this.consul = consul;
-    this.usage = usage;
-    this.tasks = tasks;
+    this.usage = parts.changes().usage();
+    this.tasks =
+        List.of(
+            startTask("etcd-changes", parts.changes()::run),
+            startTask("etcd-leader-monitor", grpc::monitorLeader),
+            startTask("etcd-client-url", parts.members()::publishClientUrl));
   }
 
   /// Starts to serve. Needs no quorum.
@@ -92,26 +103,23 @@ public final class EtcdServer implements AutoCloseable {
   /// @param storage a store that is started, and stays so until this server is closed
   /// @throws SpiException if it cannot listen
   public static EtcdServer start(StorageBackend storage, EtcdOptions options) throws SpiException {
-    KeySpace keySpace = new KeySpace(storage.store(), options.objects(), options.clock());
-    ChangeDispatcher changes = new ChangeDispatcher(storage.store(), options.objects());
-    ClusterMembers members = new ClusterMembers(storage, options.nodeName());
-    BooleanSupplier hasLeader = () -> storage.health().leader();
-    options.meters().gauge("bytes_in_use", changes.usage()::bytes);
-    options.meters().gauge("quota_bytes", options::quotaBytes);
-
     Limits limits =
         new Limits(
             options.quotaBytes(),
             options.progressInterval(),
             options.memoryIsShort(),
             options.memory());
-    GrpcServer grpc =
-        new GrpcServer(
-            services(storage, keySpace, changes, members, limits, options.random()),
-            new Probes(keySpace, hasLeader).byPath(),
-            hasLeader,
-            options.memory(),
+    ClusterMembers members = new ClusterMembers(storage, options.nodeName());
+    Parts parts =
+        assemble(
+            storage,
+            options.objects(),
+            members,
+            limits,
+            options.clock(),
+            options.random(),
             options.meters());
+    GrpcServer grpc = parts.grpc();
     InetSocketAddress address;
     Optional<URI> insecureUrl = Optional.empty();
     Optional<ConsulServer> consul = Optional.empty();
@@ -132,15 +140,19 @@ public final class EtcdServer implements AutoCloseable {
         Listening<ConsulServer> server =
             () ->
                 ConsulServer.start(
-                    at, options.tls(), keySpace, changes, hasLeader, options.memory());
+                    at,
+                    options.tls(),
+                    parts.keySpace(),
+                    parts.changes(),
+                    parts.hasLeader(),
+                    options.memory());
         consul = Optional.of(listen("--consul-port", at, server));
       }
     } catch (SpiException e) {
       grpc.close();
       throw e;
     }
-    return new EtcdServer(
-        grpc, address, insecureUrl, consul, changes.usage(), startTasks(grpc, changes, members));
+    return new EtcdServer(parts, address, insecureUrl, consul);
   }
 
   /// Starts to serve test data on a free loopback port, without TLS: every local user can read and
@@ -151,42 +163,50 @@ public final class EtcdServer implements AutoCloseable {
   /// @param quotaBytes as in [EtcdOptions]
   public static EtcdServer startForTests(StorageBackend storage, URI clientUrl, long quotaBytes)
       throws IOException {
-    KeySpace keySpace = new KeySpace(storage.store(), Optional.empty(), Clock.systemUTC());
-    ChangeDispatcher changes = new ChangeDispatcher(storage.store(), Optional.empty());
     ClusterMembers members = new ClusterMembers(storage, "default");
     members.setClientUrl(clientUrl.toString());
     members.setInsecureUrl(clientUrl.toString());
     Limits limits =
         new Limits(quotaBytes, TEST_PROGRESS_INTERVAL, () -> false, MemoryBudget.ofProcess());
-    GrpcServer grpc =
-        new GrpcServer(
-            services(storage, keySpace, changes, members, limits, new SecureRandom()),
-            new Probes(keySpace, () -> true).byPath(),
-            () -> true,
-            limits.memory(),
+    Parts parts =
+        assemble(
+            storage,
+            Optional.empty(),
+            members,
+            limits,
+            Clock.systemUTC(),
+            new SecureRandom(),
             Meters.none());
-    InetSocketAddress address;
     try {
-      address = grpc.listenInsecurely(0);
+      InetSocketAddress address = parts.grpc().listenInsecurely(0);
+      return new EtcdServer(parts, address, Optional.of(clientUrl), Optional.empty());
     } catch (IOException e) {
-      grpc.close();
+      parts.grpc().close();
       throw e;
     }
-    return new EtcdServer(
-        grpc,
-        address,
-        Optional.of(clientUrl),
-        Optional.empty(),
-        changes.usage(),
-        startTasks(grpc, changes, members));
   }
 
-  private static List<Thread> startTasks(
-      GrpcServer grpc, ChangeDispatcher changes, ClusterMembers members) {
-    return List.of(
-        startTask("etcd-changes", changes::run),
-        startTask("etcd-leader-monitor", grpc::monitorLeader),
-        startTask("etcd-client-url", members::publishClientUrl));
+  private static Parts assemble(
+      StorageBackend storage,
+      Optional<ApiObjects> objects,
+      ClusterMembers members,
+      Limits limits,
+      Clock clock,
+      RandomGenerator random,
+      Meters meters) {
+    KeySpace keySpace = new KeySpace(storage.store(), objects, clock);
+    ChangeDispatcher changes = new ChangeDispatcher(storage.store(), objects);
+    BooleanSupplier hasLeader = () -> storage.health().leader();
+    meters.gauge("bytes_in_use", changes.usage()::bytes);
+    meters.gauge("quota_bytes", limits::quotaBytes);
+    GrpcServer grpc =
+        new GrpcServer(
+            services(storage, keySpace, changes, members, limits, random),
+            new Probes(keySpace, hasLeader).byPath(),
+            hasLeader,
+            limits.memory(),
+            meters);
+    return new Parts(grpc, keySpace, changes, members, hasLeader);
   }
 
   private static List<Service> services(
