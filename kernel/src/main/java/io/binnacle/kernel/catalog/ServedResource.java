@@ -60,6 +60,11 @@ public interface ServedResource {
   /// Returns the object with its defaults. Idempotent.
   ObjectValue withDefaults(ObjectValue object);
 
+  /// Returns an object of another type, which a subresource takes, with its defaults.
+  default ObjectValue withDefaults(StructSchema type, ObjectValue object) {
+    return object;
+  }
+
   /// Returns the object without the fields of disabled features.
   ///
   /// @param old the stored object; empty on creation

@@ -11,9 +11,14 @@ import java.time.Duration;
 /// @param timeToLive the time after its last write at which an object expires; zero for never
 public record StoredResource(
     ResourceDefinition definition, StorageConversion conversion, Duration timeToLive) {
-  /// Takes the time to live from the definition.
+  /// For a resource whose objects do not expire.
   public StoredResource(ResourceDefinition definition, StorageConversion conversion) {
-    this(definition, conversion, definition.storage().timeToLive());
+    this(definition, conversion, Duration.ZERO);
+  }
+
+  /// Returns this resource with objects that expire.
+  public StoredResource expiringAfter(Duration newTimeToLive) {
+    return new StoredResource(definition, conversion, newTimeToLive);
   }
 
   /// Takes the definition and the conversion from a served resource.

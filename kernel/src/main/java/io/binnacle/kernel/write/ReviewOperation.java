@@ -31,7 +31,9 @@ public final class ReviewOperation implements Operation {
     ObjectValue submitted =
         steps.withFieldManagers(
             steps.writeRequest(target, create.options(), create.submitted(), ObjectValue.empty()),
-            reviewer.withDefaults(create.objectInNamespace(target)));
+            target
+                .resource()
+                .withDefaults(target.view().schema(), create.objectInNamespace(target)));
     ObjectValue review = steps.mutateUnstored(target, create.options(), submitted);
     ObjectValue reviewed =
         reviewer.review(

@@ -8,11 +8,6 @@ import io.binnacle.spi.value.ObjectValue;
 @FunctionalInterface
 public interface Reviewer {
 
-  /// Returns a submitted review with its defaults, as mutating admission sees it.
-  default ObjectValue withDefaults(ObjectValue review) {
-    return review;
-  }
-
   /// Returns the review with its status.
   ///
   /// @param request the request, with its user

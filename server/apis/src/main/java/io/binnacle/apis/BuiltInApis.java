@@ -209,7 +209,9 @@ public final class BuiltInApis {
     return Stream.concat(
             Stream.of(new StoredResource(StoredAllocations.NODE_PORTS, StorageConversion.none())),
             CATALOG.allServed().stream().map(StoredResource::of))
-        .map(resource -> EventKind.withTtl(resource, eventTtl))
+        .map(
+            stored ->
+                EventKind.isEvent(stored.definition()) ? stored.expiringAfter(eventTtl) : stored)
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -170,7 +171,7 @@ public final class BinnacleServer implements NodeServer {
   /// Whether the controllers that no setting selects run: not in a cluster that a release without
   /// controllers created.
   public boolean runsDefaultControllers() {
-    return store.storage().runsDefaultControllers();
+    return store.storage().follows(ClusterDefault.CONTROLLERS);
   }
 
   @Override

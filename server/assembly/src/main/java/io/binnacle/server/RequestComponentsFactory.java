@@ -135,12 +135,9 @@ final class RequestComponentsFactory {
                 new DashboardAuthorizer()));
     Predicate<ClusterDefault> isEnabled =
         clusterDefault ->
-            switch (clusterDefault) {
-              case CONTROLLERS -> storage.runsDefaultControllers();
-              case NODE_AUTHORIZATION -> nodes.isEnabled();
-              case SIMULATION -> storage.simulatesByDefault();
-              case SIMULATED_INGRESS -> storage.simulatesIngressByDefault();
-            };
+            clusterDefault == ClusterDefault.NODE_AUTHORIZATION
+                ? nodes.isEnabled()
+                : storage.follows(clusterDefault);
     AdmissionChain admission =
         new AdmissionChain(
             server.extensions().startAdmission(authorization, isEnabled),

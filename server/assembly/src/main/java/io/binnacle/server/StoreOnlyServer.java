@@ -23,7 +23,6 @@ import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.server.context.FeatureMetrics;
 import io.binnacle.server.context.MemoryShortage;
 import io.binnacle.server.context.MetricHelp;
-import io.binnacle.server.doctor.ClusterDefaults;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.health.HealthAndMetricsRoutes;
 import io.binnacle.server.health.ServerHealthChecks;
@@ -61,6 +60,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -239,7 +239,7 @@ final class StoreOnlyServer implements NodeServer {
       var _ =
           StoreRetries.whileUnavailable(() -> backend.store().revision(Consistency.LINEARIZABLE));
       runningParts.add(StoreRetries.whileUnavailable(services.maintenance()::start));
-      services.doctor().start(ClusterDefaults.NONE, background);
+      services.doctor().start(Set.of(), background);
       // Without the API there is no ConfigMap in which to publish authorities.
       rotation.start(background, fileWatcher, _ -> {});
     }

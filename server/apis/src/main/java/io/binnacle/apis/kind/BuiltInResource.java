@@ -150,7 +150,12 @@ public final class BuiltInResource implements ServedResource {
 
   @Override
   public ObjectValue withDefaults(ObjectValue object) {
-    return defaulter.apply(schema, object);
+    return withDefaults(schema, object);
+  }
+
+  @Override
+  public ObjectValue withDefaults(StructSchema type, ObjectValue object) {
+    return defaulter.apply(type, object);
   }
 
   @Override

@@ -70,15 +70,6 @@ public final class TokenRequests {
     this.random = random;
   }
 
-  /// Returns a TokenRequest with the defaults that do not depend on the server or the account.
-  public static ObjectValue withDefaults(ObjectValue request) {
-    return request.withAt(Value.of(seconds(request)), "spec", "expirationSeconds");
-  }
-
-  private static long seconds(ObjectValue request) {
-    return request.integer("spec", "expirationSeconds").orElse((long) DEFAULT_SECONDS);
-  }
-
   /// Issues a token and returns the TokenRequest with it.
   ///
   /// @param account the service account's namespace and name
@@ -108,10 +99,12 @@ public final class TokenRequests {
     if (audiences.isEmpty()) {
       audiences = settings.audiences();
     }
-    long seconds = seconds(request);
+    // A mutating webhook can have removed the default.
+    long seconds = request.integer("spec", "expirationSeconds").orElse((long) DEFAULT_SECONDS);
     checkSeconds(seconds);
     ObjectValue complete =
-        withDefaults(request)
+        request
+            .withAt(Value.of(seconds), "spec", "expirationSeconds")
             .withAt(Value.of(account.name()), "metadata", "name")
             .withAt(Value.of(account.namespace()), "metadata", "namespace")
             .withAt(Value.of(uid), "metadata", "uid")

@@ -1,5 +1,6 @@
 package io.binnacle.server.bootstrap;
 
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.ControllerManager;
 import io.binnacle.controllermanager.EnabledController;
@@ -53,7 +54,7 @@ final class ControllerManagerFactory {
       String identity)
       throws SpiException {
     List<ExtensionChoice> choices = storage.controllers();
-    if (!storage.runsDefaultControllers() && !options.byDefault().isEmpty()) {
+    if (!storage.follows(ClusterDefault.CONTROLLERS) && !options.byDefault().isEmpty()) {
       LOG.atWarn()
           .log(
               "the data was written by a release without controllers, so controllers are disabled;"

@@ -1,5 +1,6 @@
 package io.binnacle.server.doctor;
 
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.server.authorization.AuthorizationConfiguration;
 import io.binnacle.server.options.ObjectFile;
@@ -8,15 +9,22 @@ import io.binnacle.spi.SpiException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The extensions that a server runs, whether a flag, a file or a default selects them.
-record EffectiveExtensions(ServerOptions options, ClusterDefaults defaults) {
+///
+/// @param defaults the defaults of its cluster that the server follows
+record EffectiveExtensions(ServerOptions options, Set<ClusterDefault> defaults) {
   /// Returns the names in their order; empty while the file that has them is invalid.
   Optional<List<String>> authorizers() {
     if (options.authorizationFile().isEmpty()) {
       Stream<ExtensionChoice> node =
-          options.nodeAuthorization().authorizer().filter(_ -> defaults.authorizesNodes()).stream();
+          options
+              .nodeAuthorization()
+              .authorizer()
+              .filter(_ -> defaults.contains(ClusterDefault.NODE_AUTHORIZATION))
+              .stream();
       return Optional.of(names(Stream.concat(node, options.authorizers().stream()).toList()));
     }
     try {
@@ -33,19 +41,17 @@ record EffectiveExtensions(ServerOptions options, ClusterDefaults defaults) {
 
   List<ExtensionChoice> admission() {
     List<ExtensionChoice> all = new ArrayList<>(options.admission());
-    if (defaults.runsControllers()) {
+    if (defaults.contains(ClusterDefault.CONTROLLERS)) {
       all.addAll(options.controllers().admissionByDefault());
     }
-    if (defaults.authorizesNodes()) {
+    if (defaults.contains(ClusterDefault.NODE_AUTHORIZATION)) {
       all.addAll(options.nodeAuthorization().admission());
     }
     return all;
   }
 
   List<ExtensionChoice> controllers() {
-    return options
-        .controllers()
-        .inCluster(defaults.runsControllers(), defaults.simulates(), defaults.simulatesIngress());
+    return options.controllers().inCluster(defaults);
   }
 
   static List<String> names(List<ExtensionChoice> choices) {

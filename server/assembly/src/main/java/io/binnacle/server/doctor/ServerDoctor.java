@@ -8,6 +8,7 @@ import io.binnacle.cluster.doctor.LocalServer;
 import io.binnacle.cluster.doctor.Reporter;
 import io.binnacle.cluster.doctor.SharedSettings;
 import io.binnacle.cluster.doctor.Survey;
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.PluginProblem;
@@ -22,6 +23,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// The checks of one server, wired to the path `/binnacle/doctor` and to the background tasks.
@@ -62,7 +64,7 @@ public final class ServerDoctor implements LocalServer {
   }
 
   /// Starts to check in the background, and to report to the other servers.
-  public void start(ClusterDefaults defaults, BackgroundTasks tasks) {
+  public void start(Set<ClusterDefault> defaults, BackgroundTasks tasks) {
     ServerOptions options = resources.options();
     StorageBackend storage = resources.storage();
     extensions = Optional.of(new EffectiveExtensions(options, defaults));

@@ -1,10 +1,12 @@
 package io.binnacle.server.options;
 
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Which controllers a server runs.
@@ -51,16 +53,18 @@ public record ControllerOptions(
         .anyMatch(choice -> choice.name().equals(name));
   }
 
-  /// Returns the controllers that run in a cluster.
-  ///
-  /// @param runsDefaults whether the cluster has the default `CONTROLLERS`
-  /// @param simulates whether the cluster has the default `SIMULATION`
-  /// @param simulatesIngress whether the cluster has the default `SIMULATED_INGRESS`
-  public List<ExtensionChoice> inCluster(
-      boolean runsDefaults, boolean simulates, boolean simulatesIngress) {
+  /// Returns the controllers that run in a cluster with these defaults.
+  public List<ExtensionChoice> inCluster(Set<ClusterDefault> defaults) {
+    boolean runsDefaults = defaults.contains(ClusterDefault.CONTROLLERS);
     List<ExtensionChoice> simulated =
-        simulation.filter(_ -> simulates).orElse(List.of()).stream()
-            .filter(choice -> simulatesIngress || !choice.name().equals(HOLLOW_INGRESS))
+        simulation
+            .filter(_ -> defaults.contains(ClusterDefault.SIMULATION))
+            .orElse(List.of())
+            .stream()
+            .filter(
+                choice ->
+                    defaults.contains(ClusterDefault.SIMULATED_INGRESS)
+                        || !choice.name().equals(HOLLOW_INGRESS))
             .toList();
     Map<String, ExtensionChoice> choices = new LinkedHashMap<>();
     Stream.of(enabled, runsDefaults ? byDefault : List.<ExtensionChoice>of(), simulated)

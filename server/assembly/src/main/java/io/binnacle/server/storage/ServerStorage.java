@@ -18,7 +18,6 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.server.context.ServerContext;
-import io.binnacle.server.doctor.ClusterDefaults;
 import io.binnacle.server.health.ObjectStoreHealthChecks;
 import io.binnacle.server.health.StorageHealthChecks;
 import io.binnacle.server.lifecycle.StoreRetries;
@@ -32,6 +31,7 @@ import io.binnacle.transport.webhook.CertificateDefectReporter;
 import io.binnacle.transport.webhook.EndpointServiceResolver;
 import io.binnacle.transport.webhook.WebhookClient;
 import io.binnacle.transport.webhook.WebhookUsers;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,9 +52,7 @@ public final class ServerStorage implements AutoCloseable {
   private final ServerLeadership leadership;
   private final StoreAdministration administration;
   private final ObjectStoreHealthChecks healthChecks;
-  private volatile boolean runsDefaultControllers = true;
-  private volatile boolean simulatesByDefault;
-  private volatile boolean simulatesIngressByDefault;
+  private volatile Set<ClusterDefault> defaults = Set.of(ClusterDefault.CONTROLLERS);
   private volatile OperationDispatcher operations;
   private volatile @Nullable ObjectStore objectStore;
   private volatile @Nullable DashboardStore dashboardStore;
@@ -93,16 +91,7 @@ public final class ServerStorage implements AutoCloseable {
       StoreOnlyData.requireNotStoreOnly(storage.store(), server.options().dataDirectory());
     }
     if (!server.options().ephemeral()) {
-      runsDefaultControllers =
-          StoreRetries.whileUnavailable(
-              () -> ClusterDefault.CONTROLLERS.enableIfNew(storage.store()));
-      simulatesByDefault =
-          server.options().controllers().simulation().isPresent()
-              && StoreRetries.whileUnavailable(() -> hasSimulationDefault(storage.store()));
-      simulatesIngressByDefault =
-          simulatesByDefault
-              && StoreRetries.whileUnavailable(
-                  () -> ClusterDefault.SIMULATED_INGRESS.enableIfNew(storage.store()));
+      defaults = StoreRetries.whileUnavailable(() -> readDefaults(storage.store()));
       components.nodeAuthorization().followCluster(storage.store());
     }
     ObjectStore store = startObjectStore(maintenance.storageForObjects());
@@ -115,6 +104,21 @@ public final class ServerStorage implements AutoCloseable {
             : dispatcher;
   }
 
+  /// Returns the defaults for controllers that this server follows. A new store gets them first.
+  private Set<ClusterDefault> readDefaults(Store store) throws StorageException {
+    Set<ClusterDefault> followed = EnumSet.noneOf(ClusterDefault.class);
+    if (ClusterDefault.CONTROLLERS.enableIfNew(store)) {
+      followed.add(ClusterDefault.CONTROLLERS);
+    }
+    if (server.options().controllers().simulation().isPresent() && hasSimulationDefault(store)) {
+      followed.add(ClusterDefault.SIMULATION);
+      if (ClusterDefault.SIMULATED_INGRESS.enableIfNew(store)) {
+        followed.add(ClusterDefault.SIMULATED_INGRESS);
+      }
+    }
+    return Set.copyOf(followed);
+  }
+
   /// A copy of another cluster does not get the default: a default StorageClass would bind its
   /// pending claims, and its Pods would wait for the Secrets that a partial dump lacks.
   private boolean hasSimulationDefault(Store store) throws StorageException {
@@ -123,27 +127,14 @@ public final class ServerStorage implements AutoCloseable {
         : ClusterDefault.SIMULATION.enableIfNew(store);
   }
 
-  /// Whether the default controllers run on this store.
-  public boolean runsDefaultControllers() {
-    return runsDefaultControllers;
-  }
-
-  /// Whether this server follows the cluster's default [ClusterDefault#SIMULATION].
-  public boolean simulatesByDefault() {
-    return simulatesByDefault;
-  }
-
-  /// Whether this server follows the cluster's default [ClusterDefault#SIMULATED_INGRESS].
-  public boolean simulatesIngressByDefault() {
-    return simulatesIngressByDefault;
+  /// Whether this server follows a default for controllers.
+  public boolean follows(ClusterDefault clusterDefault) {
+    return defaults.contains(clusterDefault);
   }
 
   /// The controllers that run on this store, once it is open.
   public List<ExtensionChoice> controllers() {
-    return server
-        .options()
-        .controllers()
-        .inCluster(runsDefaultControllers, simulatesByDefault, simulatesIngressByDefault);
+    return server.options().controllers().inCluster(defaults);
   }
 
   private ServedDefinitions serveDefinitions(ObjectStore store)
@@ -262,12 +253,11 @@ public final class ServerStorage implements AutoCloseable {
   ///
   /// @param authorizesNodes whether the cluster's default has enabled the Node authorizer
   public void startDoctor(boolean authorizesNodes) {
-    administration.startDoctor(
-        new ClusterDefaults(
-            runsDefaultControllers,
-            simulatesByDefault,
-            simulatesIngressByDefault,
-            authorizesNodes));
+    Set<ClusterDefault> followed = new HashSet<>(defaults);
+    if (authorizesNodes) {
+      followed.add(ClusterDefault.NODE_AUTHORIZATION);
+    }
+    administration.startDoctor(Set.copyOf(followed));
   }
 
   /// The size of keys and values in bytes; 0 while it is unknown.

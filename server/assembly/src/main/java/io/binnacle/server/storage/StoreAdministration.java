@@ -1,5 +1,6 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.cluster.release.ClusterDefault;
 import java.util.ArrayList;
 import io.binnacle.cluster.join.JoinHandler;
 import io.binnacle.cluster.maintenance.EtcdQuota;
@@ -10,13 +11,13 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.server.context.ServerContext;
-import io.binnacle.server.doctor.ClusterDefaults;
 import io.binnacle.server.lifecycle.StoreRetries;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +109,7 @@ public final class StoreAdministration {
     return StoreRetries.whileUnavailable(services().maintenance()::start);
   }
 
-  void startDoctor(ClusterDefaults defaults) {
+  void startDoctor(Set<ClusterDefault> defaults) {
     services().doctor().start(defaults, server.background());
   }
 

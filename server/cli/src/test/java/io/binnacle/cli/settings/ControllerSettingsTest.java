@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.ConfigurationFile;
 import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -16,6 +17,7 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,8 +63,7 @@ class ControllerSettingsTest {
 
   private static List<ExtensionChoice> inNewCluster(Map<Setting, String> flags)
       throws SpiException {
-    return select(flags)
-        .inCluster(/* runsDefaults= */ true, /* simulates= */ true, /* simulatesIngress= */ true);
+    return select(flags).inCluster(Set.of(ClusterDefault.values()));
   }
 
   private static List<ObjectValue> hollowNodes(List<ExtensionChoice> choices) {
@@ -76,9 +77,7 @@ class ControllerSettingsTest {
   void onlyANewDevClusterSimulatesStorageMetricsAndReferences() throws Exception {
     List<ExtensionChoice> fresh = inNewCluster(Map.of(Setting.NODES, "3"));
     List<ExtensionChoice> existing =
-        select(Map.of(Setting.NODES, "3"))
-            .inCluster(
-                /* runsDefaults= */ true, /* simulates= */ false, /* simulatesIngress= */ false);
+        select(Map.of(Setting.NODES, "3")).inCluster(Set.of(ClusterDefault.CONTROLLERS));
 
     assertThat(names(fresh)).contains(STORAGE, METRICS);
     assertThat(hollowNodes(fresh)).singleElement().matches(it -> it.flag("require-references"));
@@ -101,9 +100,7 @@ class ControllerSettingsTest {
             Map.of(), Map.of(), Optional.of(ConfigurationFile.of("binnacle.yaml", content)));
 
     List<ExtensionChoice> choices =
-        ControllerSettings.of(configuration, PLUGINS)
-            .inCluster(
-                /* runsDefaults= */ true, /* simulates= */ true, /* simulatesIngress= */ true);
+        ControllerSettings.of(configuration, PLUGINS).inCluster(Set.of(ClusterDefault.values()));
 
     assertThat(hollowNodes(choices))
         .singleElement()
@@ -113,9 +110,7 @@ class ControllerSettingsTest {
   private static List<String> inClusterWithoutIngress(Map<Setting, String> flags)
       throws SpiException {
     return names(
-        select(flags)
-            .inCluster(
-                /* runsDefaults= */ true, /* simulates= */ true, /* simulatesIngress= */ false));
+        select(flags).inCluster(Set.of(ClusterDefault.CONTROLLERS, ClusterDefault.SIMULATION)));
   }
 
   @Test

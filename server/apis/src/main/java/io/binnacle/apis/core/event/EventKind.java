@@ -6,7 +6,7 @@ import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.kernel.registry.StoredResource;
+import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.DefaultPropagation;
@@ -14,17 +14,16 @@ import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// The kind Event of `v1` and `events.k8s.io/v1`.
 public final class EventKind {
   public static final Duration DEFAULT_TTL = Duration.ofHours(1);
 
-  private static final StorageTraits STORAGE = StorageTraits.expiringAfter(DEFAULT_TTL);
-
   public static final KindDefinition CORE_V1 =
       KindDefinition.namespaced("v1", "Event", "events")
           .shortNames("ev")
-          .storage(STORAGE)
+          .storage(StorageTraits.shortLived())
           .traits(
               KindTraits.plain()
                   .withCreateOnUpdate()
@@ -55,7 +54,7 @@ public final class EventKind {
   public static final KindDefinition EVENTS_V1 =
       KindDefinition.namespaced("events.k8s.io/v1", "Event", "events")
           .shortNames("ev")
-          .storage(STORAGE)
+          .storage(StorageTraits.shortLived())
           .conversion(new EventConversion())
           .traits(
               KindTraits.plain()
@@ -82,11 +81,10 @@ public final class EventKind {
 
   private EventKind() {}
 
-  /// Gives Events another time to live; returns other resources as they are.
-  public static StoredResource withTtl(StoredResource resource, Duration ttl) {
-    return resource.definition().storage().equals(STORAGE)
-        ? new StoredResource(resource.definition(), resource.conversion(), ttl)
-        : resource;
+  /// Whether the objects of a resource are Events, of either group.
+  public static boolean isEvent(ResourceDefinition resource) {
+    return Stream.of(CORE_V1, EVENTS_V1)
+        .anyMatch(kind -> kind.resource().address().equals(resource.address()));
   }
 
   private static List<Value> event(PrintedObject o) {

@@ -67,11 +67,6 @@ public final class ServiceAccountKind {
 
   private record TokenIssuer(TokenRequests tokens) implements Reviewer {
     @Override
-    public ObjectValue withDefaults(ObjectValue tokenRequest) {
-      return TokenRequests.withDefaults(tokenRequest);
-    }
-
-    @Override
     public ObjectValue review(
         OperationRequest request,
         ObjectValue tokenRequest,
