@@ -33,7 +33,7 @@ final class Database implements AutoCloseable {
   private final ConnectionSource source;
   private final int connections;
   private final NewestRevision newest;
-  private final RevisionGuard guard;
+  private final RollbackDetector rollbacks;
   private final LockWatchdog watchdog = new LockWatchdog();
   private final BiConsumer<String, Throwable> stopServer;
 
@@ -69,12 +69,12 @@ final class Database implements AutoCloseable {
       ConnectionSource source,
       int connections,
       NewestRevision newest,
-      RevisionGuard guard,
+      RollbackDetector rollbacks,
       BiConsumer<String, Throwable> stopServer) {
     this.source = source;
     this.connections = connections;
     this.newest = newest;
-    this.guard = guard;
+    this.rollbacks = rollbacks;
     this.stopServer = stopServer;
   }
 
@@ -180,7 +180,7 @@ final class Database implements AutoCloseable {
     }
     if (state.revision() < known) {
       // As after a failover to an asynchronous standby. Caches have what no longer exists.
-      throw stop(Code.CORRUPT, guard.recordLoss(state));
+      throw stop(Code.CORRUPT, rollbacks.recordLoss(state));
     }
     newest.advanceTo(state.revision());
     return state;

@@ -66,7 +66,9 @@ final class LockWatchdog {
       if (!wasDenied) {
         LOG.atWarn()
             .addKeyValue("cause", e.getMessage())
-            .log("cannot end stalled database sessions, so a lost server can block all writes");
+            .log(
+                "cannot end stalled database sessions, so a lost server can block all writes; grant the"
+                    + " database user access to pg_stat_activity, pg_locks, pg_blocking_pids and pg_terminate_backend");
       }
       wasDenied = true;
     }

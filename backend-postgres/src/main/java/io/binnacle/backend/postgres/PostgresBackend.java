@@ -31,7 +31,7 @@ final class PostgresBackend implements StorageBackend, Checkable {
   private final StoreDirectory directory;
   private final NewestRevision newest = new NewestRevision();
   private final RepeatedTasks background = new RepeatedTasks();
-  private final RevisionGuard guard;
+  private final RollbackDetector rollbacks;
   private final Database database;
   private final DatabaseChecks checks;
   private final LeaderElection election;
@@ -55,13 +55,14 @@ final class PostgresBackend implements StorageBackend, Checkable {
     this.hasJoined = hasJoined;
     this.directory = new StoreDirectory(directory);
     this.source = new ConnectionSource(config);
-    this.guard = new RevisionGuard(this.directory, newest);
-    this.database = new Database(source, config.connections(), newest, guard, stopServer);
+    this.rollbacks = new RollbackDetector(this.directory, newest);
+    this.database = new Database(source, config.connections(), newest, rollbacks, stopServer);
     this.checks = new DatabaseChecks(database);
     this.election = new LeaderElection(database);
     this.store = new PostgresStore(database, newest);
     this.leases = new PostgresLeases(database, newest, election::isLeader);
-    this.maintenance = new PostgresMaintenance(database, this.directory, guard, election::isLeader);
+    this.maintenance =
+        new PostgresMaintenance(database, this.directory, rollbacks, election::isLeader);
   }
 
   @Override
@@ -82,7 +83,7 @@ final class PostgresBackend implements StorageBackend, Checkable {
             directory,
             (transaction, state) -> {
               Schema.requireNotRestoring(transaction);
-              guard.admit(state);
+              rollbacks.admit(state);
               return state.cluster();
             });
     // First, because a lost server may hold the lock of the election.
@@ -99,10 +100,10 @@ final class PostgresBackend implements StorageBackend, Checkable {
     if (!hasJoined) {
       directory.recordStore(storeId);
     }
-    guard.save();
+    rollbacks.save();
     hasStarted = true;
     background.repeat("renew the row of this server", LeaderElection.INTERVAL, election::renew);
-    background.repeat("record the highest revision", Duration.ofSeconds(1), guard::save);
+    background.repeat("record the highest revision", Duration.ofSeconds(1), rollbacks::save);
     background.repeat("check the database", DatabaseChecks.INTERVAL, checks::run);
     background.repeat("expire leases", Duration.ofMillis(250), leases::expire);
     background.repeat("compact the history", config.compactionInterval(), maintenance::compactOld);
@@ -116,10 +117,14 @@ final class PostgresBackend implements StorageBackend, Checkable {
     store.endWatches();
     try {
       if (hasStarted) {
-        guard.save();
+        rollbacks.save();
       }
     } catch (SpiException e) {
-      LOG.atWarn().addKeyValue("cause", e.getMessage()).log("cannot record the highest revision");
+      LOG.atWarn()
+          .addKeyValue("cause", e.getMessage())
+          .log(
+              "cannot record the highest revision, so the next start can miss a rollback of the database;"
+                  + " check that the data directory is writable and has free space");
     }
   }
 

@@ -21,17 +21,20 @@ final class PostgresMaintenance implements Maintenance {
 
   private final Database database;
   private final StoreDirectory directory;
-  private final RevisionGuard guard;
+  private final RollbackDetector rollbacks;
   private final BooleanSupplier isLeader;
 
   /// The newest revision at the last call of [#compactOld].
   private long revisionBefore;
 
   PostgresMaintenance(
-      Database database, StoreDirectory directory, RevisionGuard guard, BooleanSupplier isLeader) {
+      Database database,
+      StoreDirectory directory,
+      RollbackDetector rollbacks,
+      BooleanSupplier isLeader) {
     this.database = database;
     this.directory = directory;
-    this.guard = guard;
+    this.rollbacks = rollbacks;
     this.isLeader = isLeader;
   }
 
@@ -151,7 +154,7 @@ final class PostgresMaintenance implements Maintenance {
   public long bumpRevision(long revisionBump) throws StorageException {
     return offline(
         () -> {
-          long seen = database.open(directory, (_, state) -> guard.highest(state));
+          long seen = database.open(directory, (_, state) -> rollbacks.highest(state));
           return database.write(
               Deadline.usual(),
               (transaction, state) -> {

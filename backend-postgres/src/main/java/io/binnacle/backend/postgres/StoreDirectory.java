@@ -48,7 +48,7 @@ record StoreDirectory(Path path) {
   }
 
   /// Reads `STORE-ID REVISION`, which `lost` may follow.
-  Optional<RevisionGuard.Mark> mark() throws SpiException {
+  Optional<RollbackDetector.Mark> mark() throws SpiException {
     Optional<String> text = read(markFile());
     if (text.isEmpty()) {
       return Optional.empty();
@@ -59,11 +59,11 @@ record StoreDirectory(Path path) {
           markFile() + ": does not contain a revision; delete the file");
     }
     return Optional.of(
-        new RevisionGuard.Mark(
+        new RollbackDetector.Mark(
             fields.group(1), Long.parseLong(fields.group(2)), fields.group(3) != null));
   }
 
-  void recordMark(RevisionGuard.Mark mark) throws SpiException {
+  void recordMark(RollbackDetector.Mark mark) throws SpiException {
     write(markFile(), mark.store() + " " + mark.revision() + (mark.isLost() ? " lost" : ""));
   }
 

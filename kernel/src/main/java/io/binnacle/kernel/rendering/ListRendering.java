@@ -59,8 +59,8 @@ public final class ListRendering {
     GroupVersionKind kind =
         metadataOnly ? listKind(shape.metadataKind()) : target.definition().listKind();
     boolean unstructured = target.view().isUnstructured() && !metadataOnly;
-    ListText list =
-        new ListText(
+    ListEncoder list =
+        new ListEncoder(
             ObjectValue.builder()
                 .put("kind", kind.kind())
                 .put("apiVersion", kind.apiVersion())
@@ -77,7 +77,7 @@ public final class ListRendering {
         () ->
             list.compactJson(
                 metadataOnly
-                    ? new EncodedItems(objects, itemMetadata, ListText.COMMA)
+                    ? new EncodedItems(objects, itemMetadata, ListEncoder.COMMA)
                     : new StoredItems(objects));
     if (format.encoding() == Encoding.PROTOBUF) {
       return protobuf
@@ -121,19 +121,19 @@ public final class ListRendering {
                   ROW_END)
               : List.of(JsonWriter.write(row));
         };
-    ListText table = new ListText(empty, "rows");
+    ListEncoder table = new ListEncoder(empty, "rows");
     return text(
         format,
         table,
         page.objects(),
         object -> printer.apply(object.value()),
-        () -> table.compactJson(new EncodedItems(page.objects(), jsonRow, ListText.COMMA)));
+        () -> table.compactJson(new EncodedItems(page.objects(), jsonRow, ListEncoder.COMMA)));
   }
 
   /// @param json returns the list in compact JSON
   private static Response text(
       OutputFormat format,
-      ListText list,
+      ListEncoder list,
       List<ObjectVersion> objects,
       Function<ObjectVersion, Value> item,
       Supplier<ContentBody> json) {

@@ -82,7 +82,7 @@ public final class ProtobufRendering {
     return list(
         kind,
         metadata,
-        new EncodedItems(objects, object -> itemField(message.apply(object)), ListText.NOTHING));
+        new EncodedItems(objects, object -> itemField(message.apply(object)), ListEncoder.NOTHING));
   }
 
   private static List<byte[]> itemField(byte[] message) {

@@ -6,7 +6,7 @@ import io.binnacle.spi.SpiException;
 import java.util.Optional;
 
 /// The bearer token in a user's `tokenFile`. Thread-safe.
-final class TokenFile implements UserAuthorization {
+final class TokenFile implements AuthorizationHeader {
   private final KubeconfigEntry user;
   private final Path file;
   private volatile Optional<String> lastToken;

@@ -29,14 +29,14 @@ class KubeconfigFilesTest {
     return write(CONTEXT + "users: [{name: u, user: " + user + "}]\n");
   }
 
-  private UserAuthorization header(String user) throws Exception {
-    return UserAuthorization.of(KubeconfigFiles.read(withUser(user)).currentUser()).orElseThrow();
+  private AuthorizationHeader header(String user) throws Exception {
+    return AuthorizationHeader.of(KubeconfigFiles.read(withUser(user)).currentUser()).orElseThrow();
   }
 
   @Test
   void aTokenFileOverridesTheTokenAndItsLastTokenOutlastsARotation() throws Exception {
     Path file = directory.resolve("token");
-    UserAuthorization header = header("{token: inline, tokenFile: token}");
+    AuthorizationHeader header = header("{token: inline, tokenFile: token}");
     assertThat(header.value()).contains("Bearer inline");
     Files.writeString(file, "one\r\n");
     assertThat(header.value()).contains("Bearer one");
@@ -57,7 +57,7 @@ class KubeconfigFilesTest {
   @Test
   void aContextNeedsNoUser() throws Exception {
     KubeconfigFiles file = KubeconfigFiles.read(write(CONTEXT.replace(", user: u", "")));
-    assertThat(UserAuthorization.of(file.currentUser())).isEmpty();
+    assertThat(AuthorizationHeader.of(file.currentUser())).isEmpty();
   }
 
   @ParameterizedTest

@@ -1,6 +1,6 @@
 package io.binnacle.cli.client;
 
-import io.binnacle.files.kubeconfig.UserAuthorization;
+import io.binnacle.files.kubeconfig.AuthorizationHeader;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
@@ -54,7 +54,7 @@ record Kubeconfig(
     }
     Optional<ClientTls.Credentials> clientCertificate =
         user.clientCertificate(ClientTls.Credentials::new);
-    Optional<UserAuthorization> authorization = UserAuthorization.of(user);
+    Optional<AuthorizationHeader> authorization = AuthorizationHeader.of(user);
     ExecCredentialPlugin.Credentials pluginCredentials =
         clientCertificate.isPresent() || authorization.isPresent()
             ? ExecCredentialPlugin.Credentials.NONE
@@ -67,8 +67,8 @@ record Kubeconfig(
         RequestCredentials.of(
             user,
             authorization
-                .or(() -> pluginCredentials.token().map(UserAuthorization::bearer))
-                .orElse(UserAuthorization.NONE)),
+                .or(() -> pluginCredentials.token().map(AuthorizationHeader::bearer))
+                .orElse(AuthorizationHeader.NONE)),
         context.text("namespace").orElse(DEFAULT_NAMESPACE));
   }
 

@@ -1,6 +1,6 @@
 package io.binnacle.cli.client;
 
-import io.binnacle.files.kubeconfig.UserAuthorization;
+import io.binnacle.files.kubeconfig.AuthorizationHeader;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
@@ -23,17 +23,18 @@ final class RequestCredentials {
     }
   }
 
-  static final RequestCredentials NONE = new RequestCredentials(List.of(), UserAuthorization.NONE);
+  static final RequestCredentials NONE =
+      new RequestCredentials(List.of(), AuthorizationHeader.NONE);
 
   private final List<Header> impersonation;
-  private final UserAuthorization authorization;
+  private final AuthorizationHeader authorization;
 
-  private RequestCredentials(List<Header> impersonation, UserAuthorization authorization) {
+  private RequestCredentials(List<Header> impersonation, AuthorizationHeader authorization) {
     this.impersonation = impersonation;
     this.authorization = authorization;
   }
 
-  static RequestCredentials of(KubeconfigEntry user, UserAuthorization authorization)
+  static RequestCredentials of(KubeconfigEntry user, AuthorizationHeader authorization)
       throws SpiException {
     var _ = authorization.value(); // Fails at once if a token file is unreadable.
     return new RequestCredentials(impersonationHeaders(user), authorization);

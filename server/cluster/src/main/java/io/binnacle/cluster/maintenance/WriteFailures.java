@@ -109,7 +109,9 @@ final class WriteFailures {
         before.isLasting() || (isNewAttempt && now - before.began() >= LASTING.toNanos());
     streak = new Streak(before.began(), before.firstFailed(), now, reason, cause, isLasting);
     if (isLasting && !before.isLasting()) {
-      LOG.atError().addKeyValue("cause", cause).log("writes to the store keep failing");
+      LOG.atError()
+          .addKeyValue("cause", cause)
+          .log("writes to the store keep failing; run \"binnacle doctor\" for the remedy");
     }
   }
 

@@ -1,6 +1,6 @@
 package io.binnacle.transport.webhook;
 
-import io.binnacle.files.kubeconfig.UserAuthorization;
+import io.binnacle.files.kubeconfig.AuthorizationHeader;
 import java.util.List;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.transport.tls.ClientTls;
@@ -11,9 +11,9 @@ import io.binnacle.kernel.exchange.Header;
 /// The credentials with which the server calls a webhook.
 ///
 /// @param certificate the client certificate; empty for none
-record WebhookUser(UserAuthorization authorization, Optional<ClientTls.Credentials> certificate) {
+record WebhookUser(AuthorizationHeader authorization, Optional<ClientTls.Credentials> certificate) {
   /// Calls webhooks without credentials.
-  static final WebhookUser ANONYMOUS = new WebhookUser(UserAuthorization.NONE, Optional.empty());
+  static final WebhookUser ANONYMOUS = new WebhookUser(AuthorizationHeader.NONE, Optional.empty());
 
   /// Fields that client-go supports and this server does not. A configuration that a backup has
   /// restored relies on `exec` being among them.
@@ -35,7 +35,8 @@ record WebhookUser(UserAuthorization authorization, Optional<ClientTls.Credentia
         throw user.error(String.valueOf(e.getMessage()));
       }
     }
-    return new WebhookUser(UserAuthorization.of(user).orElse(UserAuthorization.NONE), certificate);
+    return new WebhookUser(
+        AuthorizationHeader.of(user).orElse(AuthorizationHeader.NONE), certificate);
   }
 
   /// Returns the header `Authorization`; empty if the user has neither token nor password.

@@ -17,7 +17,7 @@ import java.util.function.Function;
 ///
 /// @param head the document without its list
 /// @param member the name of the list, which is the last member
-record ListText(ObjectValue head, String member) {
+record ListEncoder(ObjectValue head, String member) {
   static final byte[] COMMA = {','};
   static final byte[] NOTHING = {};
 

@@ -12,8 +12,8 @@ import java.util.Optional;
 /// since it is replaced before its token expires. While it is unreadable or empty, the last token
 /// that it had applies, or else `token`.
 @FunctionalInterface
-public interface UserAuthorization {
-  UserAuthorization NONE = Optional::empty;
+public interface AuthorizationHeader {
+  AuthorizationHeader NONE = Optional::empty;
 
   /// Returns the value for the next request; empty to send none.
   ///
@@ -21,7 +21,7 @@ public interface UserAuthorization {
   Optional<String> value() throws SpiException;
 
   /// Returns the header for a user's token or password; empty if the user has neither.
-  static Optional<UserAuthorization> of(KubeconfigEntry user) throws SpiException {
+  static Optional<AuthorizationHeader> of(KubeconfigEntry user) throws SpiException {
     Optional<String> token = user.text("token");
     Optional<Path> tokenFile = user.path("tokenFile");
     String name = user.text("username").orElse("");
@@ -29,7 +29,7 @@ public interface UserAuthorization {
     if (name.isEmpty() && password.isEmpty()) {
       return tokenFile.isPresent()
           ? Optional.of(new TokenFile(user, tokenFile.get(), token))
-          : token.map(UserAuthorization::bearer);
+          : token.map(AuthorizationHeader::bearer);
     }
     if (token.isPresent() || tokenFile.isPresent()) {
       throw user.error("it has both a token and a username or password; only one is allowed");
@@ -38,11 +38,11 @@ public interface UserAuthorization {
     return Optional.of(constant("Basic " + Base64.getEncoder().encodeToString(pair)));
   }
 
-  static UserAuthorization bearer(String token) {
+  static AuthorizationHeader bearer(String token) {
     return constant("Bearer " + token);
   }
 
-  private static UserAuthorization constant(String value) {
+  private static AuthorizationHeader constant(String value) {
     return () -> Optional.of(value);
   }
 }

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 
 /// Remembers the highest revision across restarts, so that this server does not give out revisions
 /// again after the database has gone back in time. Thread-safe.
-final class RevisionGuard {
-  private static final Logger LOG = LoggerFactory.getLogger(RevisionGuard.class);
+final class RollbackDetector {
+  private static final Logger LOG = LoggerFactory.getLogger(RollbackDetector.class);
 
   private final StoreDirectory directory;
   private final NewestRevision newest;
@@ -25,7 +25,7 @@ final class RevisionGuard {
   ///   because another server may have gone on writing
   record Mark(String store, long revision, boolean isLost) {}
 
-  RevisionGuard(StoreDirectory directory, NewestRevision newest) {
+  RollbackDetector(StoreDirectory directory, NewestRevision newest) {
     this.directory = directory;
     this.newest = newest;
   }
@@ -72,7 +72,11 @@ final class RevisionGuard {
         write(new Mark(before.store(), seen, /* isLost= */ true));
       }
     } catch (SpiException e) {
-      LOG.atError().addKeyValue("cause", e.getMessage()).log("cannot record the lost commits");
+      LOG.atError()
+          .addKeyValue("cause", e.getMessage())
+          .log(
+              "cannot record the lost commits, so this server may not detect the loss again; stop all"
+                  + " servers, make the data directory writable, and run \"binnacle bump-revision\"");
     }
     return lossOf(seen, state);
   }
