@@ -6,7 +6,6 @@ import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.ObjectMemory;
-import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ObjectCommitter.EncodedWrite;
@@ -20,9 +19,6 @@ import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.KeyRange;
-import io.binnacle.spi.storage.Maintenance;
-import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.ReadResult;
 import io.binnacle.spi.storage.StorageBackend;
@@ -30,7 +26,6 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +44,7 @@ public final class ObjectStore implements AutoCloseable {
   private static final int INTERNAL_ERROR = 500;
 
   private final Store store;
-  private final Maintenance maintenance;
+  private final HistoricalReads history;
   private final ObjectCommitter committer;
   private final RepresentationCache representationCache;
   private final WatchCache cache;
@@ -79,11 +74,11 @@ public final class ObjectStore implements AutoCloseable {
       StorageMetrics metrics,
       ServerTime time) {
     this.store = backend.store();
-    this.maintenance = backend.maintenance();
     PendingWrites pending = new PendingWrites();
     WatchTimer timer = new WatchTimer(time);
     this.representationCache = new RepresentationCache(timer);
     this.metrics = metrics;
+    this.history = new HistoricalReads(backend, representationCache, metrics);
     this.cache =
         new WatchCache(
             store,
@@ -585,7 +580,7 @@ public final class ObjectStore implements AutoCloseable {
     try {
       ResourceCache objects = upToDateCache(resource, version, deadline);
       return version instanceof ListVersion.Exact(long revision)
-          ? snapshotAt(resource, objects, revision, deadline)
+          ? history.snapshotAt(resource, objects, revision, deadline)
           : objects.snapshot(objects.appliedRevision());
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
@@ -606,50 +601,6 @@ public final class ObjectStore implements AutoCloseable {
       }
       throw e;
     }
-  }
-
-  /// Returns the state at exactly this revision. Fails if the store has compacted it, even when the
-  /// cache still has it: a `continue` token then works at every server or at none.
-  private ResourceSnapshot snapshotAt(
-      ResourceDefinition resource, ResourceCache objects, long revision, Deadline deadline)
-      throws StorageException {
-    if (revision >= maintenance.compactedRevision()) {
-      ImmutableSortedMap<UnreadableObject> unreadable = objects.unreadable().all();
-      Optional<ImmutableSortedMap<ObjectVersion>> recent = objects.stateAt(revision);
-      if (recent.isPresent()) {
-        return new ResourceSnapshot(revision, recent.get(), unreadable);
-      }
-    }
-    String prefix = StorageKeys.prefix(resource);
-    long began = System.nanoTime();
-    Page page =
-        store.list(
-            KeyRange.prefix(Bytes.utf8(prefix)),
-            StoreListOptions.wholeRange(
-                new ReadOptions(Consistency.LOCAL, OptionalLong.of(revision), deadline)));
-    RequestTrace.spent(Latency.STORE, began);
-    long read = System.nanoTime();
-    metrics.of(resource.address()).recordStoreList(page.entries().size(), read - began);
-    RequestMemory memory = RequestMemory.current();
-    page.entries().forEach(entry -> HistoryReader.reserve(entry, objects.conversion(), memory));
-    List<ObjectVersion> stored = new ArrayList<>(page.entries().size());
-    ImmutableSortedMap<UnreadableObject> unreadable = ImmutableSortedMap.empty();
-    for (Entry entry : page.entries()) {
-      ObjectKey key = StorageKeys.parse(entry.key().utf8().substring(prefix.length()));
-      Optional<String> reason = UnreadableValue.reasonOf(entry.value());
-      if (reason.isPresent()) {
-        unreadable = unreadable.with(key, new UnreadableObject(prefix, key, reason.get()));
-      } else {
-        stored.add(
-            ObjectVersion.load(key, entry.modRevision(), entry.value(), representationCache));
-      }
-    }
-    RequestTrace.spent(Latency.DECODING, read);
-    ImmutableSortedMap<ObjectVersion> state = ImmutableSortedMap.empty();
-    for (ObjectVersion object : ObjectVersion.toServed(stored, objects.conversion())) {
-      state = state.with(object.key(), object);
-    }
-    return new ResourceSnapshot(revision, state, unreadable);
   }
 
   /// Records a list that was answered from the cache.
@@ -699,7 +650,7 @@ public final class ObjectStore implements AutoCloseable {
               case WatchStart.Everything _ -> objects.watchEverything(namespace, filter);
               case WatchStart.Now _ -> objects.watchFromNow(namespace, filter);
               case WatchStart.After(long revision) ->
-                  watchAfter(resource, objects, namespace, filter, revision, deadline);
+                  history.watchAfter(resource, objects, namespace, filter, revision, deadline);
             };
         // Closing a cache ends its watches, but this one may have begun after that.
         if (isCurrent(resource, objects)) {
@@ -710,38 +661,5 @@ public final class ObjectStore implements AutoCloseable {
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }
-  }
-
-  private Watcher watchAfter(
-      ResourceDefinition resource,
-      ResourceCache objects,
-      String namespace,
-      ObjectFilter filter,
-      long revision,
-      Deadline deadline)
-      throws StorageException {
-    String prefix = StorageKeys.prefix(resource) + (namespace.isEmpty() ? "" : namespace + "/");
-    List<WatchEvent> missed = new ArrayList<>();
-    long after = revision;
-    Optional<Watcher> watcher = objects.watchAfter(namespace, filter, after, missed);
-    // The cache may forget further changes while older ones are read from the store.
-    while (watcher.isEmpty()) {
-      HistoryReader history =
-          new HistoryReader(
-              StorageKeys.prefix(resource), objects.conversion(), filter, representationCache);
-      long upTo = objects.appliedRevision();
-      try {
-        history.read(store, KeyRange.prefix(Bytes.utf8(prefix)), after, upTo, deadline);
-      } catch (StorageException e) {
-        if (e.reason() == StorageException.Code.COMPACTED) {
-          throw StorageErrors.tooOldVersion(revision, e.revision());
-        }
-        throw e;
-      }
-      missed.addAll(history.events());
-      after = upTo;
-      watcher = objects.watchAfter(namespace, filter, after, missed);
-    }
-    return watcher.get();
   }
 }

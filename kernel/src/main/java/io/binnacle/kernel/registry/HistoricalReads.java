@@ -1,0 +1,118 @@
+package io.binnacle.kernel.registry;
+
+import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.kernel.metrics.StorageMetrics;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.trace.Latency;
+import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.Page;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.Store;
+import io.binnacle.spi.value.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// Serves lists and watches that begin at an earlier revision: from the watch cache while it has
+/// that revision, and otherwise from the store. Thread-safe; blocks.
+final class HistoricalReads {
+  private final Store store;
+  private final Maintenance maintenance;
+  private final RepresentationCache representationCache;
+  private final StorageMetrics metrics;
+
+  HistoricalReads(
+      StorageBackend backend, RepresentationCache representationCache, StorageMetrics metrics) {
+    this.store = backend.store();
+    this.maintenance = backend.maintenance();
+    this.representationCache = representationCache;
+    this.metrics = metrics;
+  }
+
+  /// Returns the state at exactly this revision. Fails if the store has compacted it, even when the
+  /// cache still has it: a `continue` token then works at every server or at none.
+  ResourceSnapshot snapshotAt(
+      ResourceDefinition resource, ResourceCache objects, long revision, Deadline deadline)
+      throws StorageException {
+    if (revision >= maintenance.compactedRevision()) {
+      ImmutableSortedMap<UnreadableObject> unreadable = objects.unreadable().all();
+      Optional<ImmutableSortedMap<ObjectVersion>> recent = objects.stateAt(revision);
+      if (recent.isPresent()) {
+        return new ResourceSnapshot(revision, recent.get(), unreadable);
+      }
+    }
+    String prefix = StorageKeys.prefix(resource);
+    long began = System.nanoTime();
+    Page page =
+        store.list(
+            KeyRange.prefix(Bytes.utf8(prefix)),
+            StoreListOptions.wholeRange(
+                new ReadOptions(Consistency.LOCAL, OptionalLong.of(revision), deadline)));
+    RequestTrace.spent(Latency.STORE, began);
+    long read = System.nanoTime();
+    metrics.of(resource.address()).recordStoreList(page.entries().size(), read - began);
+    RequestMemory memory = RequestMemory.current();
+    page.entries().forEach(entry -> HistoryReader.reserve(entry, objects.conversion(), memory));
+    List<ObjectVersion> stored = new ArrayList<>(page.entries().size());
+    ImmutableSortedMap<UnreadableObject> unreadable = ImmutableSortedMap.empty();
+    for (Entry entry : page.entries()) {
+      ObjectKey key = StorageKeys.parse(entry.key().utf8().substring(prefix.length()));
+      Optional<String> reason = UnreadableValue.reasonOf(entry.value());
+      if (reason.isPresent()) {
+        unreadable = unreadable.with(key, new UnreadableObject(prefix, key, reason.get()));
+      } else {
+        stored.add(
+            ObjectVersion.load(key, entry.modRevision(), entry.value(), representationCache));
+      }
+    }
+    RequestTrace.spent(Latency.DECODING, read);
+    ImmutableSortedMap<ObjectVersion> state = ImmutableSortedMap.empty();
+    for (ObjectVersion object : ObjectVersion.toServed(stored, objects.conversion())) {
+      state = state.with(object.key(), object);
+    }
+    return new ResourceSnapshot(revision, state, unreadable);
+  }
+
+  /// Starts a watch whose first event is the first change after a revision.
+  Watcher watchAfter(
+      ResourceDefinition resource,
+      ResourceCache objects,
+      String namespace,
+      ObjectFilter filter,
+      long revision,
+      Deadline deadline)
+      throws StorageException {
+    String prefix = StorageKeys.prefix(resource) + (namespace.isEmpty() ? "" : namespace + "/");
+    List<WatchEvent> missed = new ArrayList<>();
+    long after = revision;
+    Optional<Watcher> watcher = objects.watchAfter(namespace, filter, after, missed);
+    // The cache may forget further changes while older ones are read from the store.
+    while (watcher.isEmpty()) {
+      HistoryReader history =
+          new HistoryReader(
+              StorageKeys.prefix(resource), objects.conversion(), filter, representationCache);
+      long upTo = objects.appliedRevision();
+      try {
+        history.read(store, KeyRange.prefix(Bytes.utf8(prefix)), after, upTo, deadline);
+      } catch (StorageException e) {
+        if (e.reason() == StorageException.Code.COMPACTED) {
+          throw StorageErrors.tooOldVersion(revision, e.revision());
+        }
+        throw e;
+      }
+      missed.addAll(history.events());
+      after = upTo;
+      watcher = objects.watchAfter(namespace, filter, after, missed);
+    }
+    return watcher.get();
+  }
+}
