@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 /// A client may hold at most twice as much as it leaves free. So one client gets two thirds of an
 /// idle server's budget, and however much the others hold, some is left for the next one.
 ///
-/// Thread-safe. Its monitor also guards the state of its requests.
+/// Thread-safe. A request takes this monitor after its own, never before.
 public final class MemoryBudget {
   private static final int HELD_PER_FREE = 2;
 
@@ -26,6 +26,7 @@ public final class MemoryBudget {
   private final Map<String, Long> heldByClient = new HashMap<>();
   private long reserved;
   private long rejections;
+  private long releases;
 
   /// @param wait how long a request waits for memory before it is rejected
   public MemoryBudget(long capacity, Duration wait) {
@@ -80,19 +81,28 @@ public final class MemoryBudget {
     reserved += bytes;
     heldByClient.compute(client, (_, _) -> held == 0 ? null : held);
     if (bytes < 0) {
+      releases++;
       notifyAll();
     }
     return true;
   }
 
+  /// Returns how often memory has been released.
+  synchronized long releases() {
+    return releases;
+  }
+
   /// Waits until some memory is released.
   ///
+  /// @param releasesSeen what [#releases] returned before the request's last attempt
   /// @param since when the request began to wait, by `System.nanoTime()`
   /// @return false if the request has waited long enough
-  synchronized boolean awaitRelease(long since) {
+  synchronized boolean awaitRelease(long releasesSeen, long since) {
     long remaining = wait.toNanos() - (System.nanoTime() - since);
     try {
-      TimeUnit.NANOSECONDS.timedWait(this, remaining);
+      if (releases == releasesSeen) {
+        TimeUnit.NANOSECONDS.timedWait(this, remaining);
+      }
       return remaining > 0;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -84,11 +84,9 @@ public final class RequestMemory implements AutoCloseable {
   }
 
   /// @throws ApiException 413 if not even an idle server could give the request this much more
-  public void requirePossible(long bytes) {
-    synchronized (budget) {
-      if (counted(results + workspace + bytes) > limit()) {
-        throw tooLarge();
-      }
+  public synchronized void requirePossible(long bytes) {
+    if (counted(results + workspace + bytes) > limit()) {
+      throw tooLarge();
     }
   }
 
@@ -109,33 +107,37 @@ public final class RequestMemory implements AutoCloseable {
     if (isClosed) {
       return () -> {};
     }
-    synchronized (budget) {
+    synchronized (this) {
       long resultsBefore = results;
       long workspaceBefore = workspace;
       return () -> shrinkTo(resultsBefore, workspaceBefore);
     }
   }
 
-  private void shrinkTo(long mostResults, long mostWorkspace) {
-    synchronized (budget) {
-      var _ = tryResize(Math.min(results, mostResults), Math.min(workspace, mostWorkspace));
-    }
+  private synchronized void shrinkTo(long mostResults, long mostWorkspace) {
+    var _ = tryResize(Math.min(results, mostResults), Math.min(workspace, mostWorkspace));
   }
 
+  /// Waits without this monitor, so that other threads of the request can release memory.
   private void require(long moreResults, long leastWorkspace, boolean mayWait) {
-    if (isClosed) {
+    if (isClosed || tryGrow(moreResults, leastWorkspace)) {
       return;
     }
-    synchronized (budget) {
-      long since = System.nanoTime();
-      while (!tryGrow(moreResults, leastWorkspace)) {
-        requirePossible(moreResults + Math.max(0, leastWorkspace - workspace));
-        if (!mayWait || !budget.awaitRelease(since)) {
-          budget.countRejection();
-          throw ApiErrors.tooManyRequests(
-              "the server has no memory for this request at the moment; try again later",
-              RETRY_SECONDS);
+    long since = System.nanoTime();
+    while (true) {
+      // Read before the attempt, so that a release right after it ends the wait.
+      long releases = budget.releases();
+      synchronized (this) {
+        if (tryGrow(moreResults, leastWorkspace)) {
+          return;
         }
+        requirePossible(moreResults + Math.max(0, leastWorkspace - workspace));
+      }
+      if (!mayWait || !budget.awaitRelease(releases, since)) {
+        budget.countRejection();
+        throw ApiErrors.tooManyRequests(
+            "the server has no memory for this request at the moment; try again later",
+            RETRY_SECONDS);
       }
     }
   }
@@ -150,12 +152,11 @@ public final class RequestMemory implements AutoCloseable {
             + " server with a larger Java heap (-Xmx)");
   }
 
-  private boolean tryGrow(long moreResults, long leastWorkspace) {
-    synchronized (budget) {
-      return tryResize(results + moreResults, Math.max(workspace, leastWorkspace));
-    }
+  private synchronized boolean tryGrow(long moreResults, long leastWorkspace) {
+    return tryResize(results + moreResults, Math.max(workspace, leastWorkspace));
   }
 
+  /// Takes the budget's monitor, which all requests share, only beyond the allowance.
   private boolean tryResize(long newResults, long newWorkspace) {
     if (isClosed) {
       return true;
@@ -175,10 +176,8 @@ public final class RequestMemory implements AutoCloseable {
 
   /// Releases everything. May be called again.
   @Override
-  public void close() {
-    synchronized (budget) {
-      shrinkTo(0, 0);
-      isClosed = true;
-    }
+  public synchronized void close() {
+    shrinkTo(0, 0);
+    isClosed = true;
   }
 }
