@@ -80,10 +80,9 @@ public final class RevisionHistory {
   /// @param revisions the revisions of the workload, oldest first
   public Current current(ObjectValue owner, List<Revision> revisions, ControllerClient client)
       throws SpiException {
-    long collisions = owner.integer("status", "collisionCount").orElse(0L);
-    Optional<Revision> same =
-        revisions.reversed().stream().filter(revision -> revision.isTemplateOf(owner)).findFirst();
-    long next = revisions.isEmpty() ? 1 : revisions.getLast().number() + 1;
+    long collisions = collisionsOf(owner);
+    Optional<Revision> same = withTemplateOf(owner, revisions);
+    long next = nextNumber(revisions);
     if (same.isEmpty()) {
       return create(owner, next, collisions, client);
     }
@@ -92,6 +91,28 @@ public final class RevisionHistory {
     }
     ObjectValue renumbered = same.get().object().with("revision", Value.of(next));
     return new Current(new Revision(client.update(RESOURCE, "", renumbered)), collisions);
+  }
+
+  /// Returns the revision of the current template; if there is none, the one that [#current] would
+  /// create.
+  public Current currentWithoutWriting(ObjectValue owner, List<Revision> revisions) {
+    long collisions = collisionsOf(owner);
+    return new Current(
+        withTemplateOf(owner, revisions)
+            .orElseGet(() -> new Revision(revisionOf(owner, nextNumber(revisions), collisions))),
+        collisions);
+  }
+
+  private static long collisionsOf(ObjectValue owner) {
+    return owner.integer("status", "collisionCount").orElse(0L);
+  }
+
+  private static Optional<Revision> withTemplateOf(ObjectValue owner, List<Revision> revisions) {
+    return revisions.reversed().stream().filter(each -> each.isTemplateOf(owner)).findFirst();
+  }
+
+  private static long nextNumber(List<Revision> revisions) {
+    return revisions.isEmpty() ? 1 : revisions.getLast().number() + 1;
   }
 
   private Current create(

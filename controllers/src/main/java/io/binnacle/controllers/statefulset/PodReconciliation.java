@@ -120,13 +120,15 @@ record PodReconciliation(
       control.delete(pod.get());
       return false;
     }
-    // As in Kubernetes, a pod that was scaled down takes its claims along even if it is needed
-    // again.
-    if (spec.isOrdered() && ObjectMeta.isBeingDeleted(pod.get())) {
-      return false;
+    boolean isAvailable = isAvailable(pod.get());
+    // As in Kubernetes, an ordered StatefulSet stops at an unavailable pod. So a new retention
+    // policy waits, and a pod that was scaled down takes its claims along if it is needed again.
+    if (isAvailable || !spec.isOrdered()) {
+      control.restore(pod.get(), ordinal);
+    } else if (Pods.phase(pod.get()).equals("Pending")) {
+      control.restoreClaims(pod.get(), ordinal);
     }
-    control.restore(pod.get(), ordinal);
-    return isAvailable(pod.get());
+    return isAvailable;
   }
 
   private Optional<ObjectValue> pod(int ordinal) {

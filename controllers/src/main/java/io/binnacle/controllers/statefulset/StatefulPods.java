@@ -61,6 +61,17 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
     }
   }
 
+  /// Creates the missing claims of a pending pod and sets their owners, but leaves the pod alone.
+  void restoreClaims(ObjectValue pod, int ordinal) throws SpiException {
+    claims.create(pod, ordinal);
+    try {
+      var _ = claims.setOwners(pod, ordinal);
+    } catch (SpiException e) {
+      recordFailure("Update", pod, e);
+      throw e;
+    }
+  }
+
   /// Deletes a pod, unless it is being deleted already.
   void delete(ObjectValue pod) throws SpiException {
     if (ObjectMeta.isBeingDeleted(pod)) {

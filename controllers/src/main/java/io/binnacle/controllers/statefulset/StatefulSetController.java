@@ -114,11 +114,11 @@ final class StatefulSetController implements Controller {
     StatefulSetSpec spec = new StatefulSetSpec(set);
     Map<Integer, ObjectValue> pods = podsOf(set, client);
     List<Revision> revisions = history.claim(set, selectorOf(set), client);
-    if (ObjectMeta.isBeingDeleted(set) && revisions.isEmpty()) {
-      // Garbage collection has deleted the revisions; do not create them again.
-      return new Result.Done();
-    }
-    RevisionHistory.Current update = history.current(set, revisions, client);
+    // Garbage collection deletes the revisions of such a StatefulSet; do not create them again.
+    RevisionHistory.Current update =
+        ObjectMeta.isBeingDeleted(set)
+            ? history.currentWithoutWriting(set, revisions)
+            : history.current(set, revisions, client);
     Optional<String> currentName = set.text("status", "currentRevision");
     Revision current =
         revisions.stream()

@@ -363,6 +363,9 @@ class StatefulSetControllerTest {
                   .formatted(name));
     }
     var _ = create("v1", 1, "");
+    assertThat(ObjectMeta.labels(cluster.get(Pods.RESOURCE, "db-0")).names())
+        .containsExactly("app");
+    cluster.runPod("db-0");
     eventually(
         "its pod is adopted and labeled",
         () ->
@@ -469,5 +472,38 @@ class StatefulSetControllerTest {
     assertThat(cluster.list(RevisionHistory.RESOURCE))
         .extracting(revision -> revision.integer("revision").orElseThrow())
         .containsExactlyInAnyOrder(1L, 3L);
+  }
+
+  @Test
+  void aNewRetentionPolicyWaitsUntilARunningPodIsReady() {
+    var _ = create("v1", 1, CLAIMS);
+    var _ = cluster.patch(Pods.RESOURCE, "db-0", "status", "status: {phase: Running}");
+    change("spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}");
+    assertThat(ownersOf("disk-db-0")).isEmpty();
+
+    cluster.runPod("db-0");
+    assertThat(ownersOf("disk-db-0")).containsExactly("db");
+  }
+
+  @Test
+  void aNewRetentionPolicyAppliesToAPendingPod() {
+    var _ = create("v1", 1, CLAIMS);
+    change("spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}");
+    assertThat(ownersOf("disk-db-0")).containsExactly("db");
+  }
+
+  @Test
+  void countsPodsDuringItsDeletionWithoutCreatingARevision() {
+    var _ = create("v1", 1, "");
+    String revision = db().text("status", "updateRevision").orElseThrow();
+    cluster.delete(SETS, "db", "propagationPolicy: Foreground");
+    cluster.delete(RevisionHistory.RESOURCE, revision, "");
+    cluster.delete(Pods.RESOURCE, "db-0", "gracePeriodSeconds: 0");
+
+    ObjectValue set = db();
+    change("metadata: {finalizers: null}");
+    assertThat(set.integer("status", "replicas")).contains(0L);
+    assertThat(set.text("status", "updateRevision")).contains(revision);
+    assertThat(cluster.list(RevisionHistory.RESOURCE)).isEmpty();
   }
 }
