@@ -15,6 +15,9 @@ import io.binnacle.spi.value.ObjectValue;
 public record PodControl(ControllerClient client, ObjectValue owner) {
   /// Creates a pod in the owner's namespace. Does nothing if the namespace is being deleted.
   public void create(ObjectValue pod) throws SpiException {
+    if (ObjectMeta.labels(pod).isEmpty()) {
+      throw new SpiException(ErrorKind.CALLER, "NO_LABELS", "unable to create pods, no labels");
+    }
     try {
       ObjectValue created = client.create(Pods.RESOURCE, ObjectMeta.namespace(owner), pod);
       client.recordEvent(

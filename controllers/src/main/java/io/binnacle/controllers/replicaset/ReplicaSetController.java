@@ -139,18 +139,17 @@ final class ReplicaSetController implements Controller {
         .with("kind", Value.of(kind.kind().kind()));
   }
 
-  /// Returns the pods of all ReplicaSets that belong to the same Deployment.
+  /// Returns the pods of all ReplicaSets that belong to the same Deployment. As in Kubernetes, a
+  /// ReplicaSet without one has no related pods, so it does not spread its own.
   private List<ObjectValue> relatedPods(ObjectValue owner) {
-    Optional<String> deployment = OwnerReference.controllerOf(owner).map(OwnerReference::uid);
+    Optional<String> deployment = controllerUid(owner);
     return owners.list(ObjectMeta.namespace(owner)).stream()
-        .filter(
-            other ->
-                ObjectMeta.uid(other).equals(ObjectMeta.uid(owner))
-                    || (deployment.isPresent()
-                        && OwnerReference.controllerOf(other)
-                            .map(OwnerReference::uid)
-                            .equals(deployment)))
+        .filter(other -> deployment.isPresent() && controllerUid(other).equals(deployment))
         .flatMap(related -> refManager.controlledBy(related).stream())
         .toList();
+  }
+
+  private static Optional<String> controllerUid(ObjectValue object) {
+    return OwnerReference.controllerOf(object).map(OwnerReference::uid);
   }
 }

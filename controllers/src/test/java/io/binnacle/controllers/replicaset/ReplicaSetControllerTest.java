@@ -17,12 +17,15 @@ import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicaSetControllerTest {
   private static final GroupVersionResource REPLICA_SETS = ReplicaKind.REPLICA_SET.resource();
@@ -255,5 +258,59 @@ class ReplicaSetControllerTest {
     cluster.advance(Duration.ofSeconds(91));
     assertThat(pods()).hasSize(1);
     assertThat(status("web", "availableReplicas")).contains(1L);
+  }
+
+  @Test
+  void createsNoPodsWithoutLabels() {
+    var _ =
+        cluster.create(
+            REPLICA_SETS,
+            """
+            metadata: {name: bare}
+            spec:
+              selector: {matchExpressions: [{key: app, operator: DoesNotExist}]}
+              template: {spec: {containers: [{name: main, image: none}]}}
+            """);
+
+    assertThat(pods()).isEmpty();
+    assertThat(Conditions.find(cluster.get(REPLICA_SETS, "bare"), "ReplicaFailure"))
+        .flatMap(condition -> condition.text("message"))
+        .contains("unable to create pods, no labels");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "'' # a1 a2",
+        "{apiVersion: apps/v1, kind: Deployment, name: d, uid: d, controller: true} # a2 b"
+      })
+  void spreadsPodsOverNodesOnlyForADeployment(String controller, String kept) {
+    Map.of("a1", 1, "a2", 0, "b", 2)
+        .forEach(
+            (name, restarts) -> {
+              var _ =
+                  cluster.create(
+                      Pods.RESOURCE,
+                      """
+                      metadata: {name: %s, labels: {app: web}}
+                      spec: {nodeName: %s, containers: [{name: main, image: none}]}
+                      """
+                          .formatted(name, name.charAt(0)));
+              String status =
+                  "status: {containerStatuses: [{name: main, restartCount: %d}]}"
+                      .formatted(restarts);
+              var _ = cluster.patch(Pods.RESOURCE, name, "status", status);
+            });
+    var _ = create("web", 3);
+
+    String change =
+        "{metadata: {ownerReferences: [%s]}, spec: {replicas: 2}}".formatted(controller);
+    var _ = cluster.patch(REPLICA_SETS, "web", "", change);
+
+    assertThat(pods())
+        .filteredOn(Pods::isActive)
+        .map(ObjectMeta::name)
+        .containsExactly(kept.split(" "));
   }
 }
