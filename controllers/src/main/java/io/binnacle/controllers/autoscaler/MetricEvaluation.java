@@ -1,5 +1,6 @@
 package io.binnacle.controllers.autoscaler;
 
+import io.binnacle.apimachinery.selector.GoLabelSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.autoscaler.ReplicaCalculation.Proposal;
 import io.binnacle.controllers.pod.Pods;
@@ -11,7 +12,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -162,61 +162,94 @@ record MetricEvaluation(
   }
 
   private MetricProposal evaluateObject(ObjectValue source) throws SpiException {
-    ObjectValue described = source.object("describedObject").orElse(ObjectValue.empty());
-    String kind = described.text("kind").orElse("");
-    String name = described.text("name").orElse("");
     String query = metricSelector(source);
-    long value;
-    try {
-      GroupVersionResource resource = ScaleTarget.resourceOf(described, served, apis.client());
-      value = apis.objectMetric(metricName(source), resource, name, query);
-    } catch (SpiException e) {
-      throw MetricFailure.of(
-          "unable to get metric %s on %s %s/%s"
-              .formatted(metricName(source), kind, apis.namespace(), name),
-          e);
+    Optional<Long> total = targetOfType("Value", source, "value");
+    Optional<Long> share = targetOfType("AverageValue", source, "averageValue");
+    if (total.isPresent()) {
+      String description =
+          source.text("describedObject", "kind").orElse("") + " metric " + metricName(source);
+      return proposeByTotal(
+          "Object", source, objectMetric(source, query), total.get(), description);
     }
-    return proposeForWorkload("Object", source, value, kind + " metric " + metricName(source));
+    if (share.isPresent()) {
+      return proposeByShare("Object", source, objectMetric(source, query), share.get());
+    }
+    throw MetricFailure.noTarget("object");
   }
 
-  private MetricProposal evaluateExternal(ObjectValue source) throws SpiException {
-    String query = metricSelector(source);
-    String name = metricName(source);
-    long value;
+  private static Optional<Long> targetOfType(String type, ObjectValue source, String field) {
+    return PodMetric.milli(source.at("target", field))
+        .filter(_ -> source.hasTextAt(type, "target", "type"));
+  }
+
+  private long objectMetric(ObjectValue source, String query) throws SpiException {
+    ObjectValue described = source.object("describedObject").orElse(ObjectValue.empty());
+    String name = described.text("name").orElse("");
     try {
-      value = apis.externalMetric(name, query);
+      GroupVersionResource resource = ScaleTarget.resourceOf(described, served, apis.client());
+      return apis.objectMetric(metricName(source), resource, name, query);
+    } catch (SpiException e) {
+      // Kubernetes has the parts of this message in the wrong order.
+      throw MetricFailure.of(
+          "unable to get metric %s: %s on %s %s/%s"
+              .formatted(
+                  metricName(source),
+                  described.text("kind").orElse(""),
+                  apis.namespace(),
+                  name,
+                  e.getMessage()));
+    }
+  }
+
+  /// Unlike for an `Object` metric, the target's type does not matter.
+  private MetricProposal evaluateExternal(ObjectValue source) throws SpiException {
+    Optional<Long> share = PodMetric.milli(source.at("target", "averageValue"));
+    Optional<Long> total = PodMetric.milli(source.at("target", "value"));
+    if (share.isPresent()) {
+      return proposeByShare("External", source, externalMetric(source), share.get());
+    }
+    if (total.isPresent()) {
+      return proposeByTotal(
+          "External", source, externalMetric(source), total.get(), describeExternal(source));
+    }
+    throw MetricFailure.noTarget("external");
+  }
+
+  private long externalMetric(ObjectValue source) throws SpiException {
+    String query = metricSelector(source);
+    try {
+      return apis.externalMetric(metricName(source), query);
     } catch (SpiException e) {
       throw MetricFailure.of(
           "unable to get external metric %s/%s/%s"
-              .formatted(apis.namespace(), name, query.isEmpty() ? "nil" : query),
+              .formatted(apis.namespace(), metricName(source), goSelector(source)),
           e);
     }
-    String description = "external metric " + name + "(" + (query.isEmpty() ? "nil" : query) + ")";
-    return proposeForWorkload("External", source, value, description);
   }
 
-  /// Returns the proposal of a metric that is not measured for each pod.
-  private MetricProposal proposeForWorkload(
-      String type, ObjectValue source, long value, String description) throws SpiException {
-    Optional<Long> share = PodMetric.milli(source.at("target", "averageValue"));
-    Optional<Long> total = PodMetric.milli(source.at("target", "value"));
-    // If both are set, the target's type decides for an Object metric, but not for an External one.
-    boolean prefersTotal =
-        type.equals("Object") && total.isPresent() && source.hasTextAt("Value", "target", "type");
-    if (share.isPresent() && !prefersTotal) {
-      return proposal(
-          calculation.byShare(value, share.get(), existing),
-          description,
-          type,
-          source.without("target"),
-          amount("averageValue", Math.ceilDiv(value, Math.max(1, existing))));
-    }
-    if (total.isEmpty()) {
-      throw MetricFailure.of(
-          "invalid %s metric source: neither a value target nor an average value target was set"
-              .formatted(type.toLowerCase(Locale.ROOT)));
-    }
-    if (pods.isEmpty() && !calculation.isTolerated((double) value / total.get())) {
+  private static String describeExternal(ObjectValue source) {
+    return "external metric %s(%s)".formatted(metricName(source), goSelector(source));
+  }
+
+  private static String goSelector(ObjectValue source) {
+    return GoLabelSelector.format(source.object("metric", "selector"));
+  }
+
+  /// Returns the proposal for a target per replica. Kubernetes calls every such metric external.
+  private MetricProposal proposeByShare(String type, ObjectValue source, long value, long share) {
+    return proposal(
+        calculation.byShare(value, share, existing),
+        describeExternal(source),
+        type,
+        source.without("target"),
+        amount("averageValue", Math.ceilDiv(value, Math.max(1, existing))));
+  }
+
+  /// Returns the proposal for a target of the whole workload.
+  private MetricProposal proposeByTotal(
+      String type, ObjectValue source, long value, long total, String description)
+      throws SpiException {
+    if (pods.isEmpty() && !calculation.isTolerated((double) value / total)) {
       throw MetricFailure.of("unable to calculate ready pods: " + NO_PODS);
     }
     int ready =
@@ -225,7 +258,7 @@ record MetricEvaluation(
                 .filter(pod -> Pods.phase(pod).equals("Running") && Pods.isReady(pod))
                 .count();
     return proposal(
-        calculation.byValue(value, total.get(), ready),
+        calculation.byValue(value, total, ready),
         description,
         type,
         source.without("target"),

@@ -10,10 +10,27 @@ final class MetricFailure {
   /// The message of the API server for an API that is not served.
   private static final String NOT_SERVED = "404 page not found";
 
+  private static final String NO_TARGET = "NO_TARGET";
+
   private MetricFailure() {}
 
   static SpiException of(String message) {
     return new SpiException(ErrorKind.CALLER, "NO_METRIC", message);
+  }
+
+  /// Returns the failure of a metric without a target that suits its type.
+  ///
+  /// @param type `object` or `external`
+  static SpiException noTarget(String type) {
+    return new SpiException(
+        ErrorKind.CALLER,
+        NO_TARGET,
+        "invalid %s metric source: neither a value target nor an average value target was set"
+            .formatted(type));
+  }
+
+  static boolean isNoTarget(SpiException failure) {
+    return failure.code().equals(NO_TARGET);
   }
 
   /// Returns an exception with the message of its cause after a prefix.

@@ -24,8 +24,8 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
   /// A metric that is not available.
   ///
   /// @param reason the reason for Events and conditions
-  /// @param metricName the name of the metric in messages
-  private record Failure(String reason, String metricName, String message) {
+  /// @param context what precedes the message in the Event `FailedComputeMetricsReplicas`
+  private record Failure(String reason, String context, String message) {
     static Failure of(ObjectValue metric, SpiException cause) {
       String type = metric.text("type").orElse("");
       String metricName =
@@ -37,8 +37,25 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
             case "Pods" -> "pods";
             default -> "object";
           };
+      String message = String.valueOf(cause.getMessage());
+      String context = "failed to get %s metric value: ".formatted(metricName);
       return new Failure(
-          "FailedGet" + type + "Metric", metricName, String.valueOf(cause.getMessage()));
+          "FailedGet" + type + "Metric",
+          MetricFailure.isNoTarget(cause) ? context : context + targetContext(metric),
+          message);
+    }
+
+    /// Returns the words that Kubernetes adds for some types of metric and target.
+    private static String targetContext(ObjectValue metric) {
+      if (metric.hasTextAt("AverageValue", "object", "target", "type")) {
+        return "failed to get %s object metric: "
+            .formatted(metric.text("object", "metric", "name").orElse(""));
+      }
+      String format =
+          metric.at("external", "target", "averageValue").isPresent()
+              ? "failed to get %s external metric: "
+              : "failed to get external metric %s: ";
+      return metric.text("external", "metric", "name").map(format::formatted).orElse("");
     }
   }
 
@@ -91,7 +108,7 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
     return new MetricSummary(
         Optional.empty(),
         statuses,
-        "invalid metrics (%d invalid out of %d), first error is: failed to get %s metric value: %s"
-            .formatted(failures.size(), metrics.size(), first.metricName(), first.message()));
+        "invalid metrics (%d invalid out of %d), first error is: %s%s"
+            .formatted(failures.size(), metrics.size(), first.context(), first.message()));
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.disruption;
 
+import io.binnacle.apimachinery.selector.GoLabelSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
@@ -203,7 +204,7 @@ final class DisruptionController implements Controller {
                   + " a result, the status of the PDB cannot be calculated correctly, which may"
                   + " result in undefined behavior. To account for these pods please set"
                   + " \".spec.minAvailable\" field of the PDB to an integer value.")
-              .formatted(selector(budget)));
+              .formatted(GoLabelSelector.format(budget.object("spec", "selector"))));
     }
     return expected;
   }

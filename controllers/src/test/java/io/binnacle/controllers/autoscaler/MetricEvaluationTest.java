@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.controllers.cluster.FakeApi;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +25,9 @@ class MetricEvaluationTest {
   private static final ObjectValue READY_POD =
       TestCluster.parse("status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}");
 
+  private static final String EMPTY_SELECTOR =
+      "&LabelSelector{MatchLabels:map[string]string{},MatchExpressions:[]LabelSelectorRequirement{},}";
+
   private final FakeApi api = new FakeApi();
 
   @BeforeEach
@@ -38,7 +43,11 @@ class MetricEvaluationTest {
 
   private int replicas(String type, String selector, String target, List<ObjectValue> pods)
       throws SpiException {
-    String metric =
+    return evaluation(pods).evaluate(metric(type, selector, target)).replicas();
+  }
+
+  private static ObjectValue metric(String type, String selector, String target) {
+    return TestCluster.parse(
         """
         type: %s
         %s:
@@ -46,19 +55,20 @@ class MetricEvaluationTest {
           metric: {name: length, selector: {%s}}
           target: {%s}
         """
-            .formatted(type, type.toLowerCase(Locale.ROOT), selector, target);
+            .formatted(type, type.toLowerCase(Locale.ROOT), selector, target));
+  }
+
+  private MetricEvaluation evaluation(List<ObjectValue> pods) {
     Duration period = Duration.ofMinutes(1);
     return new MetricEvaluation(
-            new MetricsApis(api.client(), "ns"),
-            pods,
-            "app=a",
-            2,
-            new ReplicaCalculation(2, 0.1, 0.1),
-            List.of(),
-            new AutoscalerSettings(period, period, 0.1, period, period),
-            Instant.EPOCH)
-        .evaluate(TestCluster.parse(metric))
-        .replicas();
+        new MetricsApis(api.client(), "ns"),
+        pods,
+        "app=a",
+        2,
+        new ReplicaCalculation(2, 0.1, 0.1),
+        List.of(),
+        new AutoscalerSettings(period, period, 0.1, period, period),
+        Instant.EPOCH);
   }
 
   @ParameterizedTest
@@ -77,9 +87,14 @@ class MetricEvaluationTest {
         .hasMessageStartingWith("unable to calculate ready pods: no pods returned by selector");
   }
 
-  @Test
-  void rejectsATargetWithoutAValue() {
-    String target = "type: Utilization, averageUtilization: 50";
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "type: Utilization, averageUtilization: 50",
+        "type: Value, averageValue: '10'",
+        "type: AverageValue, value: '10'"
+      })
+  void rejectsATargetWithoutAValueOfItsType(String target) {
 
     assertThatThrownBy(() -> replicas("Object", "", target, List.of(READY_POD)))
         .hasMessageStartingWith("invalid object metric source: neither a value target");
@@ -110,5 +125,43 @@ class MetricEvaluationTest {
 
     assertThat(PodRequests.of(List.of(TestCluster.parse(pod)), "cpu", Optional.empty()))
         .containsEntry("a", milliCpu);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      textBlock =
+          """
+          Object   # type: Value, value: 1               # Queue metric length
+          Object   # type: AverageValue, averageValue: 1 # external metric length(SELECTOR)
+          External # type: Value, value: 1               # external metric length(SELECTOR)
+          """)
+  void describesAMetricAsKubernetesDoes(String type, String target, String description)
+      throws SpiException {
+    assertThat(evaluation(List.of(READY_POD)).evaluate(metric(type, "", target)).description())
+        .isEqualTo(description.replace("SELECTOR", EMPTY_SELECTOR));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      textBlock =
+          """
+          Object   # type: Value, value: 1               # object metric value: unable to get metric none: Queue on ns a/unable to fetch
+          Object   # type: AverageValue, averageValue: 1 # object metric value: failed to get none object metric: unable to get metric none: Queue
+          Object   # type: AverageValue, value: 1        # object metric value: invalid object metric source
+          External # type: Value, value: 1               # none external metric value: failed to get external metric none: unable to get external metric ns/none/SELECTOR: unable to fetch
+          External # type: Value, averageValue: 1        # none external metric value: failed to get none external metric: unable to get
+          """)
+  void reportsAMissingMetricAsKubernetesDoes(String type, String target, String message) {
+    ObjectValue metric =
+        metric(type, "", target)
+            .withAt(Value.of("none"), type.toLowerCase(Locale.ROOT), "metric", "name");
+    ObjectValue autoscaler = ObjectValue.empty().withAt(ListValue.of(metric), "spec", "metrics");
+    StatusDraft status = new StatusDraft(autoscaler, Instant.EPOCH);
+
+    assertThat(
+            MetricSummary.of(autoscaler, evaluation(List.of()), 2, status, api.client()).failure())
+        .contains("first error is: failed to get " + message.replace("SELECTOR", EMPTY_SELECTOR));
   }
 }

@@ -235,4 +235,21 @@ class DisruptionControllerTest {
                 .filter(condition -> condition.text("reason").isEmpty())
                 .isPresent());
   }
+
+  @Test
+  void reportsPodsWithoutAControllerWithTheSelectorAsGoPrintsIt() {
+    var _ =
+        cluster.create(
+            Pods.RESOURCE,
+            "{metadata: {name: loose, labels: {app: loose}}, spec: {containers: [{name: a, image: a}]}}");
+    createBudget("loose", "maxUnavailable: 1");
+
+    assertThat(cluster.list(GroupVersionResource.core("events")))
+        .map(event -> event.text("message").orElseThrow())
+        .anyMatch(
+            message ->
+                message.contains(
+                    "(selector: &LabelSelector{MatchLabels:map[string]string{app: loose,},"
+                        + "MatchExpressions:[]LabelSelectorRequirement{},}) were found"));
+  }
 }

@@ -3,12 +3,10 @@ package io.binnacle.apis.admissionregistration;
 import static io.binnacle.apimachinery.table.PrintedObject.UNSET;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 
+import io.binnacle.apimachinery.selector.GoLabelSelector;
 import io.binnacle.apimachinery.table.PrintedObject;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// Prints the table cells that the mutating and validating kinds share.
 final class AdmissionCells {
@@ -32,41 +30,8 @@ final class AdmissionCells {
     if (!name.isEmpty()) {
       parameter = o.textOr("*", "spec", "paramRef", "namespace") + "/" + name;
     } else if (o.has("spec", "paramRef", "selector")) {
-      parameter = goText(o.child("spec", "paramRef", "selector"));
+      parameter = GoLabelSelector.format(o.child("spec", "paramRef", "selector"));
     }
     return row(o.name(), o.text("spec", "policyName"), parameter, o.age());
-  }
-
-  /// Formats a selector with Go's `%v`, as upstream's printer does.
-  private static String goText(ObjectValue selector) {
-    ObjectValue labels = selector.object("matchLabels").orElse(ObjectValue.empty());
-    String pairs =
-        labels.names().stream()
-            .sorted()
-            .map(name -> name + ": " + labels.text(name).orElse("") + ",")
-            .collect(Collectors.joining());
-    String expressions =
-        selector.objects("matchExpressions").stream()
-            .map(AdmissionCells::goRequirement)
-            .collect(Collectors.joining());
-    return "&LabelSelector{MatchLabels:map[string]string{"
-        + pairs
-        + "},MatchExpressions:[]LabelSelectorRequirement{"
-        + expressions
-        + "},}";
-  }
-
-  private static String goRequirement(ObjectValue requirement) {
-    String values =
-        requirement.items("values").stream()
-            .map(value -> value instanceof TextValue text ? text.text() : "")
-            .collect(Collectors.joining(" "));
-    return "LabelSelectorRequirement{Key:"
-        + requirement.text("key").orElse("")
-        + ",Operator:"
-        + requirement.text("operator").orElse("")
-        + ",Values:["
-        + values
-        + "],},";
   }
 }
