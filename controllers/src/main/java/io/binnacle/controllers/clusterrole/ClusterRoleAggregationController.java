@@ -56,16 +56,16 @@ final class ClusterRoleAggregationController implements Controller {
     if (role.isPresent() && role.get().object("aggregationRule").isPresent()) {
       ListValue rules = new ListValue(List.copyOf(rulesOf(role.get())));
       if (!rules.items().equals(role.get().items("rules"))) {
-        var _ =
-            client.apply(
-                ROLES,
-                "",
-                ObjectValue.builder()
-                    .put("apiVersion", ROLES.apiVersion())
-                    .put("kind", "ClusterRole")
-                    .put("metadata", identityOf(role.get()))
-                    .put("rules", rules)
-                    .build());
+        ObjectValue.Builder applied =
+            ObjectValue.builder()
+                .put("apiVersion", ROLES.apiVersion())
+                .put("kind", "ClusterRole")
+                .put("metadata", identityOf(role.get()));
+        // Without the field, the apply removes aggregated rules but keeps those that a user wrote.
+        if (!rules.items().isEmpty()) {
+          applied.put("rules", rules);
+        }
+        var _ = client.apply(ROLES, "", applied.build());
       }
     }
     return new Result.Done();

@@ -36,7 +36,7 @@ final class SliceReplacement {
                 desired.remove(slice);
                 ObjectValue changed = withContents(old, slice);
                 if (!changed.equals(old)) {
-                  updated.add(changed);
+                  updated.add(withGenerateName(changed, old, slice));
                 }
               });
     }
@@ -60,6 +60,16 @@ final class SliceReplacement {
               .orElseGet(() -> current.withoutAt("metadata", field));
     }
     return changed;
+  }
+
+  /// Kubernetes drops the field in an update, unless it reuses the slice for other ports.
+  private static ObjectValue withGenerateName(
+      ObjectValue changed, ObjectValue old, ObjectValue slice) {
+    return slice
+        .at("metadata", "generateName")
+        .filter(_ -> !haveSamePorts(old, slice))
+        .map(prefix -> changed.withAt(prefix, "metadata", "generateName"))
+        .orElseGet(() -> changed.withoutAt("metadata", "generateName"));
   }
 
   /// Returns the new slices.

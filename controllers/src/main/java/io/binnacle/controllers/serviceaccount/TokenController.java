@@ -5,6 +5,7 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -18,7 +19,9 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /// Adds a token to each Secret that a user creates for a service account, and deletes the Secret
@@ -33,6 +36,10 @@ final class TokenController implements Controller {
   private final Informer secrets;
   private final Informer accounts;
   private final Informer.Index secretsByAccount;
+
+  /// The metadata of deleted token Secrets, until their accounts no longer list them.
+  private final Map<ObjectKey, ObjectValue> deletedTokens = new ConcurrentHashMap<>();
+
   private volatile Optional<TokenSecret> content = Optional.empty();
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
@@ -69,25 +76,38 @@ final class TokenController implements Controller {
   }
 
   @Override
-  public List<Trigger> triggers() {
+  public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new Trigger(
-            SECRETS,
-            secret -> TokenSecret.isToken(secret) ? List.of(ObjectMeta.key(secret)) : List.of()),
-        new Trigger(
-            ACCOUNTS,
-            account ->
-                secretsByAccount.get(ObjectMeta.key(account).toString()).stream()
-                    .map(ObjectMeta::key)
-                    .toList()));
+        new ChangeTrigger(SECRETS, this::secretChanged),
+        ChangeTrigger.of(
+            new Trigger(
+                ACCOUNTS,
+                account ->
+                    secretsByAccount.get(ObjectMeta.key(account).toString()).stream()
+                        .map(ObjectMeta::key)
+                        .toList())));
+  }
+
+  private List<ObjectKey> secretChanged(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    Optional<ObjectValue> token = after.or(() -> before).filter(TokenSecret::isToken);
+    if (after.isEmpty()) {
+      token.ifPresent(secret -> deletedTokens.put(ObjectMeta.key(secret), secret.without("data")));
+    }
+    return token.map(ObjectMeta::key).stream().toList();
   }
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
     Optional<ObjectValue> secret = secrets.get(key);
-    if (secret.isEmpty()) {
-      removeReferences(key, client);
-    } else if (TokenSecret.isToken(secret.get()) && !accountKey(secret.get()).name().isEmpty()) {
+    ObjectValue deleted = deletedTokens.get(key);
+    if (deleted != null) {
+      if (secret.isEmpty()) {
+        removeReference(deleted, client);
+      }
+      deletedTokens.remove(key, deleted);
+    }
+    if (secret.filter(TokenSecret::isToken).isPresent()
+        && !accountKey(secret.get()).name().isEmpty()) {
       Optional<ObjectValue> account = findAccount(secret.get(), client);
       if (account.isEmpty()) {
         delete(secret.get(), client);
@@ -129,19 +149,21 @@ final class TokenController implements Controller {
     }
   }
 
-  /// Removes a deleted Secret from the `secrets` of the accounts in its namespace.
-  private void removeReferences(ObjectKey secret, ControllerClient client) throws SpiException {
-    for (ObjectValue account : accounts.list(secret.namespace())) {
-      List<ObjectValue> references = account.objects("secrets");
-      List<Value> others =
-          references.stream()
-              .filter(reference -> !reference.hasTextAt(secret.name(), "name"))
-              .<Value>map(reference -> reference)
-              .toList();
-      // The informer also lacks a Secret that cannot be decrypted; reading that one fails.
-      if (others.size() < references.size() && client.get(SECRETS, secret).isEmpty()) {
-        var _ = client.update(ACCOUNTS, "", account.with("secrets", new ListValue(others)));
-      }
+  /// Removes a deleted Secret from the `secrets` of its account.
+  private void removeReference(ObjectValue secret, ControllerClient client) throws SpiException {
+    Optional<ObjectValue> account =
+        accounts.get(accountKey(secret)).filter(found -> isAccountOf(secret, found));
+    List<ObjectValue> references = account.map(found -> found.objects("secrets")).orElse(List.of());
+    List<Value> others =
+        references.stream()
+            .filter(reference -> !reference.hasTextAt(ObjectMeta.name(secret), "name"))
+            .<Value>map(reference -> reference)
+            .toList();
+    // The informer also lacks a Secret that cannot be decrypted; reading that one fails.
+    if (others.size() < references.size()
+        && client.get(SECRETS, ObjectMeta.key(secret)).isEmpty()) {
+      var _ =
+          client.update(ACCOUNTS, "", account.orElseThrow().with("secrets", new ListValue(others)));
     }
   }
 }

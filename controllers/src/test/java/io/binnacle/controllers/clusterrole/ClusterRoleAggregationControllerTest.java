@@ -1,6 +1,7 @@
 package io.binnacle.controllers.clusterrole;
 
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -45,6 +46,21 @@ class ClusterRoleAggregationControllerTest {
               metadata: {name: monitoring, labels: {part-of: monitoring}}
               aggregationRule: {clusterRoleSelectors: [{matchLabels: {part-of: monitoring}}]}
               """);
+      var _ =
+          cluster.create(
+              ROLES,
+              """
+              metadata: {name: own}
+              aggregationRule: {clusterRoleSelectors: [{matchLabels: {part-of: own}}]}
+              rules: [{apiGroups: [""], resources: [nodes], verbs: [get]}]
+              """);
+      assertThat(resources(cluster, "own"))
+          .as("while nothing is selected")
+          .containsExactly("nodes");
+      var _ = cluster.patch(ROLES, "part-c", "", "metadata: {labels: {part-of: own}}");
+      assertThat(resources(cluster, "own")).containsExactly("pods");
+      cluster.delete(ROLES, "part-c", "");
+      assertThat(resources(cluster, "own")).isEmpty();
       eventually(
           "each rule is there once, in the order of the roles",
           () -> resources(cluster, "monitoring").equals(List.of("services", "pods")));

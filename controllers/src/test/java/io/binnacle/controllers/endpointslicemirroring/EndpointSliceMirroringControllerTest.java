@@ -94,6 +94,10 @@ class EndpointSliceMirroringControllerTest {
     assertThat(ObjectMeta.name(slices().getFirst()))
         .as("it is the same one with other contents")
         .isEqualTo(ObjectMeta.name(slice));
+    assertThat(slices().getFirst().text("metadata", "generateName")).contains("database-");
+
+    var _ = cluster.patch(ENDPOINTS, "database", "", "metadata: {labels: {team: red}}");
+    assertThat(slices().getFirst().text("metadata", "generateName")).isEmpty();
 
     var _ = cluster.patch(SERVICES, "database", "", "spec: {selector: {app: database}}");
     eventually("none when pods are selected", () -> slices().isEmpty());

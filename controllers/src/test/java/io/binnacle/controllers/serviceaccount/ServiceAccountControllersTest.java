@@ -151,6 +151,7 @@ class ServiceAccountControllersTest {
     var _ =
         cluster.create(
             ACCOUNTS, "{metadata: {name: old}, secrets: [{name: old-token}, {name: other}]}");
+    var _ = cluster.create(ACCOUNTS, "{metadata: {name: guest}, secrets: [{name: old-token}]}");
     createSecret("old-token", "old");
     eventually("the Secret has a token", () -> data("old-token", "token").isPresent());
     cluster.delete(SECRETS, "old-token", "");
@@ -161,5 +162,6 @@ class ServiceAccountControllersTest {
                 .get(ACCOUNTS, "old")
                 .items("secrets")
                 .equals(List.<Value>of(ObjectValue.of("name", Value.of("other")))));
+    assertThat(cluster.get(ACCOUNTS, "guest").items("secrets")).hasSize(1);
   }
 }
