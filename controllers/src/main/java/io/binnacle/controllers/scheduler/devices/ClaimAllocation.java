@@ -5,6 +5,7 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,10 +58,13 @@ record ClaimAllocation(ObjectValue claim, List<ChosenDevice> choices) {
       }
     }
     for (ObjectValue config : claim.objects("spec", "devices", "config")) {
-      if (config.items("requests").isEmpty()
-          || requests.stream().anyMatch(request -> request.uses(config))) {
-        configurations.add(config.with("source", Value.of("FromClaim")));
-      }
+      // kube-scheduler repeats an entry for each request that it lists, and drivers see that.
+      int copies =
+          config.items("requests").isEmpty()
+              ? 1
+              : (int) requests.stream().filter(request -> request.uses(config)).count();
+      configurations.addAll(
+          Collections.nCopies(copies, config.with("source", Value.of("FromClaim"))));
     }
     return configurations;
   }

@@ -47,12 +47,15 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<Zone> zones = new ArrayList<>();
     for (ClaimReference reference : ClaimReference.of(pod)) {
+      if (reference.isEphemeral()) {
+        continue; // As in kube-scheduler, only the node affinity of such a volume counts.
+      }
       Optional<ObjectValue> claim = objects.claims().get(reference.key());
       Optional<String> name = claim.flatMap(found -> found.text("spec", "volumeName"));
       Optional<ObjectValue> volume = claim.flatMap(objects::volumeOf);
       if (volume.isPresent()) {
         addZones(ObjectMeta.labels(volume.get()), zones);
-      } else if (name.isPresent() && !reference.isEphemeral()) {
+      } else if (name.isPresent()) {
         return new PreFilterResult.Rejected(
             Rejection.unresolvable("persistentvolume \"" + name.get() + "\" not found"));
       }

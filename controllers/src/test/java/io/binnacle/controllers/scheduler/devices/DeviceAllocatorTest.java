@@ -299,11 +299,16 @@ class DeviceAllocatorTest {
             """
             requests: [{name: r, firstAvailable: [{name: x, GPU, only:b}, {name: z, GPU}]},
               {name: s, exactly: {GPU}}],
-            config: [{requests: [r/x]}, {requests: [r/z]}, {requests: [r]}, {}]
+            config: [{requests: [r/x]}, {requests: [r/z]}, {requests: [r, s]}, {}]
             """);
     assertThat(allocation(claim).objects("devices", "config"))
         .map(config -> config.text("source").orElseThrow() + config.texts("requests"))
-        .containsExactly("FromClass[r/z, s]", "FromClaim[r/z]", "FromClaim[r]", "FromClaim[]");
+        .containsExactly(
+            "FromClass[r/z, s]",
+            "FromClaim[r/z]",
+            "FromClaim[r, s]",
+            "FromClaim[r, s]",
+            "FromClaim[]");
     assertThat(new FirstAvailableScorer(filter(claim)).score(NodeInfo.of(NODE, List.of())))
         .isEqualTo(7);
   }

@@ -218,6 +218,17 @@ class VolumePluginsTest {
   }
 
   @Test
+  void ignoresTheZoneOfAnEphemeralVolume() {
+    addBound(BETA_ZONE + ": b", "");
+    add(claims, "web-scratch", "", "spec: {volumeName: pv}");
+    PodInfo pod =
+        PodInfo.of(
+            TestCluster.parse(
+                "{metadata: {name: web}, spec: {volumes: [{name: scratch, ephemeral: {}}]}}"));
+    assertThat(reasons(new VolumeZone(objects), pod, node(BETA_ZONE + ": a"))).isEmpty();
+  }
+
+  @Test
   void reportsTheNameOfAMissingVolume() {
     addBound("", "");
     volumes.clear();
