@@ -50,7 +50,9 @@ final class GarbageCollector implements Controller, Lifecycle {
   private Optional<ReconcileQueue> queue = Optional.empty();
 
   GarbageCollector(PluginContext context) {
-    this.graph = new OwnerGraph(node -> enqueue(node.queueKey()));
+    this.graph =
+        new OwnerGraph(
+            node -> enqueue(node.queueKey()), node -> withUnknownOwner.contains(node.queueKey()));
     this.kinds =
         new ServedKinds(context::apiResources, context.objects(), REMOVAL_TIMEOUT, graph, absent);
     Informer apiServices = context.informer(AggregatedKinds.API_SERVICES);
@@ -121,6 +123,9 @@ final class GarbageCollector implements Controller, Lifecycle {
       withUnknownOwner.remove(key);
       return new Result.Done();
     }
+    if (node.get().deletion() != Deletion.NONE) {
+      owners.warnOfOtherNamespaces(node.get(), client);
+    }
     return switch (node.get().deletion()) {
       case NONE -> check(node.get(), client);
       case ORPHANS_DEPENDENTS -> {
@@ -128,6 +133,7 @@ final class GarbageCollector implements Controller, Lifecycle {
         yield new Result.Done();
       }
       case DELETES_DEPENDENTS -> {
+        graph.queueLateDependents(node.get().uid());
         if (!graph.isBlocked(node.get().uid())) {
           new ObjectWrites(client).removeFinalizer(node.get(), Deletion.FOREGROUND);
         }
@@ -178,11 +184,9 @@ final class GarbageCollector implements Controller, Lifecycle {
       case Verdict.Release(Set<String> released) ->
           new ObjectWrites(client).release(node, released);
       case Verdict.Delete(String policy) -> {
-        if (states.containsValue(OwnerState.DELETES_DEPENDENTS) && isInCycle(node)) {
-          new ObjectWrites(client).unblockOwners(node);
-        } else {
-          new ObjectWrites(client).delete(node, policy);
-        }
+        ObjectWrites writes = new ObjectWrites(client);
+        boolean isInCycle = states.containsValue(OwnerState.DELETES_DEPENDENTS) && isInCycle(node);
+        writes.delete(isInCycle ? writes.unblockOwners(node) : node, policy);
       }
     }
     return states.containsValue(OwnerState.UNOBSERVED)
@@ -234,8 +238,7 @@ final class GarbageCollector implements Controller, Lifecycle {
     try {
       return client.fetchAll(kind.resource(), namespace, "").stream()
           .map(object -> GraphNode.of(kind, ObjectMeta.key(object), object))
-          .filter(
-              node -> node.owners().stream().map(OwnerReference::uid).anyMatch(owner.uid()::equals))
+          .filter(node -> node.hasOwner(owner.uid()))
           .toList();
     } catch (ApiFailure e) {
       client.recordEvent(

@@ -108,6 +108,10 @@ final class GraphNode {
     return new ObjectKey(key.namespace(), kind.name() + "/" + key.name());
   }
 
+  boolean hasOwner(String ownerUid) {
+    return owners.stream().anyMatch(owner -> owner.uid().equals(ownerUid));
+  }
+
   /// Whether the deletion of an owner in the foreground waits for this object.
   boolean blocksDeletionOf(String ownerUid) {
     return owners.stream()

@@ -13,6 +13,7 @@ import java.util.Set;
 /// object has changed since it was read.
 final class MetadataPatch {
   private static final String OWNERS = "ownerReferences";
+  private static final String BLOCKS = "blockOwnerDeletion";
 
   private MetadataPatch() {}
 
@@ -26,14 +27,15 @@ final class MetadataPatch {
             .toList());
   }
 
-  /// Sets `blockOwnerDeletion` to false for all owners, so that their deletion does not wait for
-  /// the object.
+  /// Sets `blockOwnerDeletion` to false where it is true, so that no owner waits for the object.
   static Patch unblockingOwners(ObjectValue object) {
     return change(
         object,
         OWNERS,
         object.objects("metadata", OWNERS).stream()
-            .map(reference -> reference.with("blockOwnerDeletion", Value.of(false)))
+            .map(
+                reference ->
+                    reference.flag(BLOCKS) ? reference.with(BLOCKS, Value.of(false)) : reference)
             .toList());
   }
 

@@ -17,20 +17,24 @@ import java.util.Set;
 record ObjectWrites(ControllerClient client) {
   private static final int CONFLICT = 409;
 
-  /// Unblocks the deletion of the owners. The object itself is deleted when it is reconciled after
-  /// this change.
-  void unblockOwners(GraphNode node) throws SpiException {
-    Optional<ObjectValue> latest = read(node);
-    if (latest.isPresent()) {
-      patch(node, MetadataPatch.unblockingOwners(latest.get()));
-    }
+  /// Unblocks the deletion of the owners.
+  ///
+  /// @return the changed object; the same if it is gone or has other owners now
+  GraphNode unblockOwners(GraphNode node) throws SpiException {
+    Optional<ObjectValue> latest =
+        read(node).filter(object -> OwnerReference.of(object).equals(node.owners()));
+    return latest.isEmpty()
+        ? node
+        : patch(node, MetadataPatch.unblockingOwners(latest.get()))
+            .map(patched -> GraphNode.of(node.kind(), node.key(), patched))
+            .orElse(node);
   }
 
   /// Removes the references to some owners.
   void release(GraphNode node, Set<String> released) throws SpiException {
     Optional<ObjectValue> latest = read(node);
     if (latest.isPresent()) {
-      patch(node, MetadataPatch.withoutOwners(latest.get(), released));
+      var _ = patch(node, MetadataPatch.withoutOwners(latest.get(), released));
     }
   }
 
@@ -43,13 +47,15 @@ record ObjectWrites(ControllerClient client) {
     return found.filter(object -> ObjectMeta.uid(object).equals(node.uid()));
   }
 
-  private void patch(GraphNode node, Patch patch) throws SpiException {
+  /// @return empty if the object is gone
+  private Optional<ObjectValue> patch(GraphNode node, Patch patch) throws SpiException {
     try {
-      var _ = client.patch(node.kind().resource(), node.key(), "", patch);
+      return Optional.of(client.patch(node.kind().resource(), node.key(), "", patch));
     } catch (ApiFailure e) {
       if (!ApiFailures.isNotFound(e)) {
         throw e;
       }
+      return Optional.empty();
     }
   }
 
@@ -97,7 +103,7 @@ record ObjectWrites(ControllerClient client) {
   void removeFinalizer(GraphNode node, String finalizer) throws SpiException {
     Optional<ObjectValue> latest = read(node);
     if (latest.isPresent() && Finalizers.has(latest.get(), finalizer)) {
-      patch(node, MetadataPatch.withoutFinalizer(latest.get(), finalizer));
+      var _ = patch(node, MetadataPatch.withoutFinalizer(latest.get(), finalizer));
     }
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.controllers.garbagecollector;
 import io.binnacle.controllers.meta.KindNames;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.ObjectKey;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The objects of the cluster and which of them own others, as the server has reported them. Each
 /// change queues the objects that may have become garbage or whose deletion may continue.
@@ -30,11 +32,17 @@ final class OwnerGraph {
   /// The uids in [#dependents] whose objects have left the graph, and need not be searched for.
   private final Set<String> removedOwners = new HashSet<>();
 
+  /// The dependents that started to block an owner during its foreground deletion, by its uid.
+  private final Map<String, List<GraphNode>> lateDependents = new HashMap<>();
+
   private final Consumer<GraphNode> queue;
+  private final Predicate<GraphNode> isUndecided;
 
   /// @param queue receives the objects to check; must not block
-  OwnerGraph(Consumer<GraphNode> queue) {
+  /// @param isUndecided whether the last check of an object could not look up one of its owners
+  OwnerGraph(Consumer<GraphNode> queue, Predicate<GraphNode> isUndecided) {
     this.queue = queue;
+    this.isUndecided = isUndecided;
   }
 
   /// Adds an object or replaces its former state.
@@ -58,11 +66,16 @@ final class OwnerGraph {
     }
     if (node.deletion() == Deletion.DELETES_DEPENDENTS) {
       deletingDependents.put(node.uid(), node);
+    } else {
+      lateDependents.remove(node.uid());
     }
     if (before != null) {
       queueUnblockedOwners(before, node);
     }
-    queueIfNeeded(node);
+    checkNewOwners(Optional.ofNullable(before), node);
+    if (before == null || before.deletion() != node.deletion()) {
+      queueStartedDeletion(node);
+    }
   }
 
   private Map<ObjectKey, GraphNode> addKind(String kind) {
@@ -93,33 +106,46 @@ final class OwnerGraph {
   private void queueUnblockedOwners(GraphNode before, GraphNode after) {
     for (OwnerReference owner : before.owners()) {
       GraphNode waiting = deletingDependents.get(owner.uid());
-      if (waiting != null && !after.blocksDeletionOf(owner.uid())) {
+      if (waiting != null && owner.blocksDeletion() && !after.blocksDeletionOf(owner.uid())) {
         queue.accept(waiting);
       }
     }
   }
 
-  private void queueIfNeeded(GraphNode node) {
-    switch (node.deletion()) {
-      case NONE -> {
-        boolean isOwned =
-            node.owners().stream()
-                .allMatch(
-                    owner ->
-                        ownerOf(node, owner)
-                            .filter(found -> found.deletion() != Deletion.DELETES_DEPENDENTS)
-                            .isPresent());
-        if (!isOwned) {
-          queue.accept(node);
-        }
+  /// As in Kubernetes, an owner is identified by its uid: a changed name or kind causes no check.
+  /// Nor does a new owner that is being deleted.
+  private void checkNewOwners(Optional<GraphNode> before, GraphNode node) {
+    boolean needsCheck = before.filter(isUndecided).isPresent();
+    for (OwnerReference owner : node.owners()) {
+      String uid = owner.uid();
+      if (before.filter(earlier -> earlier.hasOwner(uid)).isEmpty()) {
+        needsCheck |= ownerOf(node, owner).isEmpty();
       }
+      if (owner.blocksDeletion()
+          && deletingDependents.containsKey(uid)
+          && before.filter(earlier -> earlier.blocksDeletionOf(uid)).isEmpty()) {
+        lateDependents.computeIfAbsent(uid, _ -> new ArrayList<>()).add(node);
+      }
+    }
+    if (needsCheck) {
+      queue.accept(node);
+    }
+  }
+
+  private void queueStartedDeletion(GraphNode node) {
+    switch (node.deletion()) {
       case ORPHANS_DEPENDENTS -> queue.accept(node);
       case DELETES_DEPENDENTS -> {
         queue.accept(node);
         dependentsOf(node.uid()).forEach(queue);
       }
-      case IN_BACKGROUND -> {}
+      case NONE, IN_BACKGROUND -> {}
     }
+  }
+
+  /// Queues the dependents that have started to block an owner since its deletion began.
+  synchronized void queueLateDependents(String uid) {
+    Optional.ofNullable(lateDependents.remove(uid)).ifPresent(late -> late.forEach(queue));
   }
 
   synchronized void remove(String kind, ObjectKey key) {
@@ -129,6 +155,7 @@ final class OwnerGraph {
   private void removeNode(GraphNode node) {
     byKind.getOrDefault(node.kind().name(), Map.of()).remove(node.key());
     unlink(node);
+    lateDependents.remove(node.uid());
     if (hasDependents(node.uid())) {
       removedOwners.add(node.uid());
     }

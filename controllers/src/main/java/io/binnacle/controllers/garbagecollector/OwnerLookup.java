@@ -66,6 +66,16 @@ record OwnerLookup(
     return OwnerState.ABSENT;
   }
 
+  /// Warns of owners in other namespaces, for an object whose owners are not looked up.
+  void warnOfOtherNamespaces(GraphNode dependent, ControllerClient client) {
+    for (OwnerReference reference : dependent.owners()) {
+      boolean isElsewhere =
+          graph.ownerOf(dependent, reference).isEmpty()
+              && graph.isInOtherNamespace(dependent, reference);
+      warnIf(isElsewhere, dependent, reference, client);
+    }
+  }
+
   private boolean isServed(Kind kind, ControllerClient client) throws ApiFailure {
     return kind.isAggregated() ? AggregatedKinds.isServed(kind, client) : kinds.isServed(kind);
   }

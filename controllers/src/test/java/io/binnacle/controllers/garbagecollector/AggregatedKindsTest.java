@@ -24,7 +24,7 @@ class AggregatedKindsTest {
   private static final ObjectKey SECOND = new ObjectKey("ns", "b");
 
   private final FakeApi api = new FakeApi();
-  private final OwnerGraph graph = new OwnerGraph(_ -> {});
+  private final OwnerGraph graph = new OwnerGraph(_ -> {}, _ -> false);
   private final List<ObjectValue> apiServices =
       new ArrayList<>(
           List.of(TestCluster.parse("spec: {group: example.com, version: v1, service: {}}")));

@@ -15,6 +15,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -445,5 +446,80 @@ class GarbageCollectorTest {
 
     assertThat(exists("case-lower")).isFalse();
     assertThat(exists("case-upper")).isTrue();
+  }
+
+  private static void setFinalizers(String name, String finalizers) {
+    var _ = cluster.patch(CONFIG_MAPS, name, "", "metadata: {finalizers: " + finalizers + "}");
+  }
+
+  private static void setOwners(String name, String... owners) {
+    var _ = cluster.patch(CONFIG_MAPS, name, "", "metadata: " + metadata(name, owners));
+  }
+
+  @Test
+  void deletesALateDependentOnlyWhenTheForegroundDeletionGoesOn() {
+    ObjectValue owner = create("late-owner");
+    var _ = create("late-first", ownedBy(owner));
+    setFinalizers("late-first", "[example.com/wait]");
+    cluster.delete(CONFIG_MAPS, "late-owner", "propagationPolicy: Foreground");
+
+    var _ = create("late-blocking", ownedBy(owner));
+    var _ = create("late-other", ownedBy(owner).replace("true", "false"));
+    assertThat(List.of("late-blocking", "late-other")).allMatch(GarbageCollectorTest::exists);
+
+    setFinalizers("late-first", "null");
+    assertThat(List.of("late-owner", "late-blocking", "late-other"))
+        .noneMatch(GarbageCollectorTest::exists);
+  }
+
+  @Test
+  void keepsADependentWhoseReferenceChangesToAWrongName() {
+    ObjectValue owner = create("renamed-owner");
+    var _ = create("renamed-child", ownedBy(owner));
+
+    setOwners("renamed-child", ownedBy("wrong", ObjectMeta.uid(owner)));
+    assertThat(exists("renamed-child")).isTrue();
+
+    cluster.delete(CONFIG_MAPS, "renamed-owner", "");
+    assertThat(exists("renamed-child")).isFalse();
+  }
+
+  @Test
+  void deletesADependentWhenAnUnknownKindIsCorrected() {
+    String absent = ownedBy("typo-owner", "typo");
+    var _ = create("typo-child", absent.replace("ConfigMap", "ConfigMop"));
+    assertThat(exists("typo-child")).isTrue();
+
+    setOwners("typo-child", absent);
+    assertThat(exists("typo-child")).isFalse();
+  }
+
+  @Test
+  void breaksACycleWithoutChangingReferencesThatDoNotBlock() {
+    ObjectValue object =
+        TestCluster.parse(
+            "metadata: {ownerReferences: [{uid: a, blockOwnerDeletion: true}, {uid: b}]}");
+
+    assertThat(MetadataPatch.unblockingOwners(object))
+        .isEqualTo(
+            Patch.merge(
+                TestCluster.parse(
+                    "metadata: {ownerReferences: [{uid: a, blockOwnerDeletion: false}, {uid: b}]}")));
+  }
+
+  @Test
+  void warnsOfANamespacedOwnerOfAClusterScopedObjectThatIsBeingDeleted() {
+    ObjectValue owner = create("ending-owner");
+    var _ = cluster.create(CLUSTER_ROLES, "metadata: {name: ending, finalizers: [example.com/a]}");
+    cluster.delete(CLUSTER_ROLES, "ending", "");
+
+    var _ =
+        cluster.patch(
+            CLUSTER_ROLES, "ending", "", "metadata: " + metadata("ending", ownedBy(owner)));
+
+    assertThat(cluster.list(EVENTS))
+        .filteredOn(event -> event.hasTextAt("ending", "involvedObject", "name"))
+        .map(event -> event.text("reason").orElseThrow())
+        .containsExactly("OwnerRefInvalidNamespace");
   }
 }

@@ -20,7 +20,7 @@ class OwnerGraphTest {
           true,
           false);
 
-  private final OwnerGraph graph = new OwnerGraph(_ -> {});
+  private final OwnerGraph graph = new OwnerGraph(_ -> {}, _ -> false);
   private final GraphNode dependent = pod("a", "dependent", List.of(referenceTo("owner")));
 
   private static Value referenceTo(String name) {

@@ -25,7 +25,7 @@ class ResourceObserverTest {
   private static final ObjectKey CHILD = new ObjectKey("default", "child");
 
   private final List<ObjectKey> queue = new ArrayList<>();
-  private final OwnerGraph graph = new OwnerGraph(node -> queue.add(node.key()));
+  private final OwnerGraph graph = new OwnerGraph(node -> queue.add(node.key()), _ -> false);
   private final AbsentOwners absent = new AbsentOwners();
   private final ResourceObserver observer = new ResourceObserver(PODS, graph, absent);
 

@@ -36,7 +36,7 @@ class ServedKindsTest {
 
   private final List<ApiResource> served = new ArrayList<>(List.of(SHIPS));
   private final FakeReader objects = new FakeReader();
-  private final OwnerGraph graph = new OwnerGraph(_ -> {});
+  private final OwnerGraph graph = new OwnerGraph(_ -> {}, _ -> false);
   private final ServedKinds kinds =
       new ServedKinds(() -> served, objects, Duration.ofDays(1), graph, new AbsentOwners());
 
