@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @param spec the container in the `spec` of the pod
 record ContainerSimulation(
     ObjectValue pod, ObjectValue spec, Role role, ContainerRules rules, PodRuntime runtime) {
-  private static final int KILLED = 137;
+  static final int KILLED = 137;
   private static final String BACKOFF = "CrashLoopBackOff";
   private static final String CONFIG_ERROR = "CreateContainerConfigError";
 
@@ -191,7 +191,7 @@ record ContainerSimulation(
   /// Returns the status after a run has ended: it waits if the container is restarted.
   private ObjectValue ended(ObjectValue status, int exitCode, Instant now) {
     ObjectValue terminated = terminated(status, exitCode, now);
-    if (!isRestartedAfter(exitCode)) {
+    if (!isRestartedAfter(exitCode) || PodRestart.isCausedBy(spec, exitCode)) {
       return terminated;
     }
     Duration delay = restartDelay(terminated, "state");

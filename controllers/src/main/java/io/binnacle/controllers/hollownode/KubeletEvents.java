@@ -137,7 +137,7 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
     String image = image(container.spec());
     List<Event> events = new ArrayList<>();
     switch (reason) {
-      case "", "ContainerCreating", "PodInitializing" -> {}
+      case "", "ContainerCreating", "PodInitializing", PodRestart.REASON -> {}
       case "CrashLoopBackOff" ->
           events.add(
               Event.warning(

@@ -25,10 +25,15 @@ record PodConditions(
     ObjectValue pod, String phase, List<SimulatedContainer> init, List<SimulatedContainer> main) {
   private static final Set<String> KUBELET_CONDITIONS =
       Set.of(
-          "PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled");
+          "PodReadyToStartContainers",
+          "Initialized",
+          "Ready",
+          "ContainersReady",
+          "PodScheduled",
+          PodRestart.CONDITION);
 
   /// Returns all conditions: first those that others have written, then the kubelet's.
-  ListValue update(boolean hasNetwork, Instant now) {
+  ListValue update(boolean hasNetwork, boolean isRestarting, Instant now) {
     List<Value> conditions = new ArrayList<>();
     for (ObjectValue condition : pod.objects("status", "conditions")) {
       if (condition.text("type").filter(KUBELET_CONDITIONS::contains).isEmpty()) {
@@ -46,7 +51,22 @@ record PodConditions(
             condition("PodScheduled", /* isTrue= */ true, "", ""))) {
       conditions.add(toValue(condition, now));
     }
+    if (PodRestart.isPossible(pod)) {
+      conditions.add(
+          toValue(restarting(isRestarting, hasEnded ? containersReady.reason() : ""), now));
+    }
     return new ListValue(conditions);
+  }
+
+  /// @param end why the pod has ended; empty if it has not
+  private static Condition restarting(boolean isRestarting, String end) {
+    return isRestarting
+        ? new Condition(
+            PodRestart.CONDITION,
+            "True",
+            "RestartAllContainersStarted",
+            "container exited with restart policy rule")
+        : new Condition(PodRestart.CONDITION, "False", end, "");
   }
 
   private static Condition condition(String type, boolean isTrue, String reason, String message) {

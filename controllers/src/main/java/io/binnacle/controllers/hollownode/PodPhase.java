@@ -28,7 +28,14 @@ final class PodPhase {
     }
 
     boolean isFinished() {
-      return exitCode().filter(code -> !simulation.isRestartedAfter(code)).isPresent();
+      return !PodRestart.isAwaitedBy(status)
+          && exitCode().filter(code -> !simulation.isRestartedAfter(code)).isPresent();
+    }
+
+    /// Whether it has just ended, and a rule demands a restart of the whole pod.
+    boolean restartsPod() {
+      return status.object("state", "terminated").isPresent()
+          && exitCode().filter(code -> PodRestart.isCausedBy(simulation.spec(), code)).isPresent();
     }
 
     boolean hasFinallyFailed() {

@@ -11,6 +11,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,10 +45,12 @@ record PodSimulation(
   /// A request to end the containers of a pod.
   private record Termination(Instant requested, Duration grace) {}
 
+  /// @param areRestarting whether a rule has removed them, and they may not start yet
   private record Containers(
       List<SimulatedContainer> init,
       List<SimulatedContainer> main,
-      List<SimulatedContainer> ephemeral) {
+      List<SimulatedContainer> ephemeral,
+      boolean areRestarting) {
     Stream<SimulatedContainer> all() {
       return Stream.of(init, main, ephemeral).flatMap(List::stream);
     }
@@ -85,13 +88,14 @@ record PodSimulation(
     if (networkTime.isAfter(now)) {
       changes.add(networkTime);
     }
-    boolean mayStart = hasNetwork;
+    Optional<Instant> restartEnd = PodRestart.end(pod).filter(now::isBefore);
+    boolean mayStart = hasNetwork && restartEnd.isEmpty();
     for (ContainerSimulation container : initContainers()) {
       SimulatedContainer simulated = simulate(container, INIT_STATUSES, mayStart, changes);
       init.add(simulated);
       mayStart &= container.allowsNextToStart(simulated.status());
     }
-    mayStart |= hasNetwork && hasStartedBefore();
+    mayStart |= hasNetwork && isPastInitialization();
     List<SimulatedContainer> main = new ArrayList<>();
     for (ContainerSimulation container : containers("containers", Role.MAIN)) {
       main.add(simulate(container, STATUSES, mayStart, changes));
@@ -100,6 +104,12 @@ record PodSimulation(
     for (ContainerSimulation container : containers("ephemeralContainers", Role.EPHEMERAL)) {
       ephemeral.add(simulate(container, EPHEMERAL_STATUSES, hasNetwork, changes));
     }
+    if (Stream.concat(init.stream(), main.stream()).anyMatch(SimulatedContainer::restartsPod)) {
+      init = removeAll(init);
+      main = removeAll(main);
+      restartEnd = Optional.of(now.truncatedTo(ChronoUnit.SECONDS).plus(PodRestart.PAUSE));
+    }
+    restartEnd.ifPresent(changes::add);
     String phase = PodPhase.of(init, main);
     if (phase.equals(PodPhase.SUCCEEDED) || phase.equals(PodPhase.FAILED)) {
       init = stopAll(init, Duration.ZERO);
@@ -107,7 +117,7 @@ record PodSimulation(
       changes.clear();
     }
     ObjectValue status =
-        status(startTime, phase, hasNetwork, new Containers(init, main, ephemeral));
+        status(startTime, phase, hasNetwork, new Containers(init, main, ephemeral, restartEnd.isPresent()));
     return new Step(
         pod.with("status", status), changes.stream().min(Instant::compareTo), /* isOver= */ false);
   }
@@ -155,6 +165,18 @@ record PodSimulation(
     return pod.objects("status", STATUSES).stream().anyMatch(status -> status.has("containerID"));
   }
 
+  /// Whether the regular containers no longer depend on the init containers.
+  private boolean isPastInitialization() {
+    return pod.objects("status", STATUSES).stream()
+        .anyMatch(status -> status.has("containerID") && !PodRestart.isAwaitedBy(status));
+  }
+
+  private static List<SimulatedContainer> removeAll(List<SimulatedContainer> containers) {
+    return containers.stream()
+        .map(each -> new SimulatedContainer(each.simulation(), PodRestart.removed(each.status())))
+        .toList();
+  }
+
   private SimulatedContainer simulate(
       ContainerSimulation container, String field, boolean mayStart, List<Instant> changes) {
     ObjectValue status = container.advance(statusBefore(container, field), mayStart, now);
@@ -185,7 +207,7 @@ record PodSimulation(
         new Containers(
             statusesBefore(initContainers(), INIT_STATUSES),
             statusesBefore(containers("containers", Role.MAIN), STATUSES),
-            statusesBefore(containers("ephemeralContainers", Role.EPHEMERAL), EPHEMERAL_STATUSES));
+            statusesBefore(containers("ephemeralContainers", Role.EPHEMERAL), EPHEMERAL_STATUSES), /* areRestarting= */ false);
     Optional<Instant> end =
         before
             .all()
@@ -208,7 +230,7 @@ record PodSimulation(
             stopAll(before.init(), termination.grace()),
             // Containers that still wait for the init containers have not failed.
             isInitialized ? stopAll(before.main(), termination.grace()) : before.main(),
-            stopAll(before.ephemeral(), termination.grace()));
+            stopAll(before.ephemeral(), termination.grace()), /* areRestarting= */ false);
     String phase = deletion.isPresent() ? PodPhase.ofEnded(after.main()) : PodPhase.FAILED;
     ObjectValue status = status(startTime, phase, /* hasNetwork= */ false, after);
     if (deletion.isEmpty()) {
@@ -241,7 +263,7 @@ record PodSimulation(
             .with(
                 "conditions",
                 new PodConditions(pod, phase, containers.init(), containers.main())
-                    .update(hasNetwork, now));
+                    .update(hasNetwork, containers.areRestarting(), now));
     if (ObjectMeta.generation(pod) > 0) {
       status = status.with("observedGeneration", Value.of(ObjectMeta.generation(pod)));
     }

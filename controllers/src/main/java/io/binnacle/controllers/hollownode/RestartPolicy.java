@@ -18,7 +18,7 @@ final class RestartPolicy {
   ///   policy of the pod
   static boolean restarts(ObjectValue podSpec, ObjectValue container, int exitCode) {
     Optional<String> containerPolicy = container.text("restartPolicy");
-    if (containerPolicy.isPresent() && isRestartedByRule(container, exitCode)) {
+    if (containerPolicy.isPresent() && ruleFor(container, exitCode).isPresent()) {
       return true;
     }
     return switch (containerPolicy.or(() -> podSpec.text("restartPolicy")).orElse("Always")) {
@@ -28,16 +28,15 @@ final class RestartPolicy {
     };
   }
 
-  /// Whether a rule of the container matches the exit code.
-  private static boolean isRestartedByRule(ObjectValue container, int exitCode) {
-    for (ObjectValue rule : container.objects("restartPolicyRules")) {
-      boolean isListed = rule.items("exitCodes", "values").contains(Value.of(exitCode));
-      boolean isIn = rule.hasTextAt("In", "exitCodes", "operator");
-      if (rule.object("exitCodes").isPresent() && isListed == isIn) {
-        return true;
-      }
-    }
-    return false;
+  /// Returns the first rule of the container that matches the exit code.
+  static Optional<ObjectValue> ruleFor(ObjectValue container, int exitCode) {
+    return container.objects("restartPolicyRules").stream()
+        .filter(rule -> rule.object("exitCodes").isPresent())
+        .filter(
+            rule ->
+                rule.items("exitCodes", "values").contains(Value.of(exitCode))
+                    == rule.hasTextAt("In", "exitCodes", "operator"))
+        .findFirst();
   }
 
   /// Returns how long after its end a container is restarted: immediately for the first time, then

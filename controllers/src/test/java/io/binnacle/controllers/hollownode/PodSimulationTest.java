@@ -113,6 +113,27 @@ class PodSimulationTest {
         .isEqualTo(story);
   }
 
+  @Test
+  void aRuleRestartsAllContainersInTheirOrder() {
+    ObjectValue pod =
+        pod(
+            "binnacle.io/duration.init: 2s, binnacle.io/duration.a: 5s, binnacle.io/exit-code.a: '42'",
+            """
+            restartPolicy: Never, initContainers: [{name: init}], containers: [{name: b}, {name: a,
+              restartPolicy: Never, restartPolicyRules: [
+                {action: RestartAllContainers, exitCodes: {operator: In, values: [42]}}]}]
+            """);
+
+    assertThat(story(pod, 5).replace(PodRestart.REASON, "gone"))
+        .isEqualTo(
+            "0 Pending ready/0 PodInitializing/0 PodInitializing/0,"
+                + " 2 Running exit0/0 ready/0 ready/0, 7 Running gone/0 gone/0 gone/0,"
+                + " 8 Running ready/1 gone/0 gone/0, 10 Running exit0/1 ready/1 ready/1, ...");
+    ObjectValue restarting = at(7, at(2, at(0, pod).pod()).pod()).pod();
+    assertThat(Conditions.isTrue(restarting, PodRestart.CONDITION)).isTrue();
+    assertThat(Conditions.isTrue(at(8, restarting).pod(), PodRestart.CONDITION)).isFalse();
+  }
+
   @ParameterizedTest
   @CsvSource({"0s, 0, 0", "5s, 5, 0", "60s, 30, 137"})
   void aDeletedPodEndsInItsGracePeriod(String delay, int end, int exitCode) {
