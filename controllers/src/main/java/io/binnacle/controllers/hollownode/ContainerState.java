@@ -38,6 +38,11 @@ record ContainerState(ObjectValue spec, String statuses, ObjectValue status) {
     return spec.text("name").orElse("");
   }
 
+  /// Returns how Events refer to the container, e.g. `spec.initContainers{setup}`.
+  String fieldPath() {
+    return "spec." + statuses.replace("Statuses", "s") + "{" + name() + "}";
+  }
+
   boolean hasStarted() {
     return status.has("containerID");
   }

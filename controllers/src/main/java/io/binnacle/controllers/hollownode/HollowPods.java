@@ -156,7 +156,7 @@ final class HollowPods {
             new KubeletEvents(pod, step.pod(), mountErrors),
             now,
             event ->
-                client.recordEvent(withType(pod), event.type(), event.reason(), event.message()));
+                client.recordEvent(withType(pod), event.fieldPath(), event.type(), event.reason(), event.message()));
     if (waiting.set(ObjectMeta.key(pod), awaited)) {
       return new Result.Again(Duration.ZERO);
     }

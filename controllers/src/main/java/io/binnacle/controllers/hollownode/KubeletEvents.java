@@ -20,13 +20,19 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
           + " or set controllers.hollow-nodes.require-references to false)";
 
   /// An Event about the pod.
-  record Event(EventType type, String reason, String message) {
+  ///
+  /// @param fieldPath the container; empty for the whole pod
+  record Event(String fieldPath, EventType type, String reason, String message) {
     static Event normal(String reason, String message) {
-      return new Event(EventType.NORMAL, reason, message);
+      return new Event("", EventType.NORMAL, reason, message);
     }
 
     static Event warning(String reason, String message) {
-      return new Event(EventType.WARNING, reason, message);
+      return new Event("", EventType.WARNING, reason, message);
+    }
+
+    Event about(ContainerState container) {
+      return new Event(container.fieldPath(), type, reason, message);
     }
   }
 
@@ -45,22 +51,30 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
               resizeMessage("Deferred", deferral.flatMap(it -> it.text("message")))));
     }
     for (ContainerState container : ContainerState.of(after)) {
-      ObjectValue earlier = container.statusIn(before);
-      if (container.hasStarted()
-          && !container.status().text("containerID").equals(earlier.text("containerID"))) {
-        if (earlier.object("state", "running").isPresent()) {
-          new ContainerChange(before, container.spec(), earlier)
-              .restartMessage()
-              .ifPresent(message -> events.add(Event.normal("Killing", message)));
-        }
-        events.addAll(pull(container.spec()));
-        events.add(Event.normal("Created", "Container created"));
-        events.add(Event.normal("Started", "Container started"));
-      }
+      start(container).forEach(event -> events.add(event.about(container)));
     }
     if (isResized && deferral.isEmpty()) {
       events.add(Event.normal("ResizeCompleted", resizeMessage("completed", Optional.empty())));
     }
+    return events;
+  }
+
+  /// Returns no Events unless the container has just started.
+  private List<Event> start(ContainerState container) {
+    ObjectValue earlier = container.statusIn(before);
+    if (!container.hasStarted()
+        || container.status().text("containerID").equals(earlier.text("containerID"))) {
+      return List.of();
+    }
+    List<Event> events = new ArrayList<>();
+    if (earlier.object("state", "running").isPresent()) {
+      new ContainerChange(before, container.spec(), earlier)
+          .restartMessage()
+          .ifPresent(message -> events.add(Event.normal("Killing", message)));
+    }
+    events.addAll(pull(container.spec()));
+    events.add(Event.normal("Created", "Container created"));
+    events.add(Event.normal("Started", "Container started"));
     return events;
   }
 
@@ -104,9 +118,9 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
               || isTooLate
               || (Pods.hasEnded(after) && container.isSidecar());
       if (isStopped && container.statusIn(before).object("state", "running").isPresent()) {
-        events.add(Event.normal("Killing", "Stopping container " + container.name()));
+        events.add(Event.normal("Killing", "Stopping container " + container.name()).about(container));
       } else if (!Pods.hasEnded(after)) {
-        events.addAll(waiting(container));
+        waiting(container).forEach(event -> events.add(event.about(container)));
       }
     }
     return events;

@@ -226,6 +226,18 @@ class MissingReferencesTest {
   }
 
   @Test
+  void eachContainerHasItsOwnEvents() {
+    createPod("two", "", "initContainers: [{name: setup, image: app}]");
+    awaitReady("two");
+
+    assertThat(cluster.list(GroupVersionResource.core("events")))
+        .filteredOn(event -> event.hasTextAt("two", "involvedObject", "name"))
+        .filteredOn(event -> event.hasTextAt("Started", "reason"))
+        .map(event -> event.text("involvedObject", "fieldPath").orElse(""))
+        .containsExactlyInAnyOrder("spec.initContainers{setup}", "spec.containers{main}");
+  }
+
+  @Test
   void aFailedPullIsAWarning() {
     createPod("pull, annotations: {binnacle.io/waiting-reason: ImagePullBackOff}", "", "");
     assertThat(awaitEvent("pull", "Warning Failed x1 Error: Image")).endsWith("ImagePullBackOff");

@@ -19,7 +19,10 @@ final class EventRecorder {
   private final List<EventWriter> writers;
 
   /// Something that happened to an object.
-  record Occurrence(ObjectValue regarding, EventType type, String reason, String message) {}
+  ///
+  /// @param fieldPath the part of the object; empty for all of it
+  record Occurrence(
+      ObjectValue regarding, String fieldPath, EventType type, String reason, String message) {}
 
   /// @param server identifies this server in Events
   EventRecorder(ServerTime time, String server) {
@@ -33,6 +36,7 @@ final class EventRecorder {
     Occurrence queued =
         new Occurrence(
             identity(occurrence.regarding()),
+            occurrence.fieldPath(),
             occurrence.type(),
             occurrence.reason(),
             shortened(occurrence.message()));

@@ -80,14 +80,14 @@ final class EventWriter {
   /// The object that Events are about, and the component that reports them.
   private record EventSubject(String component, String kind, ObjectKey key, String uid) {}
 
-  /// Identifies Events that differ at most in their messages.
+  /// Identifies Events that differ at most in their messages and field paths.
   private record SimilarEvents(EventSubject subject, EventType type, String reason) {}
 
   private record SimilarCount(int count, Instant last) {}
 
   /// Identifies Events that are repetitions of each other. For combined Events, the message is
   /// [#COMBINED].
-  private record Repetition(SimilarEvents similar, String message) {}
+  private record Repetition(SimilarEvents similar, String fieldPath, String message) {}
 
   private record WrittenEvent(String name, long count) {}
 
@@ -181,10 +181,10 @@ final class EventWriter {
     SimilarEvents group =
         new SimilarEvents(subject, event.occurrence().type(), event.occurrence().reason());
     String message = event.occurrence().message();
-    Repetition repetition = new Repetition(group, message);
+    Repetition repetition = new Repetition(group, event.occurrence().fieldPath(), message);
     if (!written.containsKey(repetition) && mustCombine(group, event.time())) {
       message = COMBINED + message;
-      repetition = new Repetition(group, COMBINED);
+      repetition = new Repetition(group, "", COMBINED);
     }
     WrittenEvent before = written.get(repetition);
     if (before != null && raiseCount(event, before, subject, message)) {
@@ -273,6 +273,9 @@ final class EventWriter {
         .put("uid", subject.uid())
         .put("apiVersion", regarding.text("apiVersion").orElse(""))
         .put("resourceVersion", metadata(regarding, "resourceVersion"));
+    if (!occurrence.fieldPath().isEmpty()) {
+      reference.put("fieldPath", occurrence.fieldPath());
+    }
     return ObjectValue.builder()
         .put("kind", "Event")
         .put("apiVersion", "v1")

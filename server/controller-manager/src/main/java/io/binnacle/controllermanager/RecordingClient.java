@@ -152,8 +152,16 @@ final class RecordingClient implements ControllerClient {
 
   @Override
   public void recordEvent(ObjectValue regarding, EventType type, String reason, String message) {
+    recordEvent(regarding, "", type, reason, message);
+  }
+
+  @Override
+  public void recordEvent(
+      ObjectValue regarding, String fieldPath, EventType type, String reason, String message) {
     events.record(
-        requests, component, new EventRecorder.Occurrence(regarding, type, reason, message));
+        requests,
+        component,
+        new EventRecorder.Occurrence(regarding, fieldPath, type, reason, message));
   }
 
   @Override

@@ -52,7 +52,7 @@ class EventRecorderTest {
   private static ObjectValue recorded(String message) throws InterruptedException {
     WrittenObjects client = new WrittenObjects();
     EventRecorder recorder = new EventRecorder(ServerTime.system(), "here");
-    recorder.record(client, "test", new Occurrence(POD, EventType.WARNING, "Failed", message));
+    recorder.record(client, "test", new Occurrence(POD, "", EventType.WARNING, "Failed", message));
     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     try {
       recorder.writers().forEach(writer -> threads.execute(() -> run(writer)));

@@ -50,7 +50,7 @@ class EventWriterTest {
             .put("kind", "Pod")
             .put("metadata", ObjectValue.of("name", Value.of(object)))
             .build();
-    writer.add(client, "test", new Occurrence(regarding, type, "Created", message));
+    writer.add(client, "test", new Occurrence(regarding, "", type, "Created", message));
   }
 
   private ObjectValue next() throws InterruptedException {

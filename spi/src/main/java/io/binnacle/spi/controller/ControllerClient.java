@@ -115,6 +115,16 @@ public interface ControllerClient extends ObjectReader {
   /// @since 1.2
   default void recordEvent(ObjectValue regarding, EventType type, String reason, String message) {}
 
+  /// Does the same for a part of an object. Events about different parts are not repetitions.
+  ///
+  /// @param fieldPath the Event's `involvedObject.fieldPath`, e.g. `spec.containers{web}`; empty
+  ///   for the whole object
+  /// @since 1.4
+  default void recordEvent(
+      ObjectValue regarding, String fieldPath, EventType type, String reason, String message) {
+    recordEvent(regarding, type, reason, message);
+  }
+
   /// Records an Event through the `events.k8s.io` API, for which the controller needs permission.
   /// Returns at once; an Event that cannot be written is lost. Repetitions within six minutes of
   /// each other form a `series`.
