@@ -31,7 +31,7 @@ public final class CertificatePlugin implements Plugin {
             .withServiceAccount(ACCOUNT),
         new OptionalControllerFactory<>(
             "kubelet-serving-approver-controller",
-            ServingSettings.class,
+            KubeletServingSettings.class,
             KubeletServingApprover::new));
   }
 }

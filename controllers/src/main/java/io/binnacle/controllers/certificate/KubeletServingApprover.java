@@ -36,7 +36,7 @@ final class KubeletServingApprover implements Controller, RoleOwner {
   private final Informer.Index pendingByRequester;
   private final KubeletServingPolicy policy;
 
-  KubeletServingApprover(ServingSettings settings, PluginContext context) {
+  KubeletServingApprover(KubeletServingSettings settings, PluginContext context) {
     this.requests = context.informer(SigningRequests.RESOURCE);
     this.pendingByRequester = requests.index(PENDING_REQUESTER);
     this.policy =

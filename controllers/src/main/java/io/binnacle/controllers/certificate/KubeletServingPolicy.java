@@ -23,13 +23,25 @@ import java.util.Set;
 /// name is the node's. Each name must therefore be on the [HostAllowList]. Since a node chooses its
 /// own name and a range has other hosts too, the policy also rejects every name that is known to
 /// belong to something else.
-record KubeletServingPolicy(Cluster cluster, ServingSettings settings) {
+final class KubeletServingPolicy {
   static final String USER_PREFIX = "system:node:";
 
   private static final Set<String> SUBJECT_ATTRIBUTES =
       Set.of(DistinguishedName.COMMON_NAME, DistinguishedName.ORGANIZATION);
 
   private static final String SECTION = "controllers.kubelet-serving-approver-controller.";
+
+  private final Cluster cluster;
+  private final KubeletServingSettings settings;
+  private final HostAllowList allowed;
+  private final List<Cidr> podRanges;
+
+  KubeletServingPolicy(Cluster cluster, KubeletServingSettings settings) {
+    this.cluster = cluster;
+    this.settings = settings;
+    this.allowed = settings.parseAllowList();
+    this.podRanges = settings.parsePodRanges();
+  }
 
   /// What the policy reads from the cluster. Hosts are in the form of [HostNames#canonical].
   interface Cluster {
@@ -126,12 +138,11 @@ record KubeletServingPolicy(Cluster cluster, ServingSettings settings) {
 
   private Optional<String> unlistedAddress(String host, ObjectValue node) {
     IpAddress ip = IpAddress.parse(host).orElseThrow();
-    HostAllowList allowed = settings.allowList();
     if (allowed.hasSingleAddress(ip)
         || (isEarlier(node) && HostNames.primaryOfNode(node).contains(host))) {
       return Optional.empty();
     }
-    return findRange(settings.podRanges(), ip)
+    return findRange(podRanges, ip)
         .map(range -> "is in the Pod range " + range)
         .or(
             () ->
@@ -151,7 +162,7 @@ record KubeletServingPolicy(Cluster cluster, ServingSettings settings) {
     if (isEarlier(node) && firstLabel(host).equals(firstLabel(nodeName))) {
       return Optional.empty();
     }
-    if (!settings.allowList().hasName(host, nodeName)) {
+    if (!allowed.hasName(host, nodeName)) {
       return Optional.of(
           "is not the Node's name. If it is the node's, add it to " + SECTION + "allowed-names");
     }

@@ -30,7 +30,7 @@ final class AdmittedPods {
     }
 
     private static Resources grantedTo(ObjectValue pod) {
-      return Resources.requestedBy(Allocation.granted(pod));
+      return Resources.requestedBy(AllocatedResources.granted(pod));
     }
 
     private Usage plus(ObjectValue pod) {

@@ -39,12 +39,12 @@ record ContainerChange(ObjectValue pod, ObjectValue spec, ObjectValue status) {
   }
 
   private boolean hasNewImage() {
-    return Allocation.mayLagBehindSpec(pod)
+    return AllocatedResources.mayLagBehindSpec(pod)
         && !status.hasTextAt(ContainerImage.parse(spec.text("image").orElse("")).name(), "image");
   }
 
   private boolean isResized(String resource) {
-    if (!Allocation.mayLagBehindSpec(pod) || !status.has("resources")) {
+    if (!AllocatedResources.mayLagBehindSpec(pod) || !status.has("resources")) {
       return false;
     }
     ObjectValue podSpec = pod.object("spec").orElse(ObjectValue.empty());

@@ -63,7 +63,7 @@ record ContainerSimulation(
   ObjectValue advance(ObjectValue status, boolean mayStart, Instant now) {
     ObjectValue current = run(withChangeApplied(status, now), mayStart, now);
     return current.has("containerID")
-        ? Allocation.ofContainer(spec, current)
+        ? AllocatedResources.ofContainer(spec, current)
         : current.with("image", Value.of(spec.text("image").orElse("")));
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.node.HollowNodes;
 import java.nio.file.Path;
 import java.util.Optional;
 import io.binnacle.spi.Default;
@@ -29,7 +30,7 @@ public record HollowNodesSettings(
     Map<String, String> labels,
     List<String> zones,
     Map<String, String> capacity,
-    @Default("10.128.0.0/9") String podCidr,
+    @Default(HollowNodes.IPV4_POD_CIDR) String podCidr,
     @Default("127.0.0.1") String address,
     @Default("0") int port,
     @Default("false") boolean yieldToRealNodes,

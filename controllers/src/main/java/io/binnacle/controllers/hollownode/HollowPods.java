@@ -118,7 +118,7 @@ final class HollowPods {
       }
     }
     Optional<String> shortage =
-        Allocation.isResized(pod) && !Pods.hasEnded(pod)
+        AllocatedResources.isResized(pod) && !Pods.hasEnded(pod)
             ? resizes.reserve(pod, Node.of(hollowNode.report(node.get(), now)))
             : Optional.empty();
     return simulate(pod, addresses(pod, node.get()), shortage, now, client);
@@ -156,7 +156,12 @@ final class HollowPods {
             new KubeletEvents(pod, step.pod(), mountErrors),
             now,
             event ->
-                client.recordEvent(withType(pod), event.fieldPath(), event.type(), event.reason(), event.message()));
+                client.recordEvent(
+                    withType(pod),
+                    event.fieldPath(),
+                    event.type(),
+                    event.reason(),
+                    event.message()));
     if (waiting.set(ObjectMeta.key(pod), awaited)) {
       return new Result.Again(Duration.ZERO);
     }

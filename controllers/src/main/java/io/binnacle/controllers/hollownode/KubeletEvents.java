@@ -40,8 +40,10 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
   List<Event> changes() {
     List<Event> events = new ArrayList<>();
     boolean isResized =
-        Allocation.isResized(before) && !Pods.hasEnded(after) && !ObjectMeta.isBeingDeleted(after);
-    Optional<ObjectValue> deferral = Conditions.find(after, Allocation.PENDING);
+        AllocatedResources.isResized(before)
+            && !Pods.hasEnded(after)
+            && !ObjectMeta.isBeingDeleted(after);
+    Optional<ObjectValue> deferral = Conditions.find(after, AllocatedResources.PENDING);
     if (isResized && deferral.isEmpty()) {
       events.add(Event.normal("ResizeStarted", resizeMessage("started", Optional.empty())));
     } else if (isResized && isNewGeneration()) {
@@ -118,7 +120,8 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
               || isTooLate
               || (Pods.hasEnded(after) && container.isSidecar());
       if (isStopped && container.statusIn(before).object("state", "running").isPresent()) {
-        events.add(Event.normal("Killing", "Stopping container " + container.name()).about(container));
+        events.add(
+            Event.normal("Killing", "Stopping container " + container.name()).about(container));
       } else if (!Pods.hasEnded(after)) {
         waiting(container).forEach(event -> events.add(event.about(container)));
       }

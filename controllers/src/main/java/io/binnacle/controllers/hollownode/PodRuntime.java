@@ -2,7 +2,7 @@ package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.hollownode.reference.Environment;
-import io.binnacle.controllers.hollownode.reference.PodBudget;
+import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.controllers.hollownode.reference.PodData;
 import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
@@ -21,7 +21,7 @@ final class PodRuntime {
   private final ObjectValue pod;
   private final boolean requiresReferences;
   private final PodData data;
-  private final PodBudget ofCommands = new PodBudget();
+  private final PodDataLimit ofCommands = new PodDataLimit();
   private final Processes processes;
   private final Set<Reference> read = new HashSet<>();
   private List<String> mountErrors = List.of();
@@ -36,7 +36,7 @@ final class PodRuntime {
           read.add(reference);
           return objects.find(reference);
         };
-    this.data = new PodData(recording, new PodBudget());
+    this.data = new PodData(recording, new PodDataLimit());
     this.processes = processes;
   }
 

@@ -58,10 +58,11 @@ record PodSimulation(
 
   /// @param shortage why the node has no room for the pod's resize; empty if it has
   Step advance(Optional<String> shortage) {
-    ObjectValue granted = shortage.isPresent() ? Allocation.granted(pod) : pod;
+    ObjectValue granted = shortage.isPresent() ? AllocatedResources.granted(pod) : pod;
     Step step = new PodSimulation(granted, hostAddress, podAddresses, runtime, now).advance();
     ObjectValue result = step.pod().with("spec", pod.object("spec").orElse(ObjectValue.empty()));
-    return new Step(Allocation.withCondition(result, shortage, now), step.next(), step.isOver());
+    return new Step(
+        AllocatedResources.withCondition(result, shortage, now), step.next(), step.isOver());
   }
 
   private Step advance() {
@@ -117,7 +118,11 @@ record PodSimulation(
       changes.clear();
     }
     ObjectValue status =
-        status(startTime, phase, hasNetwork, new Containers(init, main, ephemeral, restartEnd.isPresent()));
+        status(
+            startTime,
+            phase,
+            hasNetwork,
+            new Containers(init, main, ephemeral, restartEnd.isPresent()));
     return new Step(
         pod.with("status", status), changes.stream().min(Instant::compareTo), /* isOver= */ false);
   }
@@ -207,7 +212,8 @@ record PodSimulation(
         new Containers(
             statusesBefore(initContainers(), INIT_STATUSES),
             statusesBefore(containers("containers", Role.MAIN), STATUSES),
-            statusesBefore(containers("ephemeralContainers", Role.EPHEMERAL), EPHEMERAL_STATUSES), /* areRestarting= */ false);
+            statusesBefore(containers("ephemeralContainers", Role.EPHEMERAL), EPHEMERAL_STATUSES),
+            /* areRestarting= */ false);
     Optional<Instant> end =
         before
             .all()
@@ -230,7 +236,8 @@ record PodSimulation(
             stopAll(before.init(), termination.grace()),
             // Containers that still wait for the init containers have not failed.
             isInitialized ? stopAll(before.main(), termination.grace()) : before.main(),
-            stopAll(before.ephemeral(), termination.grace()), /* areRestarting= */ false);
+            stopAll(before.ephemeral(), termination.grace()),
+            /* areRestarting= */ false);
     String phase = deletion.isPresent() ? PodPhase.ofEnded(after.main()) : PodPhase.FAILED;
     ObjectValue status = status(startTime, phase, /* hasNetwork= */ false, after);
     if (deletion.isEmpty()) {
@@ -275,7 +282,7 @@ record PodSimulation(
               .with("podIP", Value.of(podAddresses.getFirst()))
               .with("podIPs", new ListValue(entries));
     }
-    status = withStatuses(Allocation.ofPod(pod, status), INIT_STATUSES, containers.init());
+    status = withStatuses(AllocatedResources.ofPod(pod, status), INIT_STATUSES, containers.init());
     status =
         withStatuses(
             status,

@@ -31,7 +31,7 @@ final class ResizeAdmission {
   }
 
   private static List<String> nodeIfDeferred(ObjectValue pod) {
-    return Allocation.isDeferred(pod) ? List.of(Pods.node(pod)) : List.of();
+    return AllocatedResources.isDeferred(pod) ? List.of(Pods.node(pod)) : List.of();
   }
 
   /// Reserves room for the resources in the `spec` of a pod.

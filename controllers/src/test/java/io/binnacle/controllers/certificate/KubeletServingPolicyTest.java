@@ -239,9 +239,9 @@ class KubeletServingPolicyTest {
     }
   }
 
-  private static ServingSettings settings(String yaml) {
+  private static KubeletServingSettings settings(String yaml) {
     ObjectValue given = parse(yaml);
-    return new ServingSettings(
+    return new KubeletServingSettings(
         !given.flag("manual"),
         given.texts("names"),
         given.texts("ranges"),

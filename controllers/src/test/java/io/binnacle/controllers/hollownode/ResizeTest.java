@@ -98,7 +98,7 @@ class ResizeTest {
     delete("b");
 
     eventually("it is granted", () -> allocated("a").equals("25"));
-    assertThat(Allocation.isDeferred(pod("a"))).isFalse();
+    assertThat(AllocatedResources.isDeferred(pod("a"))).isFalse();
   }
 
   @Test
@@ -125,10 +125,10 @@ class ResizeTest {
     assertThat(pod("a").text("status", "resources", "requests", "cpu")).contains("3");
 
     resize("a", POD_LEVEL.formatted(25));
-    assertThat(Allocation.isDeferred(pod("a"))).isTrue();
+    assertThat(AllocatedResources.isDeferred(pod("a"))).isTrue();
     assertThat(pod("a").text("status", "allocatedResources", "cpu")).contains("3");
 
     resize("a", POD_LEVEL.formatted(3));
-    assertThat(Allocation.isDeferred(pod("a"))).isFalse();
+    assertThat(AllocatedResources.isDeferred(pod("a"))).isFalse();
   }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
 import io.binnacle.apimachinery.memory.RequestMemory;
-import io.binnacle.controllers.hollownode.reference.PodBudget;
+import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
@@ -57,7 +57,7 @@ record ContainerLog(
             () ->
                 container.mayRunCommand()
                     ? processes
-                        .outcome(container.pod(), container.spec(), start, new PodBudget())
+                        .outcome(container.pod(), container.spec(), start, new PodDataLimit())
                         .map(Processes.Outcome::output)
                         .filter(output -> !output.isEmpty())
                     : Optional.empty())

@@ -3,7 +3,7 @@ package io.binnacle.controllers.hollownode.kubelet;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.hollownode.reference.ContainerFiles;
 import io.binnacle.controllers.hollownode.reference.Environment;
-import io.binnacle.controllers.hollownode.reference.PodBudget;
+import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.controllers.hollownode.reference.PodData;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.controllers.meta.ObjectMeta;
@@ -54,16 +54,16 @@ public final class Processes {
   /// simulated.
   ///
   /// @param start the time that `date` prints
-  /// @param budget if the command needs more, it is not simulated
+  /// @param limit if the command needs more, it is not simulated
   public Optional<Outcome> outcome(
-      ObjectValue pod, ObjectValue container, Instant start, PodBudget budget) {
+      ObjectValue pod, ObjectValue container, Instant start, PodDataLimit limit) {
     boolean hasClient = endsWithClient(pod, container);
     if (!hasClient && !(runsCommands && mayFinish(pod, container))) {
       return Optional.empty();
     }
     List<String> command = command(container);
     Optional<Outcome> outcome =
-        run(pod, container, command.isEmpty() && hasClient ? SHELL : command, start, budget);
+        run(pod, container, command.isEmpty() && hasClient ? SHELL : command, start, limit);
     // The client waits for the end, even of a program that the shell does not know. For
     // `kubectl debug`, such a program is usually another shell, so the client gets this one.
     return hasClient && outcome.isEmpty() && !Container.isEphemeral(pod, container)
@@ -97,13 +97,13 @@ public final class Processes {
       ObjectValue container,
       List<String> command,
       Instant start,
-      PodBudget budget) {
+      PodDataLimit limit) {
     if (command.isEmpty() || !Shell.knows(command.getFirst())) {
       return Optional.empty();
     }
     RecordingConsole console = new RecordingConsole();
     // The command runs again for each status and log, which must not show later values of files.
-    PodData atStart = new PodData(objects.atStart(pod, container), budget);
+    PodData atStart = new PodData(objects.atStart(pod, container), limit);
     try (RequestMemory.Scope _ = RequestMemory.current().scope()) {
       Shell shell = shellWith(atStart, pod, container, Clock.fixed(start, ZoneOffset.UTC));
       int code = shell.start(expand(pod, container, command, atStart), console).orElse(0);
@@ -115,7 +115,7 @@ public final class Processes {
           ? Optional.of(
               new Outcome(console.output(), console.duration(), code, /* readsInput= */ false))
           : Optional.empty();
-    } catch (IOException | PodBudget.Exceeded tooLarge) {
+    } catch (IOException | PodDataLimit.Exceeded tooLarge) {
       return Optional.empty();
     }
   }
@@ -127,7 +127,7 @@ public final class Processes {
   }
 
   private PodData atStart(ObjectValue pod, ObjectValue container) {
-    return new PodData(objects.atStart(pod, container), new PodBudget());
+    return new PodData(objects.atStart(pod, container), new PodDataLimit());
   }
 
   /// Returns a shell with the variables and files of a container.
@@ -141,7 +141,7 @@ public final class Processes {
   /// Whether a client that attaches with input gets a process that reads it.
   boolean takesInput(Container container, Instant now) {
     return !endsWithClient(container.pod(), container.spec())
-        || outcome(container.pod(), container.spec(), now, new PodBudget())
+        || outcome(container.pod(), container.spec(), now, new PodDataLimit())
             .map(Outcome::readsInput)
             .orElse(true);
   }
@@ -153,7 +153,7 @@ public final class Processes {
     int code = 0;
     try {
       boolean runsOwnCommand =
-          run(pod, spec, command(spec), clock.instant(), new PodBudget())
+          run(pod, spec, command(spec), clock.instant(), new PodDataLimit())
               .filter(Outcome::readsInput)
               .isPresent();
       code =
@@ -175,7 +175,7 @@ public final class Processes {
   /// The real process may be no shell. Permission to attach must then not reveal the Secrets that
   /// only `exec` could read.
   private static Shell shellWithoutObjects(ObjectValue pod, ObjectValue container, Clock clock) {
-    return shellWith(new PodData(_ -> Optional.empty(), new PodBudget()), pod, container, clock);
+    return shellWith(new PodData(_ -> Optional.empty(), new PodDataLimit()), pod, container, clock);
   }
 
   /// Returns a shell whose variables and files all come from the same objects.

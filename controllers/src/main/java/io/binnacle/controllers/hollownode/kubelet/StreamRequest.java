@@ -5,7 +5,7 @@ import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.HttpRequest;
 import io.binnacle.controllers.hollownode.https.WebSocket;
-import io.binnacle.controllers.hollownode.reference.PodBudget;
+import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -45,7 +45,7 @@ record StreamRequest(
       ObjectValue status;
       try {
         status = isAttachment ? attach(container, console) : exec(container, console);
-      } catch (PodBudget.Exceeded | ApiException noMemory) {
+      } catch (PodDataLimit.Exceeded | ApiException noMemory) {
         status = failure(String.valueOf(noMemory.getMessage()));
       }
       console.finish(status);

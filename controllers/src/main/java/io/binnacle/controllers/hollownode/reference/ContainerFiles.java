@@ -23,14 +23,14 @@ public final class ContainerFiles {
 
   private final NavigableMap<String, File> files = new TreeMap<>();
   private final Set<String> mountPoints = new HashSet<>();
-  private final PodBudget budget;
+  private final PodDataLimit limit;
   private final boolean readsAllFiles;
 
   /// @param atStart the objects when the container started, since a `subPath` gets no updates
-  /// @param current the objects now, with the same budget
-  /// @throws PodBudget.Exceeded if the files are too many or too large
+  /// @param current the objects now, with the same limit
+  /// @throws PodDataLimit.Exceeded if the files are too many or too large
   public ContainerFiles(ObjectValue pod, ObjectValue container, PodData atStart, PodData current) {
-    this.budget = current.budget();
+    this.limit = current.limit();
     // The files belong to root, and the kubelet lets the fsGroup read them.
     this.readsAllFiles =
         isRoot(pod, container) || pod.integer("spec", "securityContext", "fsGroup").isPresent();
@@ -81,7 +81,7 @@ public final class ContainerFiles {
     for (Map.Entry<String, File> file : volume.files().entrySet()) {
       String path = normalize(file.getKey());
       if (isWithin(path, subPath)) {
-        budget.spend((long) mountPoint.length() + path.length());
+        limit.spend((long) mountPoint.length() + path.length());
         files.put(mountPoint + path.substring(subPath.length()), file.getValue());
       }
     }

@@ -19,7 +19,7 @@ final class DownwardApi {
   ///
   /// @param source a `valueFrom`, or an item of a `downwardAPI` volume
   static Optional<String> value(
-      ObjectValue pod, ObjectValue container, ObjectValue source, PodBudget budget) {
+      ObjectValue pod, ObjectValue container, ObjectValue source, PodDataLimit limit) {
     Optional<String> value =
         source
             .text("fieldRef", "fieldPath")
@@ -29,7 +29,7 @@ final class DownwardApi {
                     source
                         .object("resourceFieldRef")
                         .flatMap(ref -> resource(pod, container, ref)));
-    value.ifPresent(text -> budget.spend(text.length()));
+    value.ifPresent(text -> limit.spend(text.length()));
     return value;
   }
 

@@ -31,7 +31,7 @@ public final class Environment {
   /// Omits the variables whose objects or keys are missing.
   ///
   /// @param container the container in the `spec` of the pod
-  /// @throws PodBudget.Exceeded if the variables are too many or too large
+  /// @throws PodDataLimit.Exceeded if the variables are too many or too large
   public Environment(ObjectValue pod, ObjectValue container, PodData data) {
     this.pod = pod;
     this.container = container;
@@ -52,7 +52,7 @@ public final class Environment {
       return uses(pod, container).isEmpty()
           ? Optional.empty()
           : new Environment(pod, container, data).errors.stream().findFirst();
-    } catch (PodBudget.Exceeded e) {
+    } catch (PodDataLimit.Exceeded e) {
       return Optional.ofNullable(e.getMessage());
     }
   }
@@ -89,14 +89,14 @@ public final class Environment {
   }
 
   private void put(String prefix, String name, String value) {
-    data.budget().spend((long) prefix.length() + name.length());
+    data.limit().spend((long) prefix.length() + name.length());
     configured.put(prefix + name, value);
   }
 
   private Optional<String> valueFrom(ObjectValue source) {
     Optional<Use> use = Use.in(pod, source, "KeyRef");
     if (use.isEmpty()) {
-      return DownwardApi.value(pod, container, source, data.budget());
+      return DownwardApi.value(pod, container, source, data.limit());
     }
     String key = use.get().selector().text("key").orElse("");
     Optional<Map<String, byte[]>> values = dataOf(use.get());

@@ -10,20 +10,20 @@ import java.util.Optional;
 /// often the pod refers to it. Confined to one thread.
 public final class PodData {
   private final Lookup objects;
-  private final PodBudget budget;
+  private final PodDataLimit limit;
   private final Map<Reference, Optional<Decoded>> decoded = new HashMap<>();
 
   /// @param variables the values that can become environment variables, by key
   /// @param files these and the binary values
   record Decoded(Map<String, byte[]> variables, Map<String, byte[]> files) {}
 
-  public PodData(Lookup objects, PodBudget budget) {
+  public PodData(Lookup objects, PodDataLimit limit) {
     this.objects = objects;
-    this.budget = budget;
+    this.limit = limit;
   }
 
-  PodBudget budget() {
-    return budget;
+  PodDataLimit limit() {
+    return limit;
   }
 
   /// Returns empty if the object does not exist.
@@ -31,8 +31,8 @@ public final class PodData {
     return decoded.computeIfAbsent(
         reference,
         _ -> {
-          // Also stops a pod that is over its budget before it parses another object.
-          budget.spend(0);
+          // Also stops a pod that is over its limit before it parses another object.
+          limit.spend(0);
           return objects.find(reference).map(object -> decode(reference, object));
         });
   }
@@ -41,7 +41,7 @@ public final class PodData {
     Map<String, byte[]> variables = reference.data(object);
     Map<String, byte[]> files = reference.binaryData(object);
     files.putAll(variables);
-    files.forEach((key, content) -> budget.spend((long) key.length() + content.length));
+    files.forEach((key, content) -> limit.spend((long) key.length() + content.length));
     return new Decoded(variables, files);
   }
 }

@@ -20,14 +20,14 @@ public final class ReferencedObjects {
   /// The latest run of each container, by pod and container name.
   private final Map<ObjectKey, Map<String, Run>> runs = new ConcurrentHashMap<>();
 
-  private final SharedCopies copies;
+  private final ReferencedObjectCache cache;
 
   private record Run(String podUid, long restarts, Map<Reference, Optional<ObjectValue>> objects) {}
 
   /// @param capacity the memory for earlier objects. Beyond it, containers see the current ones
   public ReferencedObjects(Lookup current, long capacity) {
     this.current = current;
-    this.copies = new SharedCopies(capacity);
+    this.cache = new ReferencedObjectCache(capacity);
   }
 
   public Lookup current() {
@@ -46,9 +46,9 @@ public final class ReferencedObjects {
   public ContainerFiles files(ObjectValue pod, ObjectValue container) {
     Lookup atStart = atStart(pod, container);
     Lookup latest = each -> current.find(each).or(() -> atStart.find(each));
-    PodBudget budget = new PodBudget();
+    PodDataLimit limit = new PodDataLimit();
     return new ContainerFiles(
-        pod, container, new PodData(atStart, budget), new PodData(latest, budget));
+        pod, container, new PodData(atStart, limit), new PodData(latest, limit));
   }
 
   private Optional<Run> run(ObjectValue pod, ObjectValue container) {
@@ -71,7 +71,7 @@ public final class ReferencedObjects {
       }
       Optional<ObjectValue> object = current.find(use.reference());
       Optional<ObjectValue> copy =
-          object.flatMap(found -> copies.acquire(found.without("metadata")));
+          object.flatMap(found -> cache.acquire(found.without("metadata")));
       if (object.isPresent() && copy.isEmpty()) {
         break;
       }
@@ -95,6 +95,6 @@ public final class ReferencedObjects {
   }
 
   private void release(Run run) {
-    run.objects().values().forEach(object -> object.ifPresent(copies::release));
+    run.objects().values().forEach(object -> object.ifPresent(cache::release));
   }
 }

@@ -36,7 +36,7 @@ public final class Volume {
   record File(byte[] content, long mode) {}
 
   /// @param volume the volume in the `spec` of the pod
-  /// @throws PodBudget.Exceeded if the files are too many or too large
+  /// @throws PodDataLimit.Exceeded if the files are too many or too large
   Volume(ObjectValue pod, ObjectValue volume, PodData data) {
     this.data = data;
     this.defaultMode =
@@ -47,7 +47,7 @@ public final class Volume {
     for (ObjectValue source : sources(volume)) {
       Use.in(pod, source, "").ifPresent(this::project);
       for (ObjectValue item : source.objects("downwardAPI", "items")) {
-        DownwardApi.value(pod, ObjectValue.empty(), item, data.budget())
+        DownwardApi.value(pod, ObjectValue.empty(), item, data.limit())
             .ifPresent(value -> add(item, value.getBytes(StandardCharsets.UTF_8)));
       }
       source
@@ -71,7 +71,7 @@ public final class Volume {
         if (!errors.isEmpty()) {
           messages.add(failure + AggregateError.message(errors));
         }
-      } catch (PodBudget.Exceeded e) {
+      } catch (PodDataLimit.Exceeded e) {
         messages.add(failure + e.getMessage());
         break;
       }
@@ -140,7 +140,7 @@ public final class Volume {
   }
 
   private void put(String path, File file) {
-    data.budget().spend(path.length());
+    data.limit().spend(path.length());
     files.put(path, file);
   }
 }

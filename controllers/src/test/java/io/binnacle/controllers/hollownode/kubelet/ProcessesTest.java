@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.hollownode.kubelet.Processes.Outcome;
-import io.binnacle.controllers.hollownode.reference.PodBudget;
+import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.ObjectKey;
@@ -151,9 +151,9 @@ class ProcessesTest {
         TestCluster.parse(
             "{name: reader, restartPolicy: Never, command: [ls], volumeMounts: [" + mounts + "]}");
 
-    assertThatExceptionOfType(PodBudget.Exceeded.class)
+    assertThatExceptionOfType(PodDataLimit.Exceeded.class)
         .isThrownBy(() -> objects.files(POD, reader));
-    assertThat(processes.outcome(POD, reader, Instant.EPOCH, new PodBudget())).isEmpty();
+    assertThat(processes.outcome(POD, reader, Instant.EPOCH, new PodDataLimit())).isEmpty();
   }
 
   @Test
@@ -169,7 +169,8 @@ class ProcessesTest {
     objects.remember(POD, reader, 0);
     stored.put("login", TestCluster.parse("data: {word: bmV3}"));
 
-    assertThat(processes.outcome(POD, reader, Instant.EPOCH, new PodBudget()).map(Outcome::output))
+    assertThat(
+            processes.outcome(POD, reader, Instant.EPOCH, new PodDataLimit()).map(Outcome::output))
         .contains("pw");
   }
 
@@ -223,7 +224,7 @@ class ProcessesTest {
     Container container = container(policy, spec);
     assertThat(
             new Processes(runsCommands, objects, exited::add)
-                .outcome(container.pod(), container.spec(), Instant.EPOCH, new PodBudget())
+                .outcome(container.pod(), container.spec(), Instant.EPOCH, new PodDataLimit())
                 .map(ProcessesTest::describe)
                 .orElse("not simulated"))
         .isEqualTo(outcome);

@@ -13,6 +13,12 @@ public final class HollowNodes {
   /// `true` on a Node that was loaded from the dump of another cluster.
   public static final String EXPORTED_ANNOTATION = "binnacle.io/exported";
 
+  /// The default IPv4 range for the pods on Nodes without a `podCIDR`.
+  public static final String IPV4_POD_CIDR = "10.128.0.0/9";
+
+  /// The default IPv6 range for those pods, in a cluster with IPv6 Services.
+  public static final String IPV6_POD_CIDR = "fd00:10:128::/64";
+
   private static final Pattern NUMBERED_NAME = Pattern.compile("hollow-(0|[1-9]\\d{0,8})");
 
   private HollowNodes() {}

@@ -1,5 +1,6 @@
 package io.binnacle.cli.settings;
 
+import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
@@ -175,7 +176,11 @@ final class ControllerSettings {
       settings.put(
           "pod-cidr",
           families.stream()
-              .map(family -> family == IpFamily.IPV4 ? "10.128.0.0/9" : "fd00:10:128::/64")
+              .map(
+                  family ->
+                      family == IpFamily.IPV4
+                          ? HollowNodes.IPV4_POD_CIDR
+                          : HollowNodes.IPV6_POD_CIDR)
               .collect(Collectors.joining(",")));
     }
     return settings.build();

@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.memory.RequestMemory;
 
 /// Limits the variables and files that are built for one pod. A pod multiplies the objects that it
 /// refers to, so a small one could otherwise take all memory. Confined to one thread.
-public final class PodBudget {
+public final class PodDataLimit {
   private static final long LIMIT = 32 << 20;
 
   /// An entry of a map, its name and its content.
@@ -12,7 +12,7 @@ public final class PodBudget {
 
   private long used;
 
-  /// The pod needs more than its budget.
+  /// The pod needs more than its limit.
   public static final class Exceeded extends RuntimeException {
     private Exceeded() {
       super(

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 
 /// The resources that a node has granted to a pod. A kubelet keeps them in a file; a hollow node
 /// has only the pod's status, which it shares with the other servers.
-final class Allocation {
+final class AllocatedResources {
   static final String PENDING = "PodResizePending";
   private static final String RESOURCES = "resources";
 
-  private Allocation() {}
+  private AllocatedResources() {}
 
   /// Whether the `spec` may have changes that the node has not applied. Other differences from the
   /// status mean nothing: in a copy of a cluster, a real kubelet has written it.

@@ -23,7 +23,7 @@ import io.binnacle.spi.Default;
 ///   the addresses of the API server, so they can impersonate it.
 /// @param serverAddresses more DNS names and IP addresses of API servers, which other Nodes must
 ///   not get a certificate for
-record ServingSettings(
+record KubeletServingSettings(
     @Default("true") boolean autoApprove,
     List<String> allowedNames,
     List<String> allowedRanges,
@@ -32,7 +32,7 @@ record ServingSettings(
     Optional<String> clusterCidr,
     List<String> serverNodes,
     List<String> serverAddresses) {
-  ServingSettings {
+  KubeletServingSettings {
     allowedNames = List.copyOf(allowedNames);
     allowedRanges = List.copyOf(allowedRanges);
     serverNodes = List.copyOf(serverNodes);
@@ -41,11 +41,11 @@ record ServingSettings(
     var _ = podRanges(clusterCidr);
   }
 
-  HostAllowList allowList() {
+  HostAllowList parseAllowList() {
     return HostAllowList.parse(allowedNames, allowedRanges, allowPrivateRanges);
   }
 
-  List<Cidr> podRanges() {
+  List<Cidr> parsePodRanges() {
     return podRanges(clusterCidr);
   }
 

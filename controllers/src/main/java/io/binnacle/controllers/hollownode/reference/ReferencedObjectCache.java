@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Lets replicas share one copy of an object, and limits the memory of all copies. Thread-safe.
-final class SharedCopies {
+final class ReferencedObjectCache {
   private final Map<ObjectValue, Copy> copies = new HashMap<>();
   private long room;
 
@@ -17,7 +17,7 @@ final class SharedCopies {
     }
   }
 
-  SharedCopies(long capacity) {
+  ReferencedObjectCache(long capacity) {
     this.room = capacity;
   }
 
