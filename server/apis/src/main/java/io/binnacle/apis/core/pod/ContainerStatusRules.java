@@ -3,14 +3,21 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apis.validation.Formats;
 import io.binnacle.apis.validation.ValidatedField;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Validates the users and the health of devices that a kubelet reports for containers.
 final class ContainerStatusRules {
   private static final String ALLOCATED = "allocatedResourcesStatus";
   private static final String CLAIM_PREFIX = "claim:";
+  private static final String NO_REQUEST = "must match one of the container's resource requests";
+  private static final String NO_CLAIM =
+      "must match one of the container's resource claims in a format"
+          + " 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty";
   private static final int LONGEST_MESSAGE = 1024;
 
   private ContainerStatusRules() {}
@@ -51,31 +58,31 @@ final class ContainerStatusRules {
   }
 
   private static void checkAllocated(ValidatedField statuses, ValidatedField containers) {
+    Map<String, Predicate<String>> declaredBy = new HashMap<>();
+    for (ValidatedField container : containers.items()) {
+      declaredBy.putIfAbsent(
+          container.field("name").text(), declaredIn(container.field("resources")));
+    }
     for (ValidatedField status : statuses.items()) {
+      // The status of an unknown container may have any resource.
+      Predicate<String> isDeclared =
+          declaredBy.getOrDefault(status.field("name").text(), _ -> true);
       for (ValidatedField allocated : status.field(ALLOCATED).items()) {
-        containers.items().stream()
-            .filter(container -> container.field("name").is(status.field("name").text()))
-            .findFirst()
-            .ifPresent(
-                container -> checkName(allocated.field("name"), container.field("resources")));
+        ValidatedField name = allocated.field("name");
+        if (!isDeclared.test(name.text())) {
+          name.reportInvalid(
+              name.text().startsWith(CLAIM_PREFIX) ? NO_CLAIM : NO_REQUEST, name.jsonText());
+        }
         checkDevices(allocated.field("resources"));
       }
     }
   }
 
-  /// Checks that the container requests or claims the resource.
-  private static void checkName(ValidatedField name, ValidatedField requirements) {
-    if (name.text().startsWith(CLAIM_PREFIX)) {
-      if (requirements.field("claims").items().stream()
-          .noneMatch(claim -> name.is(nameOf(claim)))) {
-        name.reportInvalid(
-            "must match one of the container's resource claims in a format"
-                + " 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty",
-            name.jsonText());
-      }
-    } else if (!requirements.field("requests").object().has(name.text())) {
-      name.reportInvalid("must match one of the container's resource requests", name.jsonText());
-    }
+  /// Accepts the names of a container's requests and claims. No valid request has a claim's prefix.
+  private static Predicate<String> declaredIn(ValidatedField requirements) {
+    Set<String> names = new HashSet<>(requirements.field("requests").object().names());
+    requirements.field("claims").items().forEach(claim -> names.add(nameOf(claim)));
+    return names::contains;
   }
 
   private static String nameOf(ValidatedField claim) {
