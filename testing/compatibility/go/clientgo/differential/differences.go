@@ -27,7 +27,19 @@ func (d difference) String() string {
 	return fmt.Sprintf("%s %s %s: Binnacle has %s, Kubernetes has %s", d.kind, d.name, d.path, d.subject, d.reference)
 }
 
-// compare returns the differences that exemptions.go does not explain: those of objects first, then those of Events.
+func (d difference) isAbout(o canonicalObject) bool {
+	return d.kind == o.kind && d.name == o.alias
+}
+
+func (d difference) isAt(paths ...string) bool {
+	return slices.Contains(paths, d.path)
+}
+
+func (d difference) isEvent(kindName, reason string) bool {
+	return d.kind == kindName && d.path == "Event "+reason
+}
+
+// compare returns the differences of objects first, then those of Events.
 func compare(subject, reference snapshot) []difference {
 	var found []difference
 	ours, theirs := subtract(subject.objects, reference.objects, func(o canonicalObject) string { return o.text })
@@ -50,7 +62,7 @@ func compare(subject, reference snapshot) []difference {
 	for _, e := range theirEvents {
 		found = append(found, difference{e.Kind, e.Name, "Event " + e.Reason, absent, e.describe()})
 	}
-	return slices.DeleteFunc(found, func(d difference) bool { return isExempt(d, reference) })
+	return found
 }
 
 func (e event) describe() string {

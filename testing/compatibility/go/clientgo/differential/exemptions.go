@@ -1,87 +1,137 @@
 package main
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// exemptions match the text of the differences that are not faults. Each one is either decided by timing in Kubernetes
-// itself, or listed in docs/reference/differences.md.
-var exemptions = []*regexp.Regexp{
-	// The node lifecycle controller notices nodes on a timer.
-	regexp.MustCompile(`^Node \S+ Event (RegisteredNode|RemovingNode):`),
-	// Kubernetes reports a write that lost a race, and then retries it.
-	regexp.MustCompile(`Binnacle has nothing, Kubernetes has Warning .*the object has been modified`),
-	// The volume binder notices pods on a timer.
-	regexp.MustCompile(`^PersistentVolumeClaim \S+ Event WaitForPodScheduled:`),
-	// It also looks at the requested volume of an unbound claim on a timer, and so can miss a state that does not last.
-	regexp.MustCompile(`^PersistentVolumeClaim \S+ Event VolumeMismatch: .* Kubernetes has nothing`),
-	// Kubernetes loses the field when it updates a mirrored slice.
-	regexp.MustCompile(`^EndpointSlice \S+ .metadata.generateName: .* Kubernetes has nothing`),
-	// Binnacle also refreshes these annotations on a ReplicaSet that keeps its size.
-	regexp.MustCompile(`^ReplicaSet \S+ \S+/(desired|max)-replicas: Binnacle has "\d+", Kubernetes has "`),
-	// Binnacle also updates the budget that a pod leaves, and can do so before the pod's replacement exists.
-	regexp.MustCompile(`^PodDisruptionBudget \S+ Event NoPods: Binnacle has Normal`),
-	// Kubernetes records this Event for only some of the pods, and names a random budget.
-	regexp.MustCompile(`^Pod \S+ Event MultiplePodDisruptionBudgets:`),
+// exemptions explain differences that do not change what the controllers do next, so the scenario goes on. Each is
+// either decided by timing in Kubernetes itself, or listed in docs/reference/differences.md.
+var exemptions = []explanation{
+	isConflictEvent,
+	isRefreshedReplicasAnnotation,
+	isNoPodsEventAfterPodLeft,
+	isMultipleBudgetsEvent,
+	isUnmanagedEventOfOtherBudget,
+	isStatusOfFailedBudget,
+	isRevisionOfDeletedStatefulSet,
+	isGenerationOfEvictedDaemonPod,
 }
 
-var retentionPolicy = regexp.MustCompile(
-	`^(PersistentVolumeClaim data-web-\d+ .metadata.ownerReferences|StatefulSet web Event SuccessfulUpdate)`)
-
-// conditionalExemptions apply only while Kubernetes has an object of a kind in a certain state.
-var conditionalExemptions = []struct {
-	difference *regexp.Regexp
-	kind       string
-	state      func(text string) bool
-}{
-	// Kubernetes applies the PVC retention policy of a StatefulSet only to available pods.
-	{retentionPolicy, "Pod", func(text string) bool { return !strings.Contains(text, `"ready":true`) }},
-	{retentionPolicy, "StatefulSet", isWithinMinReadySeconds},
-	// Binnacle does not recreate the revisions of a StatefulSet during its deletion.
-	{
-		regexp.MustCompile(`^(StatefulSet web .status|ControllerRevision )`),
-		"StatefulSet", func(text string) bool { return strings.Contains(text, `"deletionTimestamp"`) },
-	},
-	// Binnacle does not check the new owners of a cluster-scoped object that is being deleted.
-	{
-		regexp.MustCompile(`^PriorityClass \S+ Event OwnerRefInvalidNamespace: Binnacle has nothing`),
-		"PriorityClass", func(text string) bool { return strings.Contains(text, `"deletionTimestamp"`) },
-	},
-	// The DaemonSet controller races with the taint manager to delete the pod, and the deletion raises the generation.
-	{
-		regexp.MustCompile(`^Pod \S+ .status.conditions\[DisruptionTarget].observedGeneration: Binnacle has false,`),
-		"Pod", func(text string) bool {
-			return strings.Contains(text, `"DeletionByTaintManager"`) && strings.Contains(text, `"kind":"DaemonSet"`)
-		},
-	},
-	// After a failed sync, a budget keeps these fields from whichever moment the last successful sync saw.
-	{
-		regexp.MustCompile(`^PodDisruptionBudget \S+ .status\S*(Healthy|expectedPods|observedGeneration):`),
-		"PodDisruptionBudget", func(text string) bool { return strings.Contains(text, `"SyncFailed"`) },
-	},
+// compared returns the outcome with new states. An exempt difference stays exempt for as long as it does not change,
+// because an Event or an outdated value outlasts its cause.
+func (o outcome) compared(subject, reference snapshot) outcome {
+	o.subject, o.reference, o.differences = subject, reference, compare(subject, reference)
+	o.differences = o.without(isEventOfTimer, wasExempted)
+	remaining := o.without(exemptions...)
+	explained, _ := subtract(o.differences, remaining, difference.String)
+	o.differences, o.exempted = remaining, slices.Concat(o.exempted, explained)
+	return o
 }
 
-func isWithinMinReadySeconds(text string) bool {
-	status := get[object](fromJSON(text), "status")
-	return get[float64](status, "availableReplicas") < get[float64](status, "readyReplicas")
+func wasExempted(o outcome, d difference) bool {
+	return slices.Contains(o.exempted, d)
 }
 
-// wording is removed from the messages of Events: the prefix of an aggregated Event, and the selector in UnmanagedPods,
-// which Kubernetes prints as a Go struct.
-var wording = regexp.MustCompile(`^\(combined from similar events\): |\(selector: .*\) were found`)
+// isEventOfTimer: Kubernetes records these Events in periodic passes, which come later or miss a state. Nearly every
+// scenario has one, so they do not affect the verdict.
+func isEventOfTimer(_ outcome, d difference) bool {
+	return d.reference == absent && (d.isEvent("Node", "RegisteredNode") || d.isEvent("Node", "RemovingNode") ||
+		d.isEvent("PersistentVolumeClaim", "WaitForPodScheduled") || d.isEvent("PersistentVolumeClaim", "VolumeMismatch"))
+}
 
-func isExempt(d difference, reference snapshot) bool {
-	text := d.String()
-	for _, e := range conditionalExemptions {
-		isInState := func(o canonicalObject) bool { return o.kind == e.kind && e.state(o.text) }
-		if e.difference.MatchString(text) && slices.ContainsFunc(reference.objects, isInState) {
-			return true
-		}
+// isConflictEvent: Kubernetes reports a write that lost a race, and then retries it.
+func isConflictEvent(_ outcome, d difference) bool {
+	return strings.HasPrefix(d.path, "Event ") && d.subject == absent &&
+		strings.HasPrefix(d.reference, "Warning ") && strings.Contains(d.reference, "the object has been modified")
+}
+
+// isRefreshedReplicasAnnotation: Binnacle also gives the current values to an active ReplicaSet that keeps its size.
+func isRefreshedReplicasAnnotation(o outcome, d difference) bool {
+	const prefix = ".metadata.annotations.deployment.kubernetes.io/"
+	isActive := o.subject.has("ReplicaSet", d.name, func(set canonicalObject) bool {
+		return get[float64](set.actual, "spec", "replicas") > 0
+	})
+	return d.kind == "ReplicaSet" && d.reference != absent && isActive &&
+		slices.ContainsFunc(o.subject.ofKind("Deployment"), func(deployment canonicalObject) bool {
+			replicas, surge := replicasAndSurge(deployment.actual)
+			return d.path == prefix+"desired-replicas" && d.subject == toJSON(fmt.Sprint(replicas)) ||
+				d.path == prefix+"max-replicas" && d.subject == toJSON(fmt.Sprint(replicas+surge))
+		})
+}
+
+func replicasAndSurge(deployment object) (replicas, surge int) {
+	replicas = int(get[float64](deployment, "spec", "replicas"))
+	if value := get[any](deployment, "spec", "strategy", "rollingUpdate", "maxSurge"); value != nil {
+		amount := intstr.Parse(fmt.Sprint(value))
+		surge = must(intstr.GetScaledValueFromIntOrPercent(&amount, replicas, true))
 	}
-	return slices.ContainsFunc(exemptions, func(e *regexp.Regexp) bool { return e.MatchString(text) })
+	return replicas, surge
 }
+
+// isNoPodsEventAfterPodLeft: Binnacle also updates the budget that a pod leaves, and can do so before the pod's
+// replacement exists.
+func isNoPodsEventAfterPodLeft(o outcome, d difference) bool {
+	identity := func(pod canonicalObject) string {
+		return pod.uid() + toJSON(get[any](pod.actual, "metadata", "labels"))
+	}
+	left, _ := subtract(o.previous.ofKind("Pod"), o.reference.ofKind("Pod"), identity)
+	return d.isEvent("PodDisruptionBudget", "NoPods") && d.reference == absent && len(left) > 0
+}
+
+// isMultipleBudgetsEvent: Kubernetes records this Event after any change of a pod, and names a random budget.
+func isMultipleBudgetsEvent(o outcome, d difference) bool {
+	return d.isEvent("Pod", "MultiplePodDisruptionBudgets") && len(o.reference.ofKind("PodDisruptionBudget")) > 1
+}
+
+// isUnmanagedEventOfOtherBudget: a new pod is unmanaged until a controller adopts it. In that moment Kubernetes updates
+// only one of its budgets, so the others get no Event.
+func isUnmanagedEventOfOtherBudget(o outcome, d difference) bool {
+	staysUnmanaged := o.reference.has("Pod", o.created("Pod"), func(pod canonicalObject) bool { return len(pod.owners()) == 0 })
+	return d.isEvent("PodDisruptionBudget", "UnmanagedPods") && d.reference == absent &&
+		o.created("Pod") != "" && !staysUnmanaged && len(o.reference.ofKind("PodDisruptionBudget")) > 1
+}
+
+// isStatusOfFailedBudget: after a failed sync, a budget keeps these fields from whichever moment the last successful
+// sync saw.
+func isStatusOfFailedBudget(o outcome, d difference) bool {
+	hasFailed := func(budget canonicalObject) bool {
+		return budget.condition("DisruptionAllowed")["reason"] == "SyncFailed"
+	}
+	return d.kind == "PodDisruptionBudget" &&
+		d.isAt(".status.currentHealthy", ".status.desiredHealthy", ".status.expectedPods", ".status.observedGeneration",
+			".status.conditions[DisruptionAllowed].observedGeneration") &&
+		o.subject.has(d.kind, d.name, hasFailed) && o.reference.has(d.kind, d.name, hasFailed)
+}
+
+// isRevisionOfDeletedStatefulSet: Binnacle does not recreate the revision of a StatefulSet during its deletion.
+func isRevisionOfDeletedStatefulSet(o outcome, d difference) bool {
+	isOwnerDeleted := func(revision canonicalObject) bool {
+		return slices.ContainsFunc(o.reference.ownersOf(revision), func(owner canonicalObject) bool {
+			return owner.kind == "StatefulSet" && owner.isBeingDeleted()
+		})
+	}
+	return d.kind == "ControllerRevision" && d.path == "object" && d.subject == absent &&
+		o.reference.has(d.kind, d.name, isOwnerDeleted)
+}
+
+// isGenerationOfEvictedDaemonPod: the DaemonSet controller races with the taint manager to delete the pod, and the
+// deletion raises the generation.
+func isGenerationOfEvictedDaemonPod(o outcome, d difference) bool {
+	isEvictedDaemon := func(pod canonicalObject) bool {
+		return pod.condition("DisruptionTarget")["reason"] == "DeletionByTaintManager" &&
+			slices.ContainsFunc(pod.owners(), func(owner object) bool { return owner["kind"] == "DaemonSet" })
+	}
+	return d.kind == "Pod" && d.path == ".status.conditions[DisruptionTarget].observedGeneration" &&
+		d.subject == "false" && d.reference == "true" && o.reference.has(d.kind, d.name, isEvictedDaemon)
+}
+
+// aggregation is removed from the messages of Events, because it depends on how many similar ones came before.
+var aggregation = regexp.MustCompile(`^\(combined from similar events\): `)
 
 // dropNoise removes what other scenarios change in an object, and reports whether anything is left to compare. The
 // message about an unschedulable pod counts the nodes of all scenarios, so it would keep a sandbox from settling.

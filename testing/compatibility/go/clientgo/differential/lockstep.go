@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -19,6 +18,8 @@ const (
 	patience = 6 * time.Second
 	// settleLimit ends the wait for a cluster that never stops writing.
 	settleLimit = time.Minute
+
+	endlessWrites = "endless writes"
 )
 
 // pair is the two clusters.
@@ -27,103 +28,88 @@ type pair struct {
 	runs, comparisons  atomic.Int64
 }
 
-// outcome is how a run ended: at its first difference, or after its last step.
-type outcome struct {
-	step        int
-	cause       object
-	differences []difference
-	// references has the state of the Kubernetes cluster after each action.
-	references []snapshot
-	// subject is the state of the Binnacle cluster at the difference.
-	subject snapshot
+// subject is what Kubernetes is compared with: a sandbox in Binnacle, or the recording of one.
+type subject interface {
+	plan(step) []action
+	snapshot() snapshot
+	changedAt() time.Time
+	resync() bool
 }
 
-func (o outcome) signature() string {
-	if len(o.differences) == 0 {
-		return ""
-	}
-	return o.differences[0].signature()
-}
-
-// reference returns the state of the Kubernetes cluster at the difference.
-func (o outcome) reference() snapshot {
-	return o.references[len(o.references)-1]
-}
-
-// previous returns the state of the Kubernetes cluster before the action that caused the difference.
-func (o outcome) previous() snapshot {
-	if len(o.references) < 2 {
-		return snapshot{}
-	}
-	return o.references[len(o.references)-2]
-}
-
-// concerns reports whether another difference is about the same object as one of the outcome's.
-func (o outcome) concerns(other difference) bool {
-	return slices.ContainsFunc(o.differences, func(d difference) bool { return d.kind == other.kind && d.name == other.name })
-}
-
-func (o outcome) describe() string {
-	const shown = 6
-	var text strings.Builder
-	fmt.Fprintf(&text, "  after step %d, %s %s\n", o.step+1, o.cause["do"], get[string](o.cause, "kind"))
-	for _, d := range o.differences[:min(shown, len(o.differences))] {
-		fmt.Fprintf(&text, "  %s\n", d)
-	}
-	return text.String()
-}
-
-// run takes both clusters through a scenario, one action at a time, and compares them after each.
+// run takes both clusters through a scenario.
 func (p *pair) run(s scenario) outcome {
-	namespace := fmt.Sprintf("run%d%06dx", os.Getpid(), p.runs.Add(1))
-	subject, reference := newSandbox(p.subject, namespace), newSandbox(p.reference, namespace)
-	defer both(subject.close, reference.close)
-	var references []snapshot
+	namespace := p.newNamespace()
+	ours, theirs := newSandbox(p.subject, namespace), newSandbox(p.reference, namespace)
+	defer both(ours.close, theirs.close)
+	l := &lockstep{ours: ours, theirs: theirs}
+	l.run(s)
+	p.comparisons.Add(int64(len(l.history)))
+	return l.outcome
+}
+
+// replay takes only Kubernetes through a scenario again, and compares it with what Binnacle did in an earlier run.
+func (p *pair) replay(s scenario, earlier outcome) outcome {
+	theirs := newSandbox(p.reference, p.newNamespace())
+	defer theirs.close()
+	l := &lockstep{ours: &recording{remaining: earlier.history}, theirs: theirs}
+	l.run(s.upTo(earlier.step))
+	return l.outcome
+}
+
+func (p *pair) newNamespace() string {
+	return fmt.Sprintf("run%d%06dx", os.Getpid(), p.runs.Add(1))
+}
+
+// lockstep is one run. It does one action at a time, and compares the clusters after each.
+type lockstep struct {
+	ours   subject
+	theirs *sandbox
+	outcome
+}
+
+func (l *lockstep) run(s scenario) {
 	for i, raw := range s.Steps {
-		current := parseStep(raw, namespace)
-		verb := verbs[current.Do]
-		ours, theirs := verb(subject, current), verb(reference, parseStep(raw, namespace))
-		quiet := cmp.Or(time.Duration(current.Quiet)*time.Second, s.Quiet)
+		current := parseStep(raw, l.theirs.namespace)
+		ours, theirs := l.ours.plan(current), l.theirs.plan(parseStep(raw, l.theirs.namespace))
 		for j := range min(len(ours), len(theirs)) {
+			l.step, l.cause, l.previous = i, raw, l.reference
 			var ourStatus, theirStatus int
 			both(func() { ourStatus = ours[j]() }, func() { theirStatus = theirs[j]() })
-			found := p.settleWithResync(subject, reference, quiet)
+			l.settleWithResync(cmp.Or(time.Duration(current.Quiet)*time.Second, s.Quiet))
 			// Whether a deletion returns 200 or 202 depends on how soon a controller removes a finalizer.
 			if ourStatus/100 != theirStatus/100 {
-				found = append(found, difference{current.Kind, current.Name, "response", fmt.Sprint(ourStatus), fmt.Sprint(theirStatus)})
+				response := difference{current.Kind, current.Name, "response", fmt.Sprint(ourStatus), fmt.Sprint(theirStatus)}
+				l.differences = append(l.differences, response)
 			}
-			references = append(references, reference.snapshot())
-			if len(found) > 0 {
-				return outcome{i, raw, found, references, subject.snapshot()}
+			l.history = append(l.history, result{ourStatus, l.subject})
+			if len(l.differences) > 0 {
+				return
 			}
 		}
 	}
-	return outcome{references: references}
 }
 
-// settleWithResync returns the differences that remain after a resync of Kubernetes. Binnacle resyncs only if the
+// settleWithResync leaves the differences that remain after a resync of Kubernetes. Binnacle resyncs only if the
 // first resync has caused all of them, as when it restores Endpoints that a step has overwritten.
-func (p *pair) settleWithResync(subject, reference *sandbox, quiet time.Duration) []difference {
-	before := p.settle(subject, reference, quiet)
-	if len(before) == 0 || !reference.resync() {
-		return before
+func (l *lockstep) settleWithResync(quiet time.Duration) {
+	l.outcome = l.settle(quiet)
+	before := l.outcome
+	if len(before.differences) == 0 || !l.theirs.resync() {
+		return
 	}
-	after := p.settle(subject, reference, quiet)
-	if len(after) == 0 || slices.ContainsFunc(after, outcome{differences: before}.concerns) {
-		return after
+	l.outcome = l.settle(quiet)
+	if len(l.differences) > 0 && !slices.ContainsFunc(l.differences, before.concerns) && l.ours.resync() {
+		l.outcome = l.settle(quiet)
 	}
-	subject.resync()
-	return p.settle(subject, reference, quiet)
 }
 
-// settle waits until both sandboxes are quiet and equal, or until it is clear that they stay different.
-func (p *pair) settle(subject, reference *sandbox, quiet time.Duration) []difference {
-	p.comparisons.Add(1)
+// settle waits until both clusters are quiet and equal, or until it is clear that they stay different.
+func (l *lockstep) settle(quiet time.Duration) outcome {
 	start := time.Now()
 	var comparedAt time.Time
-	var found []difference
+	found := l.outcome
 	for range time.Tick(pollPeriod) {
-		changedAt := slices.MaxFunc([]time.Time{start, subject.changedAt(), reference.changedAt()}, time.Time.Compare)
+		changedAt := slices.MaxFunc([]time.Time{start, l.ours.changedAt(), l.theirs.changedAt()}, time.Time.Compare)
 		if time.Since(start) > settleLimit+quiet {
 			break
 		}
@@ -131,18 +117,19 @@ func (p *pair) settle(subject, reference *sandbox, quiet time.Duration) []differ
 			continue
 		}
 		if changedAt != comparedAt {
-			comparedAt, found = changedAt, compare(subject.snapshot(), reference.snapshot())
+			comparedAt, found = changedAt, l.compared(l.ours.snapshot(), l.theirs.snapshot())
 		}
-		if len(found) == 0 || time.Since(changedAt) > quiet+patience {
+		if len(found.differences) == 0 || time.Since(changedAt) > quiet+patience {
 			return found
 		}
 	}
-	return []difference{{"Namespace", placeholder, "activity", activityOf(subject), activityOf(reference)}}
+	found.differences = []difference{{"Namespace", placeholder, "activity", activityOf(l.ours), activityOf(l.theirs)}}
+	return found
 }
 
-func activityOf(b *sandbox) string {
-	if time.Since(b.changedAt()) < settleLimit/2 {
-		return "endless writes"
+func activityOf(s subject) string {
+	if time.Since(s.changedAt()) < settleLimit/2 {
+		return endlessWrites
 	}
 	return "settled"
 }

@@ -10,6 +10,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 	"sync"
 )
 
@@ -29,26 +30,29 @@ func main() {
 	flag.Parse()
 	log.SetFlags(0)
 	if *ignore != "" {
-		exemptions = append(exemptions, must(regexp.Compile(*ignore)))
+		ignored := must(regexp.Compile(*ignore))
+		exemptions = append(exemptions, func(_ outcome, d difference) bool { return ignored.MatchString(d.String()) })
 	}
 	clusters := &pair{subject: connect(*subjectFile), reference: connect(*referenceFile)}
 	results := &report{verdicts: map[verdict]int{}, shown: map[string]bool{}}
+	grammars := loadGrammars(regexp.MustCompile("^(" + *only + ")$"))
 	if *replay != "" {
 		results.add(clusters, *replay, readScenario(*replay))
 	} else {
-		runRandom(clusters, results)
+		runRandom(clusters, grammars, results)
 	}
 	for _, v := range slices.Sorted(maps.Keys(results.verdicts)) {
 		fmt.Printf("%s: %d\n", v, results.verdicts[v])
 	}
 	fmt.Printf("comparisons: %d\n", clusters.comparisons.Load())
-	if results.verdicts[different] > 0 {
+	factor := float64(len(loadGrammars(regexp.MustCompile("")))) / float64(len(grammars))
+	if messages := overBudget(results.verdicts, factor); len(messages) > 0 {
+		log.Print(strings.Join(messages, "\n"))
 		os.Exit(1)
 	}
 }
 
-func runRandom(clusters *pair, results *report) {
-	grammars := loadGrammars(regexp.MustCompile("^(" + *only + ")$"))
+func runRandom(clusters *pair, grammars []grammar, results *report) {
 	seeds := make(chan uint64)
 	var workers sync.WaitGroup
 	for range *parallel {
@@ -74,15 +78,24 @@ type report struct {
 }
 
 func (r *report) add(clusters *pair, name string, s scenario) {
-	v, first := clusters.judge(s)
+	first := clusters.run(s)
+	v := judge(first, func() outcome { return clusters.replay(s, first) })
 	text := fmt.Sprintf("%s: %s\n", v, name)
-	if v != same {
+	switch v {
+	case same:
+	case exempt:
+		for _, d := range first.exempted {
+			text += fmt.Sprintf("  %s\n", d)
+		}
+	default:
 		text += first.describe()
-	}
-	if v == different && *shrinking && r.isNew(first.signature()) {
-		text += clusters.shrink(s.upTo(first.step), first.signature()).format()
-	} else if v != same {
-		text += s.upTo(first.step).format()
+		s = s.upTo(first.step)
+		if v == different && clusters.run(s).signature() != first.signature() {
+			text += "  a second run had another result, so look for a race\n"
+		} else if v == different && *shrinking && r.isNew(first.signature()) {
+			s = clusters.shrink(s, first.signature())
+		}
+		text += s.format()
 	}
 	r.lock.Lock()
 	defer r.lock.Unlock()

@@ -78,7 +78,7 @@ func (b *sandbox) path(r reference) string {
 func (b *sandbox) resync() bool {
 	touched := false
 	for _, o := range b.snapshot().objects {
-		if slices.Contains([]string{"DaemonSet", "PodDisruptionBudget", "Service", "StatefulSet"}, o.kind) {
+		if slices.Contains([]string{"DaemonSet", "Deployment", "PodDisruptionBudget", "Service", "StatefulSet"}, o.kind) {
 			// A finalizer, because controllers copy labels and annotations to other objects.
 			for _, field := range []string{"finalizers", "$deleteFromPrimitiveList/finalizers"} {
 				b.send(http.MethodPatch, b.path(o.reference), object{"metadata": object{field: []any{"example.com/resync"}}})

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 )
 
 // deepestField bounds the time that shrinking takes. It reaches the fields of a pod template's spec.
@@ -47,6 +48,23 @@ func (p *pair) removeNeedless(s scenario, parts []string, signature string) scen
 	}
 	try(needless)
 	return s.without(removed)
+}
+
+// runAll runs a few scenarios at a time, and reports which of them show the difference.
+func (p *pair) runAll(scenarios []scenario, signature string) []bool {
+	const atOnce = 8
+	shows := make([]bool, len(scenarios))
+	slots := make(chan struct{}, atOnce)
+	var runs sync.WaitGroup
+	for i, s := range scenarios {
+		slots <- struct{}{}
+		runs.Go(func() {
+			shows[i] = p.run(s).signature() == signature
+			<-slots
+		})
+	}
+	runs.Wait()
+	return shows
 }
 
 func appendFields(paths []string, path string, o object, depth int) []string {

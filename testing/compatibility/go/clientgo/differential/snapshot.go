@@ -31,6 +31,33 @@ func (o canonicalObject) waitsForDependents() bool {
 	return slices.Contains(get[[]any](o.actual, "metadata", "finalizers"), any("foregroundDeletion"))
 }
 
+func (o canonicalObject) uid() string {
+	return get[string](o.actual, "metadata", "uid")
+}
+
+// owners returns the owner references.
+func (o canonicalObject) owners() []object {
+	var references []object
+	for _, item := range get[[]any](o.actual, "metadata", "ownerReferences") {
+		references = append(references, item.(object))
+	}
+	return references
+}
+
+func (o canonicalObject) blocks(owner canonicalObject) bool {
+	return slices.ContainsFunc(o.owners(), func(r object) bool { return r["uid"] == owner.uid() && r["blockOwnerDeletion"] == true })
+}
+
+// condition returns nil if the object has no condition of that type.
+func (o canonicalObject) condition(typeName string) object {
+	for _, item := range get[[]any](o.actual, "status", "conditions") {
+		if condition := item.(object); condition["type"] == typeName {
+			return condition
+		}
+	}
+	return nil
+}
+
 func (b *sandbox) snapshot() snapshot {
 	b.lock.Lock()
 	defer b.lock.Unlock()
@@ -59,21 +86,29 @@ func (s snapshot) ofKind(kindName string) []canonicalObject {
 	return slices.DeleteFunc(slices.Clone(s.objects), func(o canonicalObject) bool { return o.kind != kindName })
 }
 
-func (s snapshot) has(kindName string, matches func(object) bool) bool {
-	return slices.ContainsFunc(s.ofKind(kindName), func(o canonicalObject) bool { return matches(o.actual) })
+// has reports whether an object with that alias matches. Objects with generated names share an alias.
+func (s snapshot) has(kindName, alias string, matches func(canonicalObject) bool) bool {
+	return slices.ContainsFunc(s.ofKind(kindName), func(o canonicalObject) bool { return o.alias == alias && matches(o) })
 }
 
-// ownerKinds returns the kinds of an object's owners, or none if the object does not exist.
-func (s snapshot) ownerKinds(kindName, name string) []string {
-	var found []string
-	for _, o := range s.ofKind(kindName) {
-		if o.name == name {
-			for _, owner := range get[[]any](o.actual, "metadata", "ownerReferences") {
-				found = append(found, get[string](owner.(object), "kind"))
-			}
+// ownersOf returns the owners that exist.
+func (s snapshot) ownersOf(dependent canonicalObject) []canonicalObject {
+	return slices.DeleteFunc(slices.Clone(s.objects), func(o canonicalObject) bool {
+		return !slices.ContainsFunc(dependent.owners(), func(r object) bool { return r["uid"] == o.uid() })
+	})
+}
+
+// withDependents adds everything that the objects own, directly or indirectly.
+func (s snapshot) withDependents(owners []canonicalObject) []canonicalObject {
+	isListed := func(o canonicalObject) bool {
+		return slices.ContainsFunc(owners, func(listed canonicalObject) bool { return listed.reference == o.reference })
+	}
+	for _, o := range s.objects {
+		if !isListed(o) && slices.ContainsFunc(s.ownersOf(o), isListed) {
+			return s.withDependents(append(slices.Clone(owners), o))
 		}
 	}
-	return found
+	return owners
 }
 
 func eventOf(o object) event {
@@ -82,7 +117,7 @@ func eventOf(o object) event {
 		Name:      get[string](o, "involvedObject", "name"),
 		Type:      get[string](o, "type"),
 		Reason:    get[string](o, "reason"),
-		Message:   wording.ReplaceAllString(get[string](o, "message"), ""),
+		Message:   aggregation.ReplaceAllString(get[string](o, "message"), ""),
 		Component: cmp.Or(get[string](o, "source", "component"), get[string](o, "reportingComponent")),
 	}
 }

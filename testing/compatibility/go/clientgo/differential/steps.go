@@ -1,9 +1,9 @@
 package main
 
 import (
+	"maps"
 	"net/http"
 	"slices"
-	"strings"
 )
 
 // action is one request, or several that belong together. It returns the HTTP status.
@@ -20,6 +20,10 @@ var verbs = map[string]func(*sandbox, step) []action{
 	"probe":     onRunningPod(probe),
 	"kubelet":   syncPods,
 	"provision": provision,
+}
+
+func (b *sandbox) plan(s step) []action {
+	return verbs[s.Do](b, s)
 }
 
 func (b *sandbox) send(method, path string, body object) int {
@@ -85,13 +89,7 @@ func own(b *sandbox, s step, target canonicalObject) int {
 			owner["uid"] = get[string](o.actual, "metadata", "uid")
 		}
 	}
-	// Kubernetes notices a changed name or kind in an existing reference only after a restart.
-	isNew := !strings.Contains(toJSON(get[any](target.actual, "metadata", "ownerReferences")), owner["uid"].(string))
-	for field, value := range get[object](s.With, "reference") {
-		if isNew || field == "blockOwnerDeletion" {
-			owner[field] = value
-		}
-	}
+	maps.Copy(owner, get[object](s.With, "reference"))
 	return b.send(http.MethodPatch, b.path(target.reference), object{"metadata": object{"ownerReferences": []any{owner}}})
 }
 

@@ -1,102 +1,80 @@
 package main
 
 import (
-	"regexp"
+	"fmt"
+	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 )
 
+// verdict is the result of a scenario. README.md defines each.
 type verdict string
 
 const (
-	same verdict = "same"
-	// kubernetesVaries means that Kubernetes itself has more than one result: pods tie, or its controllers race.
+	same             verdict = "same"
+	exempt           verdict = "exempt"
+	tie              verdict = "tie"
 	kubernetesVaries verdict = "Kubernetes varies"
-	// documented means that one of the divergences explains the difference.
-	documented verdict = "documented"
-	// rare means that most repetitions did not show the difference: a race in either cluster, or in this program.
-	rare      verdict = "rare"
-	different verdict = "DIFFERENT"
+	different        verdict = "DIFFERENT"
 )
 
-const repeats = 4
+// budgets are the percentages of the scenarios of all grammars that may have a verdict. A change that makes a known
+// difference common is a fault too.
+var budgets = map[verdict]int{same: 100, exempt: 5, tie: 3, kubernetesVaries: 5, different: 0}
 
-// judge runs a scenario, and repeats it up to its first difference to tell a fault from chance.
-func (p *pair) judge(s scenario) (verdict, outcome) {
-	first := p.run(s)
-	if len(first.differences) == 0 {
-		return same, first
+// allowance is added to each budget that is not zero, so that chance does not fail a short run.
+const allowance = 3
+
+// Kubernetes gets replayRounds times replaysAtOnce chances to have Binnacle's result.
+const replayRounds, replaysAtOnce = 5, 4
+
+// judge returns the verdict for a run. If nothing explains a difference, Kubernetes must reproduce Binnacle's result in
+// a replay. Binnacle gets no second run, so a race in Binnacle fails the test the first time it shows.
+func judge(first outcome, replay func() outcome) verdict {
+	switch {
+	case len(first.differences) == 0 && len(first.exempted) == 0:
+		return same
+	case len(first.differences) == 0:
+		return exempt
+	case len(first.unexplained()) == 0:
+		return tie
+	case first.differences[0].subject == endlessWrites:
+		return different
 	}
-	last := len(first.references) - 1
-	if isDaemonSetTie(first) || isRaceWithForegroundFinalizer(first) {
-		return kubernetesVaries, first
-	}
-	if isDocumented(first) {
-		return documented, first
-	}
-	recurrences := 0
-	for range repeats {
-		again := p.run(s.upTo(first.step))
-		reached := min(last, len(again.references)-1)
-		if slices.ContainsFunc(compare(again.references[reached], first.references[reached]), first.concerns) {
-			return kubernetesVaries, first
+	var isReproduced atomic.Bool
+	for range replayRounds {
+		var replays sync.WaitGroup
+		for range replaysAtOnce {
+			replays.Go(func() {
+				if again := replay(); len(again.history) == len(first.history) && len(again.unexplained()) == 0 {
+					isReproduced.Store(true)
+				}
+			})
 		}
-		if slices.Contains(again.differences, first.differences[0]) {
-			recurrences++
+		if replays.Wait(); isReproduced.Load() {
+			return kubernetesVaries
 		}
 	}
-	if recurrences < repeats/2 {
-		return rare, first
-	}
-	return different, first
+	return different
 }
 
-var placement = regexp.MustCompile(`\$NS-[abc]\b|,"topology.kubernetes.io/zone":"\w+"`)
-
-// isDaemonSetTie reports whether a rollout has only reached other nodes. Repetitions seldom reveal this tie, because
-// Kubernetes takes the nodes in the order of a small Go map, which is mostly the same.
-func isDaemonSetTie(first outcome) bool {
-	reference := first.reference()
-	withoutPlacement := func(o canonicalObject) string { return placement.ReplaceAllString(o.text, "") }
-	ours, theirs := subtract(first.subject.objects, reference.objects, withoutPlacement)
-	return len(reference.ofKind("DaemonSet")) > 0 && len(ours)+len(theirs) == 0 && first.differences[0].kind == "Pod"
-}
-
-// isRaceWithForegroundFinalizer reports whether one cluster has kept a dependent that does not block its owner. Both
-// garbage collectors remove the owner's foregroundDeletion finalizer while they check such a dependent. If the finalizer
-// goes first and another one holds the owner, the dependent stays. Repetitions seldom reveal this race.
-func isRaceWithForegroundFinalizer(first outcome) bool {
-	d, keeper := first.differences[0], first.subject
-	if d.subject == absent {
-		keeper = first.reference()
+// overBudget returns a message for each verdict that too many scenarios have. A run of only some grammars may have all
+// cases of a verdict that the others never cause, so its budgets are multiplied by a factor.
+func overBudget(counts map[verdict]int, factor float64) []string {
+	total := 0
+	for _, count := range counts {
+		total += count
 	}
-	if get[string](first.cause, "with", "propagationPolicy") != "Foreground" || d.path != "object" {
-		return false
+	var messages []string
+	for _, v := range slices.Sorted(maps.Keys(counts)) {
+		limit := 0
+		if budgets[v] > 0 {
+			limit = int(float64(total*budgets[v])*factor/100) + allowance
+		}
+		if counts[v] > limit {
+			messages = append(messages, fmt.Sprintf("%d of %d scenarios are %q, but the budget is %d", counts[v], total, v, limit))
+		}
 	}
-	isHeld := func(reference any) bool {
-		return reference.(object)["blockOwnerDeletion"] != true && slices.ContainsFunc(keeper.objects, func(o canonicalObject) bool {
-			return get[any](o.actual, "metadata", "uid") == reference.(object)["uid"] &&
-				o.isBeingDeleted() && !o.waitsForDependents()
-		})
-	}
-	return slices.ContainsFunc(keeper.ofKind(d.kind), func(o canonicalObject) bool {
-		return o.alias == d.name && slices.ContainsFunc(get[[]any](o.actual, "metadata", "ownerReferences"), isHeld)
-	})
-}
-
-// runAll runs a few scenarios at a time, and reports which of them show the difference.
-func (p *pair) runAll(scenarios []scenario, signature string) []bool {
-	const atOnce = 8
-	shows := make([]bool, len(scenarios))
-	slots := make(chan struct{}, atOnce)
-	var runs sync.WaitGroup
-	for i, s := range scenarios {
-		slots <- struct{}{}
-		runs.Go(func() {
-			shows[i] = p.run(s).signature() == signature
-			<-slots
-		})
-	}
-	runs.Wait()
-	return shows
+	return messages
 }

@@ -2,251 +2,407 @@ package main
 
 import (
 	"fmt"
+	"reflect"
+	"runtime"
+	"slices"
+	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"go.yaml.in/yaml/v3"
 )
 
-// A recognizer that accepts too much hides faults of Binnacle, and the run still passes. So each has a test with one
-// outcome that it explains, and with changes to that outcome after which it must not.
+// An explanation that accepts too much hides faults of Binnacle, and the run still passes. So each has an example whose
+// differences it explains, and changes to that example after which a difference must remain.
 
-// nearMisses are changes to an outcome, by what they mean.
-type nearMisses map[string]func(*outcome)
+// scene is an outcome in YAML. Its differences come from comparing the states. An Event is `KIND NAME REASON MESSAGE`.
+type scene struct {
+	cause                        string
+	previous, subject, reference []string
+}
 
-func checkRecognizer(t *testing.T, recognizes func(outcome) bool, explained func() outcome, misses nearMisses) {
-	t.Helper()
-	if !recognizes(explained()) {
-		t.Error("the outcome is not recognized")
-	}
-	for name, change := range misses {
-		changed := explained()
-		change(&changed)
-		if recognizes(changed) {
-			t.Errorf("recognized although %s", name)
-		}
-	}
+// nearMisses are changes to a scene, by what they mean.
+type nearMisses map[string]func(*scene)
+
+type example struct {
+	explains explanation
+	scene    scene
+	misses   nearMisses
 }
 
 func parse(text string) object {
-	var o object
-	check(yaml.Unmarshal([]byte(text), &o))
+	o := object{}
+	check(yaml.Unmarshal([]byte(strings.ReplaceAll(text, "\t", " ")), &o))
 	return fromJSON(toJSON(o))
 }
 
-// state returns a snapshot of objects that are written in YAML.
-func state(objects ...string) snapshot {
+func state(texts ...string) snapshot {
 	var s snapshot
-	for _, text := range objects {
+	for _, text := range texts {
+		if !strings.HasPrefix(text, "{") {
+			words := strings.SplitN(text, " ", 4)
+			s.events = append(s.events, event{words[0], words[1], "Warning", words[2], words[3], "controller"})
+			continue
+		}
 		o := parse(text)
 		key := reference{kind: get[string](o, "kind"), name: get[string](o, "metadata", "name")}
-		s.objects = append(s.objects, canonicalObject{key, o, key.name, toJSON(o)})
+		canonical := toJSON(o)
+		child(o, "metadata")["uid"] = key.name
+		s.objects = append(s.objects, canonicalObject{key, o, key.name, canonical})
 	}
 	return s
 }
 
-func about(kindName, name string) []difference {
-	return []difference{{kindName, name, ".status", "1", "2"}}
+func (s scene) outcome() outcome {
+	o := outcome{cause: parse(s.cause), previous: state(s.previous...), subject: state(s.subject...), reference: state(s.reference...)}
+	o.differences = compare(o.subject, o.reference)
+	return o
+}
+
+func list(texts ...string) []string {
+	return texts
+}
+
+// replace returns a change that replaces a text in the cause and in all states.
+func replace(old, text string) func(*scene) {
+	return func(s *scene) {
+		s.cause = strings.ReplaceAll(s.cause, old, text)
+		for _, states := range []*[]string{&s.previous, &s.subject, &s.reference} {
+			*states = replaced(*states, old, text)
+		}
+	}
+}
+
+func replaceOurs(old, text string) func(*scene) {
+	return func(s *scene) { s.subject = replaced(s.subject, old, text) }
+}
+
+func replaced(texts []string, old, text string) []string {
+	changed := make([]string, len(texts))
+	for i := range texts {
+		changed[i] = strings.ReplaceAll(texts[i], old, text)
+	}
+	return changed
+}
+
+func swap(s *scene) {
+	s.subject, s.reference = s.reference, s.subject
+}
+
+func nameOf(explains explanation) string {
+	name := runtime.FuncForPC(reflect.ValueOf(explains).Pointer()).Name()
+	return name[strings.LastIndex(name, ".")+1:]
+}
+
+func TestEveryExplanationHasAnExample(t *testing.T) {
+	for _, explains := range slices.Concat(exemptions, ties, []explanation{isEventOfTimer}) {
+		if !slices.ContainsFunc(examples, func(e example) bool { return nameOf(e.explains) == nameOf(explains) && len(e.misses) > 0 }) {
+			t.Errorf("%s has no example with near misses", nameOf(explains))
+		}
+	}
+}
+
+func TestExplanations(t *testing.T) {
+	for _, e := range examples {
+		t.Run(nameOf(e.explains), func(t *testing.T) {
+			o := e.scene.outcome()
+			if remaining := o.without(e.explains); len(o.differences) == 0 || len(remaining) > 0 {
+				t.Errorf("of %d differences, these are not explained: %v", len(o.differences), remaining)
+			}
+			for name, change := range e.misses {
+				changed := e.scene
+				change(&changed)
+				if len(changed.outcome().without(e.explains)) == 0 {
+					t.Errorf("everything is explained although %s", name)
+				}
+			}
+			for _, d := range o.differences {
+				others := []difference{
+					{d.kind, d.name, ".spec.other", "1", "2"},
+					{d.kind, d.name, "Event Other", "Warning", absent},
+					{d.kind, d.name, "response", "200", "409"},
+					{"Secret", "other", "object", "one more", absent},
+				}
+				if nameOf(e.explains) == nameOf(isOrderOfDaemonSetRollout) {
+					// It compares whole pods, which its near misses change.
+					others = others[1:]
+				}
+				more := o
+				more.differences = slices.Concat(others, o.differences)
+				if remaining := more.without(e.explains); !slices.Equal(remaining, others) {
+					t.Errorf("of the other differences, only these remain: %v", remaining)
+				}
+			}
+		})
+	}
 }
 
 const (
-	unownedClaim = `{kind: PersistentVolumeClaim, metadata: {name: data-web-1}}`
-	claimOfSet   = `{kind: PersistentVolumeClaim, metadata: {name: data-web-1, ownerReferences: [{kind: StatefulSet}]}}`
+	otherBudget = `{kind: PodDisruptionBudget, metadata: {name: all}}`
+	webBudget   = `{kind: PodDisruptionBudget, metadata: {name: web}}`
+	heldOwner   = `{kind: ConfigMap, metadata: {name: a, deletionTimestamp: now, finalizers: [hold]}}`
+	deletedSet  = `{kind: StatefulSet, metadata: {name: web, deletionTimestamp: now}}`
+	rollingSet  = `{kind: DaemonSet, metadata: {name: web}, status: {updatedNumberScheduled: 1, desiredNumberScheduled: 2}}`
+	deployment  = `{kind: Deployment, metadata: {name: web}, spec: {replicas: 4, strategy: {rollingUpdate: {maxSurge: 50%}}}}`
 )
 
-func TestDaemonSetTie(t *testing.T) {
-	const set = `{kind: DaemonSet, metadata: {name: web}}`
-	pod := func(node, image string) string {
-		return fmt.Sprintf(`{kind: Pod, metadata: {name: web-*}, spec: {nodeName: %s, image: %s}}`, node, image)
-	}
-	checkRecognizer(t, isDaemonSetTie, func() outcome {
-		return outcome{
-			differences: about("Pod", "web-*"),
-			subject:     state(set, pod("$NS-a", "new"), pod("$NS-b", "old")),
-			references:  []snapshot{state(set, pod("$NS-a", "old"), pod("$NS-b", "new"))},
-		}
-	}, nearMisses{
-		"Binnacle has updated more pods": func(o *outcome) { o.subject = state(set, pod("$NS-a", "new"), pod("$NS-b", "new")) },
-		"there is no DaemonSet": func(o *outcome) {
-			o.subject, o.references[0] = state(pod("$NS-a", "new")), state(pod("$NS-b", "new"))
+func annotatedSet(desired, most int) string {
+	return fmt.Sprintf(`{kind: ReplicaSet, spec: {replicas: 1}, metadata: {name: web-1, annotations:
+		{deployment.kubernetes.io/desired-replicas: "%d", deployment.kubernetes.io/max-replicas: "%d"}}}`, desired, most)
+}
+
+func failedBudget(healthy int) string {
+	return fmt.Sprintf(`{kind: PodDisruptionBudget, metadata: {name: web},
+		status: {disruptionsAllowed: 0, currentHealthy: %d, conditions: [{type: DisruptionAllowed, reason: SyncFailed}]}}`, healthy)
+}
+
+func evictedPod(isCurrent bool) string {
+	return fmt.Sprintf(`{kind: Pod, metadata: {name: web-*, ownerReferences: [{kind: DaemonSet}]},
+		status: {conditions: [{type: DisruptionTarget, reason: DeletionByTaintManager, observedGeneration: %t}]}}`, isCurrent)
+}
+
+func daemonPod(node, image string) string {
+	return fmt.Sprintf(`{kind: Pod, metadata: {name: web-*}, spec: {nodeName: $NS-%s, image: %s}}`, node, image)
+}
+
+func pendingPod(name, metadata, conditions string) string {
+	return fmt.Sprintf(`{kind: Pod, metadata: {name: %s, %s}, spec: {nodeName: node-%[1]s, priority: 1},
+		status: {phase: Pending, conditions: [{type: PodScheduled}, %[3]s]}}`, name, metadata, conditions)
+}
+
+func victim(name string) string {
+	return pendingPod(name, "deletionTimestamp: now", "{type: DisruptionTarget, reason: PreemptionByScheduler}")
+}
+
+func preemptor(node string) string {
+	return fmt.Sprintf(`{kind: Pod, metadata: {name: high}, status: {nominatedNodeName: %s}}`, node)
+}
+
+func replicaSet(terminating int) string {
+	return fmt.Sprintf(`{kind: ReplicaSet, metadata: {name: web}, status: {replicas: 1, terminatingReplicas: %d}}`, terminating)
+}
+
+var (
+	waitingA, waitingB = pendingPod("a", "", ""), pendingPod("b", "", "")
+	terminatingB       = strings.Replace(pendingPod("b", "deletionTimestamp: now", ""), "node-b", "node-a", 1)
+	adopted            = pendingPod("six", "deletionTimestamp: now, ownerReferences: [{kind: ReplicaSet}]", "")
+)
+
+var examples = []example{
+	{isEventOfTimer, scene{subject: list("Node a RegisteredNode new")}, nearMisses{
+		"only Kubernetes has the Event": swap,
+		"it is about a pod":             replace("Node a", "Pod a"),
+	}},
+	{isConflictEvent, scene{reference: list("Job a FailedUpdate the object has been modified")}, nearMisses{
+		"only Binnacle has the Event": swap,
+		"the error is another one":    replace("modified", "rejected"),
+	}},
+	{
+		isRefreshedReplicasAnnotation,
+		scene{subject: list(deployment, annotatedSet(4, 6)), reference: list(deployment, annotatedSet(2, 3))},
+		nearMisses{
+			"Binnacle has the outdated values": swap,
+			"Binnacle ignores the surge":       replaceOurs(`"6"`, `"4"`),
+			"the ReplicaSet has no pods":       replace("replicas: 1}", "replicas: 0}"),
+			"the sizes differ":                 replaceOurs("replicas: 1}", "replicas: 2}"),
 		},
-	})
-}
-
-func TestRaceWithForegroundFinalizer(t *testing.T) {
-	owner := func(finalizers string) string {
-		return fmt.Sprintf(`{kind: ConfigMap, metadata: {name: a, uid: a, deletionTimestamp: now, finalizers: [%s]}}`, finalizers)
-	}
-	dependent := func(blocks bool) string {
-		return fmt.Sprintf(`{kind: ConfigMap, metadata: {name: b, ownerReferences: [{uid: a, blockOwnerDeletion: %t}]}}`, blocks)
-	}
-	checkRecognizer(t, isRaceWithForegroundFinalizer, func() outcome {
-		return outcome{
-			cause:       parse(`{do: delete, with: {propagationPolicy: Foreground}}`),
-			differences: []difference{{"ConfigMap", "b", "object", "one more", absent}},
-			subject:     state(owner("hold"), dependent(false)),
-			references:  []snapshot{state(owner("hold"))},
-		}
-	}, nearMisses{
-		"the dependent blocks its owner":    func(o *outcome) { o.subject = state(owner("hold"), dependent(true)) },
-		"the owner still waits":             func(o *outcome) { o.subject = state(owner("foregroundDeletion"), dependent(false)) },
-		"the owner is gone":                 func(o *outcome) { o.subject = state(dependent(false)) },
-		"the deletion is in the background": func(o *outcome) { o.cause = parse(`{do: delete}`) },
-		"only a field differs":              func(o *outcome) { o.differences = about("ConfigMap", "b") },
-	})
-}
-
-func TestRecreateAfterRelabeling(t *testing.T) {
-	const released = `{kind: Pod, metadata: {name: p, labels: {app: other}}}`
-	const owned = `{kind: Pod, metadata: {name: p, labels: {app: web}, ownerReferences: [{kind: ReplicaSet}]}}`
-	deployment := func(strategy, status string) string {
-		return fmt.Sprintf(`{kind: Deployment, metadata: {name: web}, spec: {strategy: {type: %s}}, status: {%s}}`, strategy, status)
-	}
-	checkRecognizer(t, isRecreateAfterRelabeling, func() outcome {
-		return outcome{differences: about("Deployment", "web"), references: []snapshot{state(deployment("Recreate", ""), released)}}
-	}, nearMisses{
-		"the update is rolling":  func(o *outcome) { o.references[0] = state(deployment("RollingUpdate", ""), released) },
-		"Kubernetes has gone on": func(o *outcome) { o.references[0] = state(deployment("Recreate", "replicas: 1"), released) },
-		"no pod has left":        func(o *outcome) { o.references[0] = state(deployment("Recreate", ""), owned) },
-		"another kind differs":   func(o *outcome) { o.differences = about("Service", "web") },
-	})
-}
-
-func TestZoneOfEphemeralVolume(t *testing.T) {
-	volume := func(labels string) snapshot {
-		return state(fmt.Sprintf(`{kind: PersistentVolume, metadata: {labels: {%s}}, spec: {claimRef: {name: p-scratch}}}`, labels))
-	}
-	checkRecognizer(t, isZoneOfEphemeralVolume, func() outcome {
-		return outcome{differences: about("Pod", "p"), references: []snapshot{volume("topology.kubernetes.io/zone: east")}}
-	}, nearMisses{
-		"the volume has no zone": func(o *outcome) { o.references[0] = volume("") },
-		"another pod differs":    func(o *outcome) { o.differences = about("Pod", "q") },
-	})
-}
-
-func TestVictimAmongUnstartedPods(t *testing.T) {
-	const target = ".status.conditions[DisruptionTarget]"
-	pod := func(name string, priority int, status string) string {
-		return fmt.Sprintf(`{kind: Pod, metadata: {name: %s}, spec: {priority: %d}, status: {%s}}`, name, priority, status)
-	}
-	checkRecognizer(t, isVictimAmongUnstartedPods, func() outcome {
-		return outcome{
-			differences: []difference{{"Pod", "a", target, "{}", absent}, {"Pod", "b", target, absent, "{}"}},
-			references:  []snapshot{state(pod("a", 1, ""), pod("b", 1, ""))},
-		}
-	}, nearMisses{
-		"a victim has started":    func(o *outcome) { o.references[0] = state(pod("a", 1, "startTime: now"), pod("b", 1, "")) },
-		"the priorities differ":   func(o *outcome) { o.references[0] = state(pod("a", 2, ""), pod("b", 1, "")) },
-		"only Binnacle preempts":  func(o *outcome) { o.differences = o.differences[:1] },
-		"Binnacle never preempts": func(o *outcome) { o.differences = o.differences[1:] },
-	})
-}
-
-func TestTieWithTerminatingVictim(t *testing.T) {
-	const victim = `{kind: Pod, metadata: {name: a}, spec: {nodeName: x, priority: 1}}`
-	besideVictim := func(node string, priority int, status string) snapshot {
-		return state(victim, fmt.Sprintf(
-			`{kind: Pod, metadata: {name: b, deletionTimestamp: now}, spec: {nodeName: %s, priority: %d}, status: {%s}}`,
-			node, priority, status))
-	}
-	checkRecognizer(t, isTieWithTerminatingVictim, func() outcome {
-		return outcome{
-			differences: []difference{{"Pod", "a", ".status.conditions[DisruptionTarget]", "{}", absent}},
-			references:  []snapshot{besideVictim("x", 1, ""), besideVictim("x", 1, "")},
-		}
-	}, nearMisses{
-		"no pod was terminating":    func(o *outcome) { o.references[0] = state(victim) },
-		"it is on another node":     func(o *outcome) { o.references[0] = besideVictim("z", 1, "") },
-		"it has another priority":   func(o *outcome) { o.references[0] = besideVictim("x", 0, "") },
-		"it has started":            func(o *outcome) { o.references[0] = besideVictim("x", 1, "startTime: now") },
-		"the preemptor differs too": func(o *outcome) { o.differences = append(o.differences, about("Pod", "c")...) },
-	})
-}
-
-func TestLateDependentOfForegroundDeletion(t *testing.T) {
-	owner := func(finalizer string) snapshot {
-		return state(fmt.Sprintf(`{kind: ConfigMap, metadata: {name: a, deletionTimestamp: now, finalizers: [%s]}}`, finalizer))
-	}
-	checkRecognizer(t, isLateDependentOfForegroundDeletion, func() outcome {
-		return outcome{
-			cause:       parse(`{do: own, with: {owner: {kind: ConfigMap, name: a}}}`),
-			differences: about("ConfigMap", "b"),
-			references:  []snapshot{owner("foregroundDeletion")},
-		}
-	}, nearMisses{
-		"the owner does not wait for dependents": func(o *outcome) { o.references[0] = owner("hold") },
-		"the step names another owner":           func(o *outcome) { o.cause = parse(`{do: own, with: {owner: {kind: ConfigMap, name: c}}}`) },
-	})
-}
-
-func TestRetentionPolicyNotApplied(t *testing.T) {
-	const set = `{kind: StatefulSet, spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}}`
-	checkRecognizer(t, isRetentionPolicyNotApplied, func() outcome {
-		return outcome{
-			cause:       parse(`{do: delete, kind: StatefulSet}`),
-			differences: about("PersistentVolumeClaim", "data-web-1"),
-			references:  []snapshot{state(set, unownedClaim), state(unownedClaim)},
-		}
-	}, nearMisses{
-		"Kubernetes had applied the policy": func(o *outcome) { o.references[0] = state(set, claimOfSet) },
-		"the step deletes a pod":            func(o *outcome) { o.cause = parse(`{do: delete, kind: Pod}`) },
-		"a pod differs":                     func(o *outcome) { o.differences = about("Pod", "web-1") },
-	})
-}
-
-func TestAdoptedPodScheduledMeanwhile(t *testing.T) {
-	pod := func(name, phase string) string {
-		return fmt.Sprintf(`{kind: Pod, metadata: {name: %s, ownerReferences: [{kind: ReplicaSet}]}, status: {phase: %s}}`, name, phase)
-	}
-	running, pending, adopted := pod("a", "Running"), pod("b", "Pending"), pod("stray", "Pending")
-	checkRecognizer(t, isAdoptedPodScheduledMeanwhile, func() outcome {
-		return outcome{
-			cause:       parse(`{do: create, kind: Pod, with: {metadata: {name: stray}}}`),
-			differences: about("Pod", "stray"),
-			subject:     state(running, adopted),
-			references:  []snapshot{state(running, pending), state(running, pending)},
-		}
-	}, nearMisses{
-		"Binnacle has deleted the running pod": func(o *outcome) { o.subject = state(pending, adopted) },
-		"Binnacle has deleted no pod":          func(o *outcome) { o.subject = state(running, pending, adopted) },
-		"nobody has adopted the pod": func(o *outcome) {
-			o.subject = state(running, `{kind: Pod, metadata: {name: stray}, status: {phase: Pending}}`)
+	},
+	{
+		isNoPodsEventAfterPodLeft,
+		scene{previous: list(waitingA), subject: list("PodDisruptionBudget web NoPods none")},
+		nearMisses{
+			"only Kubernetes has the Event": swap,
+			"no pod has left":               func(s *scene) { s.previous = nil },
 		},
-	})
+	},
+	{
+		isMultipleBudgetsEvent,
+		scene{subject: list(webBudget, otherBudget, "Pod a MultiplePodDisruptionBudgets chose"), reference: list(webBudget, otherBudget)},
+		nearMisses{"there is one budget": replace(otherBudget, waitingA)},
+	},
+	{
+		isUnmanagedEventOfOtherBudget,
+		scene{
+			cause:     `{do: create, kind: Pod, with: {metadata: {name: six}}}`,
+			subject:   list(webBudget, otherBudget, adopted, "PodDisruptionBudget web UnmanagedPods found"),
+			reference: list(webBudget, otherBudget, adopted),
+		},
+		nearMisses{
+			"there is one budget":           replace(otherBudget, waitingA),
+			"the pod is not adopted":        replace("[{kind: ReplicaSet}]", "[]"),
+			"only Kubernetes has the Event": swap,
+			"no pod was created":            replace("do: create", "do: patch"),
+		},
+	},
+	{isStatusOfFailedBudget, scene{subject: list(failedBudget(1)), reference: list(failedBudget(2))}, nearMisses{
+		"the sync has succeeded":      replace("SyncFailed", "InsufficientPods"),
+		"Binnacle allows an eviction": replaceOurs("Allowed: 0", "Allowed: 1"),
+	}},
+	{
+		isRevisionOfDeletedStatefulSet,
+		scene{
+			subject:   list(deletedSet),
+			reference: list(deletedSet, `{kind: ControllerRevision, metadata: {name: web-1, ownerReferences: [{uid: web}]}}`),
+		},
+		nearMisses{
+			"the StatefulSet is not being deleted": replace("deletionTimestamp", "creationTimestamp"),
+			"Binnacle has the revision":            swap,
+			"it belongs to a DaemonSet":            replace("StatefulSet", "DaemonSet"),
+		},
+	},
+	{isGenerationOfEvictedDaemonPod, scene{subject: list(evictedPod(false)), reference: list(evictedPod(true))}, nearMisses{
+		"no DaemonSet deletes the pod": replace("DaemonSet", "ReplicaSet"),
+		"the pod is preempted":         replace("DeletionByTaintManager", "PreemptionByScheduler"),
+		"Binnacle omits the field":     replaceOurs(", observedGeneration: false", ""),
+	}},
+	{
+		isOrderOfDaemonSetRollout,
+		scene{
+			subject:   list(rollingSet, daemonPod("a", "new"), daemonPod("b", "old")),
+			reference: list(rollingSet, daemonPod("a", "old"), daemonPod("b", "new")),
+		},
+		nearMisses{
+			"Binnacle has updated more pods": replaceOurs("old", "new"),
+			"Binnacle uses another node":     replaceOurs("$NS-b", "$NS-c"),
+			"no rollout is in progress":      replace("updatedNumberScheduled: 1", "updatedNumberScheduled: 2"),
+			"the status differs":             replaceOurs("updatedNumberScheduled: 1", "updatedNumberScheduled: 0"),
+		},
+	},
+	{
+		isRaceWithForegroundFinalizer,
+		scene{
+			cause: `{do: delete, with: {propagationPolicy: Foreground}}`,
+			subject: list(heldOwner,
+				`{kind: ConfigMap, metadata: {name: b, ownerReferences: [{uid: a, blockOwnerDeletion: false}]}}`,
+				`{kind: ConfigMap, metadata: {name: c, ownerReferences: [{uid: b}]}}`),
+			reference: list(heldOwner),
+		},
+		nearMisses{
+			"the dependent blocks its owner":    replace("false", "true"),
+			"the owner still waits":             replace("hold", "foregroundDeletion"),
+			"the owner is gone":                 replace("{name: a,", "{name: z,"),
+			"the deletion is in the background": replace("Foreground", "Background"),
+			"an unrelated object is kept too":   replace("uid: b", "uid: gone"),
+		},
+	},
+	{
+		isVictimAmongUnstartedPods,
+		scene{
+			cause:     `{do: create, kind: Pod, with: {metadata: {name: high}}}`,
+			previous:  list(waitingA, waitingB),
+			subject:   list(victim("a"), waitingB, preemptor("node-a"), "Pod a Preempted by high"),
+			reference: list(waitingA, victim("b"), preemptor("node-b"), "Pod b Preempted by high"),
+		},
+		nearMisses{
+			"the victims have started":    replace("phase: Pending", "startTime: now"),
+			"the priorities differ":       replace("node-a, priority: 1", "node-a, priority: 2"),
+			"Binnacle preempts both pods": replaceOurs(waitingB, victim("b")),
+			"Binnacle preempts no pod":    replaceOurs(victim("a"), waitingA),
+			"Binnacle nominates no node":  replaceOurs("nominatedNodeName: node-a", ""),
+		},
+	},
+	{
+		isVictimAmongUnstartedPods,
+		scene{previous: list(waitingA, terminatingB), subject: list(victim("a"), terminatingB), reference: list(waitingA, terminatingB)},
+		nearMisses{
+			"the other pod was not terminating": replace("b, deletionTimestamp: now", "b"),
+			"it is on another node":             replace(terminatingB, pendingPod("b", "deletionTimestamp: now", "")),
+			"it has another priority":           replace(terminatingB, strings.Replace(terminatingB, "priority: 1", "priority: 0", 1)),
+			"it has started":                    replace(terminatingB, strings.Replace(terminatingB, "phase: Pending", "startTime: now", 1)),
+		},
+	},
+	{
+		isRaceOfAdoptionWithScheduler,
+		scene{
+			cause:     `{do: create, kind: Pod, with: {metadata: {name: six}}}`,
+			previous:  list(replicaSet(0), waitingA),
+			subject:   list(replicaSet(1), waitingA, adopted, "Pod six Scheduled assigned"),
+			reference: list(replicaSet(0), waitingA),
+		},
+		nearMisses{
+			"Binnacle has deleted no pod":  replaceOurs("deletionTimestamp: now, ", ""),
+			"nobody has adopted the pod":   replace("[{kind: ReplicaSet}]", "[]"),
+			"the ReplicaSet miscounts":     replaceOurs("terminatingReplicas: 1", "terminatingReplicas: 2"),
+			"the step has created nothing": replace("do: create", "do: patch"),
+		},
+	},
 }
 
-func TestRaceWithTaintManager(t *testing.T) {
-	pod := func(owner, reason string) snapshot {
-		return state(fmt.Sprintf(`{kind: Pod, metadata: {ownerReferences: [{kind: %s}]}, status: {conditions: [{reason: %s}]}}`, owner, reason))
+func TestAnExemptDifferenceStaysExemptUntilItChanges(t *testing.T) {
+	first := outcome{}.compared(state(failedBudget(1)), state(failedBudget(2)))
+	recovered := func(healthy int) snapshot {
+		return state(strings.Replace(failedBudget(healthy), "SyncFailed", "Other", 1))
 	}
-	checkRecognizer(t, func(o outcome) bool { return isExempt(o.differences[0], o.reference()) }, func() outcome {
-		return outcome{
-			differences: []difference{{"Pod", "web-*", ".status.conditions[DisruptionTarget].observedGeneration", "false", "true"}},
-			references:  []snapshot{pod("DaemonSet", "DeletionByTaintManager")},
-		}
-	}, nearMisses{
-		"no DaemonSet deletes the pod": func(o *outcome) { o.references[0] = pod("ReplicaSet", "DeletionByTaintManager") },
-		"the pod is preempted":         func(o *outcome) { o.references[0] = pod("DaemonSet", "PreemptionByScheduler") },
-		"Binnacle omits the field":     func(o *outcome) { o.differences[0].subject = absent },
-	})
+
+	if later := first.compared(recovered(1), recovered(2)); len(later.differences) > 0 || len(later.exempted) != 1 {
+		t.Errorf("unchanged: differences are %v, exempted are %v", later.differences, later.exempted)
+	}
+	if later := first.compared(recovered(0), recovered(2)); len(later.differences) != 1 {
+		t.Errorf("changed: differences are %v", later.differences)
+	}
 }
 
-func TestAdoptedPodOfSeveralBudgets(t *testing.T) {
-	const one, two = `{kind: PodDisruptionBudget, metadata: {name: one}}`, `{kind: PodDisruptionBudget, metadata: {name: two}}`
-	onlyOurs := func(name string) difference {
-		return difference{"PodDisruptionBudget", name, "Event UnmanagedPods", "Warning", absent}
+func TestVerdicts(t *testing.T) {
+	after := func(actions int, differences ...difference) outcome {
+		return outcome{history: make([]result, actions), differences: differences}
 	}
-	checkRecognizer(t, isAdoptedPodOfSeveralBudgets, func() outcome {
-		return outcome{
-			cause:       parse(`{do: create, kind: Pod, with: {metadata: {name: six}}}`),
-			differences: []difference{onlyOurs("one")},
-			references:  []snapshot{state(one, two)},
+	fault, other := difference{"Job", "a", ".status.active", "1", "2"}, difference{"Job", "a", ".status.active", "1", "3"}
+	tied := examples[slices.IndexFunc(examples, func(e example) bool { return nameOf(e.explains) == nameOf(ties[0]) })].scene.outcome()
+	tiedWithFault := tied
+	tiedWithFault.differences = append(slices.Clone(tied.differences), fault)
+	for name, c := range map[string]struct {
+		first outcome
+		// lastReplay follows replays that end like the first run.
+		lastReplay outcome
+		want       verdict
+	}{
+		"nothing differs":                       {after(3), outcome{}, same},
+		"an exemption was needed":               {outcome{exempted: []difference{fault}}, outcome{}, exempt},
+		"a tie explains everything":             {tied, tied, tie},
+		"a tie explains only a part":            {tiedWithFault, tiedWithFault, different},
+		"a replay has Binnacle's result":        {after(3, fault), after(3), kubernetesVaries},
+		"a replay has a third result":           {after(3, fault), after(3, other), different},
+		"a replay agrees, but ends early":       {after(3, fault), after(2), different},
+		"Kubernetes always has the same result": {after(3, fault), after(3, fault), different},
+		"Binnacle never stops writing":          {after(3, difference{subject: endlessWrites}), after(3), different},
+	} {
+		var replays atomic.Int32
+		got := judge(c.first, func() outcome {
+			if replays.Add(1) == replayRounds*replaysAtOnce {
+				return c.lastReplay
+			}
+			return c.first
+		})
+		if got != c.want {
+			t.Errorf("%s: the verdict is %q, not %q", name, got, c.want)
 		}
-	}, nearMisses{
-		"there is only one budget":      func(o *outcome) { o.references[0] = state(one) },
-		"the pod is not adopted":        func(o *outcome) { o.references[0] = state(one, two, `{kind: Pod, metadata: {name: six}}`) },
-		"all budgets differ":            func(o *outcome) { o.differences = append(o.differences, onlyOurs("two")) },
-		"only Kubernetes has the Event": func(o *outcome) { o.differences[0].subject, o.differences[0].reference = absent, "Warning" },
-		"the status differs":            func(o *outcome) { o.differences = about("PodDisruptionBudget", "one") },
-		"no pod was created":            func(o *outcome) { o.cause = parse(`{do: patch, kind: Pod}`) },
-	})
+	}
+}
+
+func TestARecordingHoldsOnlyItsLastResult(t *testing.T) {
+	r := &recording{remaining: []result{{200, state(waitingA)}, {404, state(waitingB)}}}
+	if status := r.plan(step{})[0](); status != 200 || r.changedAt().After(time.Now()) {
+		t.Errorf("the first result has status %d and is held until %s", status, r.changedAt())
+	}
+	start := time.Now()
+	if status := r.plan(step{})[0](); status != 404 || r.changedAt().Before(start.Add(patience)) || r.snapshot().objects[0].name != "b" {
+		t.Errorf("the last result has status %d and is held until %s", status, r.changedAt())
+	}
+}
+
+func TestEachVerdictHasABudget(t *testing.T) {
+	const total = 1000
+	for _, v := range []verdict{exempt, tie, kubernetesVaries} {
+		limit := total*budgets[v]/100 + allowance
+		if messages := overBudget(map[verdict]int{same: total - limit, v: limit}, 1); len(messages) > 0 {
+			t.Errorf("within the budget: %v", messages)
+		}
+		if len(overBudget(map[verdict]int{same: total - limit - 1, v: limit + 1}, 1)) != 1 {
+			t.Errorf("%d scenarios may be %q", limit+1, v)
+		}
+	}
+	if len(overBudget(map[verdict]int{same: total, different: 1}, 9)) != 1 {
+		t.Error("a scenario may be different")
+	}
 }
