@@ -128,7 +128,8 @@ public final class ListOperation implements Operation {
       SelectionPredicate selection) {
     List<ObjectVersion> objects = new ArrayList<>();
     int examined = 0;
-    Iterator<ObjectVersion> remainingObjects = snapshot.readableAfter(namespace, after).iterator();
+    Iterator<ObjectVersion> remainingObjects =
+        snapshot.candidatesAfter(namespace, after, selection).iterator();
     while (remainingObjects.hasNext() && (limit <= 0 || objects.size() < limit)) {
       ObjectVersion object = remainingObjects.next();
       examined++;

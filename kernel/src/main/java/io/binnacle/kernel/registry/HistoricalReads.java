@@ -47,7 +47,7 @@ final class HistoricalReads {
       ImmutableSortedMap<UnreadableObject> unreadable = objects.unreadable().all();
       Optional<ImmutableSortedMap<ObjectVersion>> recent = objects.stateAt(revision);
       if (recent.isPresent()) {
-        return new ResourceSnapshot(revision, recent.get(), unreadable);
+        return new ResourceSnapshot(revision, recent.get(), FieldIndex.NONE, unreadable);
       }
     }
     String prefix = StorageKeys.prefix(resource);
@@ -79,7 +79,7 @@ final class HistoricalReads {
     for (ObjectVersion object : ObjectVersion.toServed(stored, objects.conversion())) {
       state = state.with(object.key(), object);
     }
-    return new ResourceSnapshot(revision, state, unreadable);
+    return new ResourceSnapshot(revision, state, FieldIndex.NONE, unreadable);
   }
 
   /// Starts a watch whose first event is the first change after a revision.

@@ -36,6 +36,7 @@ final class ResourceCache {
   private final WatchTimer timer;
   private final RecentChanges recentChanges;
   private final ResourceMeter meter;
+  private final FieldIndex emptyIndex;
 
   /// The changes in memory, the oldest first, for watches that resume after a short interruption.
   private final Deque<ObjectChange> recent = new ArrayDeque<>();
@@ -49,7 +50,7 @@ final class ResourceCache {
   private final List<EarlyCommit> earlyCommits = new ArrayList<>();
 
   private boolean loaded;
-  private volatile State state = new State(0, ImmutableSortedMap.empty());
+  private volatile State state = new State(0, ImmutableSortedMap.empty(), FieldIndex.NONE);
 
   /// The cache gets no changes after this revision.
   private volatile long lastRevision = Long.MAX_VALUE;
@@ -58,7 +59,8 @@ final class ResourceCache {
 
   /// All objects after the newest change, and its revision. Both are in one reference, so that no
   /// reader gets objects that are newer than the revision.
-  private record State(long revision, ImmutableSortedMap<ObjectVersion> objects) {}
+  private record State(
+      long revision, ImmutableSortedMap<ObjectVersion> objects, FieldIndex index) {}
 
   private record EarlyCommit(long revision, List<Update> updates) {}
 
@@ -84,6 +86,8 @@ final class ResourceCache {
     this.timer = timer;
     this.recentChanges = recentChanges;
     this.meter = meter;
+    this.emptyIndex =
+        resource.definition().storage().indexedField().map(FieldIndex::of).orElse(FieldIndex.NONE);
     this.conversions =
         conversion.mayFail()
             ? Optional.of(
@@ -161,7 +165,8 @@ final class ResourceCache {
     // Read first: an object stops being unreadable only after `state` has its new version.
     ImmutableSortedMap<UnreadableObject> failed = unreadable.all();
     State current = state;
-    return new ResourceSnapshot(Math.max(applied, current.revision()), current.objects(), failed);
+    return new ResourceSnapshot(
+        Math.max(applied, current.revision()), current.objects(), current.index(), failed);
   }
 
   /// Returns the objects at a revision, if the recent changes reach back so far.
@@ -219,14 +224,16 @@ final class ResourceCache {
 
   private void replace(long revision, List<ObjectVersion> objects) {
     ImmutableSortedMap<ObjectVersion> byKey = ImmutableSortedMap.empty();
+    FieldIndex index = emptyIndex;
     for (ObjectVersion object : objects) {
       byKey = byKey.with(object.key(), object);
+      index = index.changed(object.key(), Optional.empty(), Optional.of(object));
     }
     List<Watcher> ended;
     List<EarlyCommit> missed;
     lock.lock();
     try {
-      state = new State(revision, byKey);
+      state = new State(revision, byKey, index);
       recent.clear();
       forgottenRevision = revision;
       ended = watchers.all();
@@ -311,6 +318,7 @@ final class ResourceCache {
         return;
       }
       ImmutableSortedMap<ObjectVersion> objects = state.objects();
+      FieldIndex index = state.index();
       List<ObjectChange> changes = new ArrayList<>(updates.size());
       for (Update update : updates) {
         Optional<ObjectVersion> before = objects.get(update.key());
@@ -320,13 +328,14 @@ final class ResourceCache {
               after.isPresent()
                   ? objects.with(after.get().key(), after.get())
                   : objects.without(update.key());
+          index = index.changed(after.map(ObjectVersion::key).orElse(update.key()), before, after);
           changes.add(ObjectChange.of(revision, after, before, objects));
         }
       }
       if (changes.isEmpty()) {
         return;
       }
-      state = new State(revision, objects);
+      state = new State(revision, objects, index);
       for (ObjectChange change : changes) {
         recent.addLast(change);
         recentChanges.add(this, change);
@@ -379,7 +388,7 @@ final class ResourceCache {
       List<WatchEvent> events = new ArrayList<>();
       ResourceSnapshot current = snapshot(completeRevision.getAsLong());
       if (reportsCurrentObjects) {
-        for (ObjectVersion object : current.readableAfter(namespace, "")) {
+        for (ObjectVersion object : current.candidatesAfter(namespace, "", filter)) {
           if (filter.test(object)) {
             events.add(new WatchEvent(WatchEvent.Type.ADDED, object, /* hasManyWatchers= */ false));
           }

@@ -12,15 +12,18 @@ public final class ResourceSnapshot {
   /// May have the last readable version of an object that is unreadable now.
   private final ImmutableSortedMap<ObjectVersion> objects;
 
+  private final FieldIndex index;
   private final ImmutableSortedMap<UnreadableObject> unreadable;
 
   ResourceSnapshot(
       long revision,
       ImmutableSortedMap<ObjectVersion> objects,
+      FieldIndex index,
       ImmutableSortedMap<UnreadableObject> unreadable) {
     this.revision = revision;
     this.unreadable = unreadable;
     this.objects = objects;
+    this.index = index;
   }
 
   public long revision() {
@@ -59,6 +62,21 @@ public final class ResourceSnapshot {
             StreamSupport.stream(all.spliterator(), /* parallel= */ false)
                 .filter(object -> unreadable.get(object.key()).isEmpty())
                 .iterator();
+  }
+
+  /// As [#readableAfter], but may leave out objects that the filter does not select.
+  public Iterable<ObjectVersion> candidatesAfter(
+      String namespace, String key, ObjectFilter filter) {
+    Optional<ImmutableSortedMap<ObjectKey>> indexed = index.candidates(filter);
+    if (indexed.isEmpty()) {
+      return readableAfter(namespace, key);
+    }
+    Iterable<ObjectKey> keys = indexed.get().range(namespace, firstAfter(key));
+    return () ->
+        StreamSupport.stream(keys.spliterator(), /* parallel= */ false)
+            .filter(candidate -> unreadable.get(candidate).isEmpty())
+            .map(candidate -> objects.get(candidate).orElseThrow())
+            .iterator();
   }
 
   /// Returns the first object after `key` that cannot be decrypted and that the filter may select.

@@ -10,6 +10,7 @@ import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -36,6 +37,7 @@ public final class ResourceSliceKind {
                   "spec.devices.*.attributes.*.versions"))
           .rules(new ResourceSliceRules())
           .warnings(KindWarnings.onCreateAndUpdate(ResourceSliceKind::checkResourceSlice))
+          .storage(StorageTraits.indexedBy("spec.nodeName"))
           .fieldLabels(
               FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver")
                   .withError(

@@ -19,6 +19,7 @@ import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.proxy.ProxyOperation;
 import io.binnacle.kernel.engine.ResourceEngine;
 import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
@@ -95,6 +96,7 @@ public final class PodKind {
           .resetFields(
               "status",
               ResetFields.only("spec", "metadata.deletionTimestamp", "metadata.ownerReferences"))
+          .storage(StorageTraits.indexedBy("spec.nodeName"))
           .fieldLabels(
               FieldLabels.of(
                       "metadata.name",

@@ -1,0 +1,65 @@
+package io.binnacle.kernel.registry;
+
+import io.binnacle.spi.model.ObjectKey;
+import java.util.Optional;
+
+/// The keys of a resource's objects by the value of one field. It has no objects, so that only a
+/// change of that field changes it. Immutable.
+final class FieldIndex {
+  /// For resources without an indexed field, and for earlier revisions.
+  static final FieldIndex NONE = new FieldIndex("", ImmutableSortedMap.empty());
+
+  private final String path;
+
+  /// Each value is the name of a key without a namespace.
+  private final ImmutableSortedMap<ImmutableSortedMap<ObjectKey>> byValue;
+
+  private FieldIndex(String path, ImmutableSortedMap<ImmutableSortedMap<ObjectKey>> byValue) {
+    this.path = path;
+    this.byValue = byValue;
+  }
+
+  /// Returns an empty index.
+  static FieldIndex of(String path) {
+    if (!ObjectFilter.IndexedField.PATHS.contains(path)) {
+      throw new IllegalArgumentException("the field " + path + " cannot be indexed");
+    }
+    return new FieldIndex(path, ImmutableSortedMap.empty());
+  }
+
+  /// Returns the index after a change of one object.
+  FieldIndex changed(ObjectKey key, Optional<ObjectVersion> before, Optional<ObjectVersion> after) {
+    if (path.isEmpty()) {
+      return this;
+    }
+    Optional<String> from = before.map(this::valueOf);
+    Optional<String> to = after.map(this::valueOf);
+    if (from.equals(to)) {
+      return this;
+    }
+    FieldIndex index = from.map(value -> with(value, keysOf(value).without(key))).orElse(this);
+    return to.map(value -> index.with(value, keysOf(value).with(key, key))).orElse(index);
+  }
+
+  /// Returns the keys of the objects that a filter can select; empty if the index cannot tell.
+  Optional<ImmutableSortedMap<ObjectKey>> candidates(ObjectFilter filter) {
+    return filter
+        .indexedField()
+        .filter(field -> field.path().equals(path))
+        .map(field -> keysOf(field.value()));
+  }
+
+  private String valueOf(ObjectVersion object) {
+    return object.selectorField(path).orElse("");
+  }
+
+  private ImmutableSortedMap<ObjectKey> keysOf(String value) {
+    return byValue.get(new ObjectKey("", value)).orElse(ImmutableSortedMap.empty());
+  }
+
+  private FieldIndex with(String value, ImmutableSortedMap<ObjectKey> keys) {
+    ObjectKey entry = new ObjectKey("", value);
+    return new FieldIndex(
+        path, keys.size() == 0 ? byValue.without(entry) : byValue.with(entry, keys));
+  }
+}
