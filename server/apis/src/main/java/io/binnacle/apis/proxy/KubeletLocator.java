@@ -1,10 +1,10 @@
 package io.binnacle.apis.proxy;
 
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.transport.outbound.Destination;
@@ -46,11 +46,7 @@ public record KubeletLocator(ConnectSteps steps, List<String> addressTypes) {
             "{" + entry.text("type").orElse("") + " " + entry.text("address").orElse("") + "}");
       }
     }
-    // Upstream returns 500 without a reason here; 503 tells clients that they may retry.
-    throw new ApiException(
-        Status.failure(
-            503,
-            "ServiceUnavailable",
-            "no preferred addresses found; known addresses: " + knownAddresses));
+    throw ApiErrors.withoutReason(
+        "no preferred addresses found; known addresses: " + knownAddresses);
   }
 }

@@ -31,7 +31,9 @@ class PodLogTest {
           .isEqualTo("pods \"n\" not found");
       assertThat(engine.send("POST /api/v1/nodes", "{\"metadata\":{\"name\":\"n\"}}").code())
           .isEqualTo(201);
-      assertThat(engine.send("GET " + PODS + "/placed/log").code()).isEqualTo(503);
+      Answer withoutAddress = engine.send("GET " + PODS + "/placed/log");
+      assertThat(withoutAddress.code()).isEqualTo(500);
+      assertThat(withoutAddress.body().has("reason")).isFalse();
       assertThat(engine.send("GET " + PODS + "/none/log").text("message"))
           .isEqualTo("pods \"none\" not found");
     }
