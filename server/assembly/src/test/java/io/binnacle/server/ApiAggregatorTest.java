@@ -21,11 +21,13 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,6 +214,19 @@ class ApiAggregatorTest {
         .isEqualTo("CN=front-proxy-client");
     assertThat(published.text("requestheader-allowed-names")).contains("[\"front-proxy-client\"]");
     assertThat(published.text("requestheader-username-headers")).contains("[\"X-Remote-User\"]");
+  }
+
+  @Test
+  void theConfigMapForOtherServersIsRestored() {
+    String path = "/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication";
+    ObjectValue data = node.get(path).body().object("data").orElseThrow();
+    BooleanSupplier isRestored =
+        () -> node.get(path).body().object("data").equals(Optional.of(data));
+
+    assertThat(node.send("DELETE " + path, "").code()).isEqualTo(200);
+    eventually("it is created again", isRestored);
+    assertThat(node.merge(path, "{\"data\":{\"client-ca-file\":null}}").code()).isEqualTo(200);
+    eventually("the CA is added again", isRestored);
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.spi.BootstrapObjects;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -25,6 +26,9 @@ import java.util.Optional;
 public record ExtensionApiserverAuthentication(
     List<String> clientAuthorities, String frontProxyAuthority, Optional<String> droppedAuthority)
     implements BootstrapObjects {
+  public static final ObjectKey KEY =
+      new ObjectKey("kube-system", "extension-apiserver-authentication");
+
   private static final String CLIENT_AUTHORITY = "client-ca-file";
   private static final String FRONT_PROXY_AUTHORITY = "requestheader-client-ca-file";
 
@@ -46,9 +50,7 @@ public record ExtensionApiserverAuthentication(
     return List.of(
         withOwnEntries(
             SystemConfigMap.of(
-                "extension-apiserver-authentication",
-                CLIENT_AUTHORITY,
-                Value.of(clientAuthorities.getFirst()))));
+                KEY.name(), CLIENT_AUTHORITY, Value.of(clientAuthorities.getFirst()))));
   }
 
   /// Adds this server's CAs and names. Existing ones but the dropped one stay, since they may
@@ -60,6 +62,11 @@ public record ExtensionApiserverAuthentication(
             .filter(dropped -> !clientAuthorities.contains(dropped))
             .map(dropped -> withoutAuthority(existing, dropped))
             .orElse(existing));
+  }
+
+  /// Whether a ConfigMap has all of this server's CAs and names.
+  public boolean isPublishedIn(ObjectValue configMap) {
+    return withOwnEntries(configMap).equals(configMap);
   }
 
   private static ObjectValue withoutAuthority(ObjectValue configMap, String authority) {

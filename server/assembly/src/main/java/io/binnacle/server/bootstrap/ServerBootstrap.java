@@ -54,7 +54,8 @@ public final class ServerBootstrap {
         new ClientAuthorityPublisher(
             components.keys().certificates().clientAuthorities(),
             components.keys().frontProxy(),
-            reconciler);
+            reconciler,
+            server.objects());
   }
 
   private ObjectReconciler newReconciler(Function<RawRequest, Response> pipeline) {
@@ -81,7 +82,6 @@ public final class ServerBootstrap {
           PostStartHook.PRIORITY_CLASSES,
           PostStartHook.FLOW_CONTROL);
       authorities.publish(Optional.empty());
-      server.background().start("client-authorities", authorities::run);
       hooks.markFinished(PostStartHook.CLUSTER_AUTHENTICATION);
       reconciler.reconcile(new LegacyTokenTracking(server.clock()));
       hooks.markFinished(PostStartHook.LEGACY_TOKEN_TRACKING);
@@ -116,6 +116,7 @@ public final class ServerBootstrap {
 
   /// Starts the tasks that every server has, whichever plugins it runs.
   public void startKernelControllers() {
+    server.background().start("client-authorities", authorities::run);
     PostStartTasks tasks =
         new PostStartTasks(
             server.background(),
