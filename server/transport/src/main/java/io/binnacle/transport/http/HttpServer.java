@@ -34,7 +34,6 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.component.Graceful;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.ThreadPool;
@@ -321,7 +320,7 @@ public final class HttpServer implements AutoCloseable {
     ServerConnector connector =
         new VirtualThreadConnector(
             server,
-            new SslConnectionFactory(tls, alpn.getProtocol()),
+            new TlsConnectionFactory(tls, alpn.getProtocol()),
             alpn,
             http2Factory,
             new Http1ConnectionFactory(http));

@@ -1,6 +1,7 @@
 package io.binnacle.transport.tls;
 
 import io.binnacle.apimachinery.cache.LruMap;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
@@ -29,6 +30,7 @@ public final class ServingCertificates extends X509ExtendedKeyManager {
   public static final String OWN_NAME = "apiserver-loopback-client";
 
   private static final int MAX_CHOSEN = 256;
+  private static final String LOCAL_ADDRESS = "io.binnacle.localAddress";
 
   private final Supplier<ServingIdentity> standard;
   private final List<NamedIdentity> named;
@@ -41,8 +43,8 @@ public final class ServingCertificates extends X509ExtendedKeyManager {
 
   /// A certificate for clients that ask for certain names.
   ///
-  /// @param names the names, also wildcards such as `*.example.com`; empty for those in the
-  ///   certificate
+  /// @param names the names, also wildcards such as `*.example.com` and IP addresses; empty for the
+  ///   host names in the certificate
   public record NamedIdentity(Supplier<ServingIdentity> identity, List<String> names) {
     public NamedIdentity {
       names = names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
@@ -64,6 +66,30 @@ public final class ServingCertificates extends X509ExtendedKeyManager {
   /// Returns a key manager that always presents one certificate.
   public static ServingCertificates of(ServingIdentity identity) {
     return new ServingCertificates(() -> identity, List.of(), () -> identity);
+  }
+
+  /// Records the address that the client of a new engine has connected to, which selects the
+  /// certificate if the client requests no name.
+  public static void setLocalAddress(SSLEngine engine, InetAddress address) {
+    // Until the handshake ends, the engine has a session of its own that no other engine shares.
+    engine.getSession().putValue(LOCAL_ADDRESS, address);
+  }
+
+  private ServingIdentity chooseByAddress(InetAddress local) {
+    return named.stream()
+        .filter(entry -> entry.names().stream().anyMatch(name -> isLiteralOf(local, name)))
+        .findFirst()
+        .map(NamedIdentity::identity)
+        .orElse(standard)
+        .get();
+  }
+
+  private static boolean isLiteralOf(InetAddress address, String name) {
+    try {
+      return InetAddress.ofLiteral(name).equals(address);
+    } catch (IllegalArgumentException hostName) {
+      return false;
+    }
   }
 
   /// Returns the certificate for a name, as kube-apiserver chooses it: names in the configuration
@@ -103,8 +129,7 @@ public final class ServingCertificates extends X509ExtendedKeyManager {
 
   /// @return the alias; null if the certificate's key is of another type, which makes the engine
   ///   ask for the next type
-  private @Nullable String alias(String keyType, @Nullable SSLSession session) {
-    ServingIdentity identity = choose(requestedName(session));
+  private @Nullable String alias(String keyType, ServingIdentity identity) {
     if (!identity.certificate().getPublicKey().getAlgorithm().equals(keyType)) {
       return null;
     }
@@ -130,13 +155,18 @@ public final class ServingCertificates extends X509ExtendedKeyManager {
   @Override
   public @Nullable String chooseEngineServerAlias(
       String keyType, Principal @Nullable [] issuers, SSLEngine engine) {
-    return alias(keyType, engine.getHandshakeSession());
+    Optional<String> name = requestedName(engine.getHandshakeSession());
+    return name.isEmpty()
+            && engine.getSession().getValue(LOCAL_ADDRESS) instanceof InetAddress local
+        ? alias(keyType, chooseByAddress(local))
+        : alias(keyType, choose(name));
   }
 
   @Override
   public @Nullable String chooseServerAlias(
       String keyType, Principal @Nullable [] issuers, Socket socket) {
-    return alias(keyType, socket instanceof SSLSocket tls ? tls.getHandshakeSession() : null);
+    SSLSession session = socket instanceof SSLSocket tls ? tls.getHandshakeSession() : null;
+    return alias(keyType, choose(requestedName(session)));
   }
 
   @Override

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.SpiException;
+import io.binnacle.transport.tls.ClientTls;
 import io.binnacle.transport.tls.Pki;
 import io.binnacle.transport.tls.ServingCertificates;
+import io.binnacle.transport.tls.ServingIdentity;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.http.HttpClient;
@@ -21,8 +23,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -314,6 +320,45 @@ class HttpServerTest {
           .isInstanceOf(SpiException.class)
           .hasMessageStartingWith("--secure-port: cannot listen on 127.0.0.1:" + port + ": ")
           .hasMessageNotContaining("\n");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1, , true", "127.0.0.2, , false", "127.0.0.1, localhost, false"})
+  void aClientWithoutSniGetsTheCertificateOfTheAddress(
+      String configured, @Nullable String requested, boolean getsNamed) throws Exception {
+    Pki pki = Pki.open(directory, List.of(), Clock.systemUTC());
+    ServingIdentity standard = pki.readServing();
+    ServingIdentity named =
+        Pki.open(directory.resolve("other"), List.of(), Clock.systemUTC()).readServing();
+    ServingCertificates certificates =
+        new ServingCertificates(
+            () -> standard,
+            List.of(
+                new ServingCertificates.NamedIdentity(
+                    () -> named, List.of("a.example", configured))),
+            () -> standard);
+    HttpSettings settings =
+        new HttpSettings(
+            "127.0.0.1",
+            0,
+            certificates,
+            () -> List.of(pki.clientAuthority()),
+            LARGEST_BODY,
+            HttpTimeouts.defaults());
+    try (HttpServer server = HttpServer.start(settings, _ -> text("ok"));
+        SSLSocket client =
+            (SSLSocket)
+                ClientTls.unverifiedContext(Optional.empty())
+                    .getSocketFactory()
+                    .createSocket("127.0.0.1", server.address().getPort())) {
+      SSLParameters parameters = client.getSSLParameters();
+      parameters.setServerNames(
+          requested == null ? List.of() : List.of(new SNIHostName(requested)));
+      client.setSSLParameters(parameters);
+
+      assertThat(client.getSession().getPeerCertificates()[0])
+          .isEqualTo((getsNamed ? named : standard).chain().getFirst());
     }
   }
 }
