@@ -103,7 +103,7 @@ public record PemBlock(String type, boolean hasHeaders, Bytes content) {
   }
 
   /// Returns whether Go takes the block for a certificate in a CA bundle.
-  boolean isCertificate() {
+  public boolean isCertificate() {
     return type.equals(CERTIFICATE) && !hasHeaders;
   }
 

@@ -2,31 +2,91 @@ package io.binnacle.transport.tls;
 
 import io.binnacle.apimachinery.crypto.CertificatePool;
 import io.binnacle.apimachinery.crypto.ParsedCertificate;
+import io.binnacle.apimachinery.crypto.PemBlock;
 import io.binnacle.apimachinery.lazy.Lazy;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The CAs of the Java runtime, or those of `-Djavax.net.ssl.trustStore`.
+/// The CAs that are trusted where none is configured: those of `SSL_CERT_FILE` and `SSL_CERT_DIR`,
+/// and those of the Java runtime or `-Djavax.net.ssl.trustStore`.
 final class RuntimeTrustStore {
   private static final Logger LOG = LoggerFactory.getLogger(RuntimeTrustStore.class);
 
   /// Read at the first use, and only once, like Go's system roots.
-  static final Supplier<CertificatePool> ROOTS = new Lazy<>(RuntimeTrustStore::read);
+  static final Supplier<CertificatePool> ROOTS =
+      new Lazy<>(() -> new CertificatePool(read(System.getenv())));
 
   private RuntimeTrustStore() {}
 
-  private static CertificatePool read() {
+  /// In Go each variable replaces one of two places that have the system's CAs, so only both
+  /// together replace those.
+  static List<ParsedCertificate> read(Map<String, String> environment) {
+    String file = environment.getOrDefault("SSL_CERT_FILE", "");
+    String directories = environment.getOrDefault("SSL_CERT_DIR", "");
+    List<ParsedCertificate> roots = new ArrayList<>();
+    if (file.isEmpty() || directories.isEmpty()) {
+      roots.addAll(ofJava());
+    }
+    if (!file.isEmpty()) {
+      roots.addAll(inFile(Path.of(file)));
+    }
+    for (String directory : directories.split(File.pathSeparator, -1)) {
+      if (!directory.isEmpty()) {
+        roots.addAll(inDirectory(Path.of(directory)));
+      }
+    }
+    return roots;
+  }
+
+  private static List<ParsedCertificate> inDirectory(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.filter(Files::isRegularFile).flatMap(file -> inFile(file).stream()).toList();
+    } catch (IOException | UncheckedIOException e) {
+      warnUnreadable(directory, e);
+      return List.of();
+    }
+  }
+
+  private static List<ParsedCertificate> inFile(Path file) {
+    try {
+      // ISO 8859-1 accepts any bytes, such as comments in another encoding.
+      return PemBlock.read(Files.readString(file, StandardCharsets.ISO_8859_1)).stream()
+          .filter(PemBlock::isCertificate)
+          .flatMap(block -> parse(block.content().unsafeArray()).stream())
+          .toList();
+    } catch (IOException e) {
+      warnUnreadable(file, e);
+      return List.of();
+    }
+  }
+
+  private static void warnUnreadable(Path path, Exception cause) {
+    LOG.atWarn()
+        .addKeyValue("path", path)
+        .addKeyValue("reason", cause.toString())
+        .log("cannot read trusted CAs; check SSL_CERT_FILE and SSL_CERT_DIR, and restart");
+  }
+
+  private static List<ParsedCertificate> ofJava() {
     List<ParsedCertificate> roots = new ArrayList<>();
     try {
       TrustManagerFactory factory =
@@ -35,7 +95,7 @@ final class RuntimeTrustStore {
       for (TrustManager manager : factory.getTrustManagers()) {
         if (manager instanceof X509TrustManager trust) {
           for (X509Certificate root : trust.getAcceptedIssuers()) {
-            parse(root).ifPresent(roots::add);
+            parse(root.getEncoded()).ifPresent(roots::add);
           }
         }
       }
@@ -44,13 +104,13 @@ final class RuntimeTrustStore {
           .addKeyValue("reason", e.getMessage())
           .log("cannot read Java's trust store; only configured CAs are trusted");
     }
-    return new CertificatePool(roots);
+    return roots;
   }
 
   /// Like Go, skips a root that it cannot parse.
-  private static Optional<ParsedCertificate> parse(X509Certificate root) {
+  private static Optional<ParsedCertificate> parse(byte[] root) {
     try {
-      return Optional.of(ParsedCertificate.parse(root.getEncoded()));
+      return Optional.of(ParsedCertificate.parse(root));
     } catch (CertificateException malformed) {
       return Optional.empty();
     }
