@@ -38,10 +38,12 @@ final class OutboundConnection implements AutoCloseable {
   private final InputStream in;
   private final OutputStream out;
 
+  /// @param line `tcp`, or the TLS connection to an HTTPS proxy on it
   /// @param forwarder the proxy that reads the requests; empty if the backend itself reads them
   private OutboundConnection(
       InetSocketAddress address,
       Socket tcp,
+      Socket line,
       Optional<TlsChannel> tls,
       Optional<ProxyRoute> forwarder,
       CertificateObserver observer)
@@ -52,8 +54,8 @@ final class OutboundConnection implements AutoCloseable {
     this.tcp = tcp;
     this.forwarder = forwarder;
     this.in =
-        new BufferedInputStream(tls.isPresent() ? tls.get().in() : tcp.getInputStream(), 32 << 10);
-    this.out = tls.isPresent() ? tls.get().out() : tcp.getOutputStream();
+        new BufferedInputStream(tls.isPresent() ? tls.get().in() : line.getInputStream(), 32 << 10);
+    this.out = tls.isPresent() ? tls.get().out() : line.getOutputStream();
   }
 
   /// Opens a connection.
@@ -78,12 +80,20 @@ final class OutboundConnection implements AutoCloseable {
           route.isPresent() ? dialProxy(route.get(), dialTimeout) : dial(address, dialTimeout);
       cancellation.accept(() -> close(tcp));
       try {
-        if (tls.isEmpty()) {
-          return new OutboundConnection(address, tcp, Optional.empty(), route, observer);
+        Socket line = tcp;
+        if (route.isPresent()) {
+          tcp.setSoTimeout(Math.toIntExact(DIAL_TIMEOUT.toMillis()));
+          line = route.get().connect(tcp, tls.map(TlsParameters::client));
         }
-        TlsChannel channel = startTls(tcp, address.getPort(), route, tls.get());
+        if (tls.isEmpty()) {
+          Optional<ProxyRoute> forwarder = route.filter(ProxyRoute::readsPlainRequests);
+          return new OutboundConnection(address, tcp, line, Optional.empty(), forwarder, observer);
+        }
+        tcp.setSoTimeout(Math.toIntExact(HANDSHAKE_TIMEOUT.toMillis()));
+        TlsChannel channel =
+            tls.get().client().handshake(line, tls.get().serverName(), address.getPort());
         return new OutboundConnection(
-            address, tcp, Optional.of(channel), Optional.empty(), observer);
+            address, tcp, line, Optional.of(channel), Optional.empty(), observer);
       } catch (IOException e) {
         close(tcp);
         if (!isFirst || !TlsClient.needsNewConnection(e)) {
@@ -154,16 +164,6 @@ final class OutboundConnection implements AutoCloseable {
     if (socket.supportedOptions().contains(option)) {
       socket.setOption(option, KEEP_ALIVE_SECONDS);
     }
-  }
-
-  private static TlsChannel startTls(
-      Socket tcp, int port, Optional<ProxyRoute> route, TlsParameters tls) throws IOException {
-    if (route.isPresent()) {
-      tcp.setSoTimeout(Math.toIntExact(DIAL_TIMEOUT.toMillis()));
-      route.get().openTunnel(tcp);
-    }
-    tcp.setSoTimeout(Math.toIntExact(HANDSHAKE_TIMEOUT.toMillis()));
-    return tls.client().handshake(tcp, tls.serverName(), port);
   }
 
   /// Returns a request as it must be written to this connection.

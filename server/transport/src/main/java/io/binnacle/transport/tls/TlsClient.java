@@ -92,7 +92,9 @@ public final class TlsClient {
         && !String.valueOf(cause.getMessage()).startsWith(ServerCertificateChain.ERROR_PREFIX);
   }
 
-  private TlsChannel jdkHandshake(Socket tcp, String serverName, int port) throws IOException {
+  /// Performs the handshake with the JDK's TLS alone, and returns a socket on which another
+  /// handshake can follow, as with an HTTPS proxy.
+  public SSLSocket secure(Socket tcp, String serverName, int port) throws IOException {
     SSLSocket socket = (SSLSocket) sockets.createSocket(tcp, serverName, port, true);
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setServerNames(
@@ -102,6 +104,11 @@ public final class TlsClient {
     parameters.setApplicationProtocols(new String[] {"http/1.1"});
     socket.setSSLParameters(parameters);
     socket.startHandshake();
+    return socket;
+  }
+
+  private TlsChannel jdkHandshake(Socket tcp, String serverName, int port) throws IOException {
+    SSLSocket socket = secure(tcp, serverName, port);
     try {
       ServerCertificateChain chain =
           ServerTrustManager.chainOf(socket.getSession().getPeerCertificates());

@@ -2,6 +2,9 @@ package io.binnacle.transport.webhook;
 
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
+import io.binnacle.transport.outbound.OutboundException;
+import io.binnacle.transport.outbound.ProxyRoute;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.spi.SpiException;
@@ -28,9 +31,6 @@ record ReviewServer(KubeconfigEntry cluster, String url, KubeconfigEntry user) {
   static ReviewServer of(KubeconfigFiles kubeconfig) throws SpiException {
     KubeconfigEntry cluster = kubeconfig.currentCluster();
     KubeconfigEntry user = kubeconfig.currentUser();
-    if (cluster.text("proxy-url").isPresent()) {
-      throw cluster.error("proxy-url is not supported for webhooks");
-    }
     String server = cluster.text("server").orElseThrow(() -> cluster.error("has no server"));
     return new ReviewServer(cluster, server.contains("://") ? server : "http://" + server, user);
   }
@@ -49,9 +49,22 @@ record ReviewServer(KubeconfigEntry cluster, String url, KubeconfigEntry user) {
                 ? Optional.of(tls(server.host(), credentials).withObserver(certificates))
                 : Optional.empty(),
             server::address,
-            HttpProxies.OF_PROCESS.route(isSecure, server.address())),
+            route(isSecure, server.address())),
         credentials,
         config.path());
+  }
+
+  private Optional<ProxyRoute> route(boolean isSecure, InetSocketAddress server)
+      throws SpiException, WebhookException {
+    Optional<String> proxy = cluster.text("proxy-url");
+    if (proxy.isEmpty()) {
+      return HttpProxies.OF_PROCESS.route(isSecure, server);
+    }
+    try {
+      return Optional.of(ProxyRoute.of(proxy.get(), server));
+    } catch (OutboundException e) {
+      throw new WebhookException("invalid proxy-url: " + e.message(), e);
+    }
   }
 
   private boolean isSecure() throws WebhookException {

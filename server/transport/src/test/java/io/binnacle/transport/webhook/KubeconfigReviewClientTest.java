@@ -68,6 +68,19 @@ class KubeconfigReviewClientTest {
     }
   }
 
+  @Test
+  void usesTheProxyOfTheClusterEvenForALoopbackAddress() throws Exception {
+    try (TestWebhook webhook = TestWebhook.start(TestWebhook.answering(201, "", REVIEW));
+        TestWebhook proxy = TestWebhook.startPlain(ProxiedCallsTest.tunnelTo(webhook))) {
+      String proxyUrl = "proxy-url: 'http://" + proxy.address() + "', ";
+      String content = kubeconfig(webhook).replace("certificate-", proxyUrl + "certificate-");
+
+      assertThat(open(content).review(SENT, Duration.ofSeconds(30)).flag("status", "authenticated"))
+          .isTrue();
+      assertThat(proxy.received.element().head()).startsWith("CONNECT " + webhook.address());
+    }
+  }
+
   /// kube-apiserver sends credentials over TLS only.
   @Test
   void sendsNoCredentialsToAServerWithoutTls() throws Exception {
@@ -151,7 +164,7 @@ class KubeconfigReviewClientTest {
           {current-context: a, contexts: [{name: a, context: {cluster: b, user: u}}], clusters: [{name: b, cluster: {}}]} | there is no user "u"
           {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {server: "ftp://x"}}]} | cluster "b": "ftp://x" is not an http or https URL
           {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {}}]} | cluster "b": has no server
-          {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {server: "https://x", proxy-url: "http://y"}}]} | cluster "b": proxy-url is not supported for webhooks
+          {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {server: "https://x", proxy-url: "ftp://y"}}]} | cluster "b": invalid proxy-url: the proxy scheme "ftp" is not supported; use http, https or socks5
           {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {server: "https://x", insecure-skip-tls-verify: true, certificate-authority-data: eA==}}]} | cluster "b": specifying a root certificates file with the insecure flag is not allowed
           """)
   void saysWhatIsWrongWithTheFile(String content, String reason) {

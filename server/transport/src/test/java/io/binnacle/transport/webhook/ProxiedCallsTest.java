@@ -9,6 +9,7 @@ import io.binnacle.spi.value.Value;
 import io.binnacle.spi.webhook.ClientTlsSettings;
 import io.binnacle.transport.outbound.CertificateObserver;
 import io.binnacle.transport.outbound.HttpProxies;
+import io.binnacle.transport.outbound.TestListener;
 import io.binnacle.transport.tls.TestServerTls;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,8 +17,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.Test;
 
 class ProxiedCallsTest {
@@ -28,7 +32,11 @@ class ProxiedCallsTest {
   private static final String CREDENTIALS = "Proxy-Authorization: Basic amFuZTpwQHNzKw==";
 
   private static HttpProxies through(String scheme, TestWebhook proxy) {
-    String url = scheme + "://jane:p%40ss+@" + proxy.address();
+    return through(scheme, proxy.port());
+  }
+
+  private static HttpProxies through(String scheme, int port) {
+    String url = scheme + "://jane:p%40ss+@127.0.0.1:" + port;
     return new HttpProxies(Map.of("HTTPS_PROXY", url, "HTTP_PROXY", url));
   }
 
@@ -46,7 +54,7 @@ class ProxiedCallsTest {
     WebhookClient.post(client.endpoint(config), new byte[] {'1'}, Deadline.after(TIMEOUT));
   }
 
-  private static TestWebhook.Handler tunnelTo(TestWebhook server) {
+  static TestWebhook.Handler tunnelTo(TestWebhook server) {
     return (_, client) -> {
       try (Socket backend = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
         client.getOutputStream().write("HTTP/1.0 200 OK\r\n\r\n".getBytes(StandardCharsets.UTF_8));
@@ -80,6 +88,83 @@ class ProxiedCallsTest {
   }
 
   @Test
+  void tunnelsThroughAnHttpsProxyThatTheWebhooksAuthorityHasSigned() throws Exception {
+    TestServerTls tls =
+        TestServerTls.create(Clock.systemUTC(), List.of("hooks.team.svc", "127.0.0.1"));
+    try (TestWebhook server = TestWebhook.start(tls, OK);
+        TestWebhook proxy = TestWebhook.start(tls, tunnelTo(server));
+        TestWebhook untrusted = TestWebhook.start(tunnelTo(server))) {
+      callService(through("https", proxy), tls.caBundle());
+
+      assertThat(proxy.received.remove().head())
+          .startsWith("CONNECT hooks.team.svc:443 ")
+          .contains(CREDENTIALS);
+      assertThat(server.received).hasSize(1);
+      assertThatThrownBy(() -> callService(through("https", untrusted), tls.caBundle()))
+          .hasMessageContaining("proxyconnect tcp: tls: failed to verify certificate");
+      assertThat(untrusted.received).isEmpty();
+    }
+  }
+
+  /// Starts a SOCKS5 proxy that expects the login `jane`, and then `request` in hexadecimal.
+  private static TestListener socksProxy(String request, int replyCode, TestWebhook server)
+      throws IOException {
+    List<List<String>> dialog =
+        List.of(
+            List.of("05020002", "0502"),
+            List.of("01046a616e6505704073732b", "0100"),
+            List.of(request, "05%02x00017f0000010050".formatted(replyCode)));
+    return new TestListener(
+        ServerSocketFactory.getDefault(),
+        client -> {
+          for (List<String> step : dialog) {
+            byte[] expected = HexFormat.of().parseHex(step.getFirst());
+            if (!Arrays.equals(client.getInputStream().readNBytes(expected.length), expected)) {
+              throw new IOException("expected " + step.getFirst());
+            }
+            client.getOutputStream().write(HexFormat.of().parseHex(step.getLast()));
+          }
+          try (Socket backend = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            Thread.ofVirtual().start(() -> copy(backend, client));
+            copy(client, backend);
+          }
+        });
+  }
+
+  @Test
+  void connectsThroughASocksProxyThatResolvesTheName() throws Exception {
+    TestServerTls tls = TestServerTls.create(Clock.systemUTC(), List.of("hooks.team.svc"));
+    String request =
+        "050100030e"
+            + HexFormat.of().formatHex("hooks.team.svc".getBytes(StandardCharsets.UTF_8))
+            + "01bb";
+    try (TestWebhook server = TestWebhook.start(tls, OK);
+        TestListener proxy = socksProxy(request, 0, server);
+        TestListener refusing = socksProxy(request, 5, server)) {
+      callService(through("socks5", proxy.port()), tls.caBundle());
+
+      assertThat(server.received).hasSize(1);
+      assertThatThrownBy(() -> callService(through("socks5", refusing.port()), tls.caBundle()))
+          .hasMessageEndingWith("socks connect tcp: connection refused");
+    }
+  }
+
+  @Test
+  void sendsPlainRequestsThroughASocksProxyUnchanged() throws Exception {
+    try (TestWebhook server = TestWebhook.startPlain(OK);
+        TestListener proxy =
+            socksProxy("0501000310657874656e6465722e696e76616c696422b8", 0, server)) {
+      var _ =
+          HttpJsonClient.of(ClientTlsSettings.DEFAULT, through("socks5", proxy.port()))
+              .post("http://extender.invalid:8888/filter", ObjectValue.empty(), TIMEOUT);
+
+      assertThat(server.received.remove().head())
+          .startsWith("POST /filter ")
+          .doesNotContain("Proxy");
+    }
+  }
+
+  @Test
   void sendsPlainRequestsToTheProxyWithTheirWholeUrl() throws Exception {
     try (TestWebhook proxy = TestWebhook.startPlain(OK)) {
       var _ =
@@ -98,10 +183,10 @@ class ProxiedCallsTest {
       assertThatThrownBy(() -> callService(through("http", proxy), ""))
           .as("the proxy's reason phrase")
           .hasMessage("Post \"https://hooks.team.svc:443/\": X");
-      assertThatThrownBy(() -> callService(through("socks5", proxy), ""))
+      assertThatThrownBy(() -> callService(through("ftp", proxy), ""))
           .hasMessage(
-              "Post \"https://hooks.team.svc:443/\": proxyconnect tcp: the proxy scheme \"socks5\""
-                  + " is not supported; use an http:// URL");
+              "Post \"https://hooks.team.svc:443/\": proxyconnect tcp: the proxy scheme \"ftp\""
+                  + " is not supported; use http, https or socks5");
     }
   }
 }
