@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The steps of one request, and the time that it spent outside of the server. What handles a
 /// request on its thread reports steps by [#completed], wherever it is. Thread-safe.
@@ -25,6 +26,7 @@ public final class RequestTrace {
   private long measured;
 
   private volatile Optional<TraceContext> context = Optional.empty();
+  private volatile Optional<Header> baggage = Optional.empty();
 
   /// A step, which began when the one before it ended.
   ///
@@ -122,6 +124,10 @@ public final class RequestTrace {
     this.context = context;
   }
 
+  void setBaggage(Optional<Header> baggage) {
+    this.baggage = baggage;
+  }
+
   Optional<TraceContext> context() {
     return context;
   }
@@ -129,9 +135,12 @@ public final class RequestTrace {
   /// Returns the headers by which another server continues the trace of the request that this
   /// thread handles; none if there is no such request or no trace.
   public static List<Header> outgoingHeaders() {
-    return CURRENT.isBound()
-        ? CURRENT.get().context.map(TraceContext::headers).orElse(List.of())
-        : List.of();
+    if (!CURRENT.isBound()) {
+      return List.of();
+    }
+    RequestTrace trace = CURRENT.get();
+    List<Header> span = trace.context.map(TraceContext::headers).orElse(List.of());
+    return Stream.concat(span.stream(), trace.baggage.stream()).toList();
   }
 
   /// Returns for how long the request waited for webhooks and for its turn.

@@ -49,6 +49,7 @@ public final class RequestTracer {
   ///
   /// @param isTrusted whether the client may have its own trace continued
   public void begin(Headers request, boolean isTrusted, RequestTrace trace) {
+    trace.setBaggage(TraceContext.baggageOf(request));
     Optional<TraceContext> client = TraceContext.ofClient(request);
     if (exporter.isEmpty()) {
       trace.setContext(client);

@@ -81,6 +81,16 @@ class RequestTracerTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"4090, true", "4091, false"})
+  void baggageIsPassedOnWithoutASpan(int valueLength, boolean isPassedOn) {
+    String member = "b=" + "x".repeat(valueLength);
+    RequestTrace trace = new RequestTrace();
+    RequestTracer.off().begin(new Headers(Map.of("baggage", List.of("a=1", member))), false, trace);
+    assertThat(trace.during(RequestTrace::outgoingHeaders))
+        .isEqualTo(isPassedOn ? List.of(new Header("baggage", "a=1," + member)) : List.of());
+  }
+
+  @ParameterizedTest
   @CsvSource({"512, true", "513, false"})
   void withoutACollectorTheSpanOfTheClientIsPassedOn(int stateLength, boolean hasState) {
     String traceparent = "00-" + TRACE + "-" + PARENT + "-01";

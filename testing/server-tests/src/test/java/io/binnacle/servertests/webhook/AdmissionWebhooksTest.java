@@ -108,7 +108,8 @@ class AdmissionWebhooksTest {
         server.send(
             "POST",
             CONFIGMAPS + "?dryRun=All",
-            Map.of("content-type", "application/json", "traceparent", traceparent),
+            Map.of(
+                "content-type", "application/json", "traceparent", traceparent, "baggage", "a=1"),
             "{\"metadata\": {\"name\": \"traced\"}}");
     server.remove(mutating);
     server.remove(validating);
@@ -118,6 +119,7 @@ class AdmissionWebhooksTest {
       assertThat(webhooks.lastHeaders(webhook).all("traceparent"))
           .as(webhook)
           .containsExactly(traceparent);
+      assertThat(webhooks.lastHeaders(webhook).all("baggage")).as(webhook).containsExactly("a=1");
     }
   }
 
