@@ -20,6 +20,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.EquivalentResource;
 import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.admission.ScopedResource;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -28,6 +29,7 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Converts, patches and decodes the objects of requests for admission plugins, and finds their
@@ -38,6 +40,7 @@ public final class AdmissionObjectConverter {
   private final Supplier<ResourceCatalog> catalog;
   private final ObjectLookup newest;
   private final ObjectLookup cached;
+  private final Function<GroupVersionKind, Optional<ScopedResource>> aggregated;
 
   /// Reads an object, as [io.binnacle.spi.ObjectReader#get] does.
   @FunctionalInterface
@@ -45,11 +48,22 @@ public final class AdmissionObjectConverter {
     Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) throws SpiException;
   }
 
+  /// Creates a converter for a server without aggregated APIs.
+  public AdmissionObjectConverter(
+      Supplier<ResourceCatalog> catalog, ObjectLookup newest, ObjectLookup cached) {
+    this(catalog, newest, cached, _ -> Optional.empty());
+  }
+
   /// @param catalog the current resources
   /// @param newest reads the newest Namespace
   /// @param cached reads a Namespace as this server knows it
+  /// @param aggregated finds the resource of a kind that another server serves
   public AdmissionObjectConverter(
-      Supplier<ResourceCatalog> catalog, ObjectLookup newest, ObjectLookup cached) {
+      Supplier<ResourceCatalog> catalog,
+      ObjectLookup newest,
+      ObjectLookup cached,
+      Function<GroupVersionKind, Optional<ScopedResource>> aggregated) {
+    this.aggregated = aggregated;
     this.catalog = catalog;
     this.newest = newest;
     this.cached = cached;
@@ -58,6 +72,14 @@ public final class AdmissionObjectConverter {
   /// Returns the current resources.
   ResourceCatalog resources() {
     return catalog.get();
+  }
+
+  Optional<ScopedResource> findResource(GroupVersionKind kind) {
+    return catalog
+        .get()
+        .ofKind(kind)
+        .map(found -> new ScopedResource(found.address(), found.namespaced()))
+        .or(() -> aggregated.apply(kind));
   }
 
   /// Returns the Namespace of the request's object; empty for cluster-scoped objects.

@@ -147,9 +147,7 @@ final class RequestAdmission {
 
     @Override
     public Optional<ScopedResource> findResource(GroupVersionKind kind) {
-      return resources()
-          .ofKind(kind)
-          .map(found -> new ScopedResource(found.address(), found.namespaced()));
+      return objects.findResource(kind);
     }
 
     @Override

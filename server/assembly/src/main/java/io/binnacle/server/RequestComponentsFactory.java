@@ -133,19 +133,6 @@ final class RequestComponentsFactory {
             List.of(
                 new StartupHealthAuthorizer(server.lifecycle()::hasStarted),
                 new DashboardAuthorizer()));
-    Predicate<ClusterDefault> isEnabled =
-        clusterDefault ->
-            clusterDefault == ClusterDefault.NODE_AUTHORIZATION
-                ? nodes.isEnabled()
-                : storage.follows(clusterDefault);
-    AdmissionChain admission =
-        new AdmissionChain(
-            server.extensions().startAdmission(authorization, isEnabled),
-            new AdmissionObjectConverter(
-                server.catalog(), server.objects()::get, server.objects()::getCached),
-            server.metrics().admission());
-    server.hooks().markFinished(PostStartHook.ADMISSION);
-
     ApiAggregator aggregation =
         new ApiAggregator(
             server.catalog(),
@@ -158,6 +145,22 @@ final class RequestComponentsFactory {
                 storage.controllers().stream()
                     .anyMatch(choice -> choice.name().equals(ControllerOptions.HOLLOW_METRICS)),
             server.time());
+    Predicate<ClusterDefault> isEnabled =
+        clusterDefault ->
+            clusterDefault == ClusterDefault.NODE_AUTHORIZATION
+                ? nodes.isEnabled()
+                : storage.follows(clusterDefault);
+    AdmissionChain admission =
+        new AdmissionChain(
+            server.extensions().startAdmission(authorization, isEnabled),
+            new AdmissionObjectConverter(
+                server.catalog(),
+                server.objects()::get,
+                server.objects()::getCached,
+                kind -> aggregation.remoteApis().findResource(kind)),
+            server.metrics().admission());
+    server.hooks().markFinished(PostStartHook.ADMISSION);
+
     Dashboard dashboard =
         new Dashboard(
             storage::dashboardStore,

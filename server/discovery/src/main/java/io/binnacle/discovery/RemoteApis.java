@@ -1,5 +1,10 @@
 package io.binnacle.discovery;
 
+import io.binnacle.spi.admission.ScopedResource;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +24,22 @@ public record RemoteApis(
   public RemoteApis {
     versions = List.copyOf(versions);
     localPriorities = Map.copyOf(localPriorities);
+  }
+
+  /// Returns the resource whose objects have a kind; empty if no other server is known to have one.
+  public Optional<ScopedResource> findResource(GroupVersionKind kind) {
+    for (Value item :
+        find(kind.group(), kind.version()).map(RemoteVersion::resources).orElse(List.of())) {
+      if (item instanceof ObjectValue entry
+          && entry.hasTextAt(kind.kind(), "responseKind", "kind")) {
+        String name = entry.text("resource").orElse("");
+        return Optional.of(
+            new ScopedResource(
+                new GroupVersionResource(kind.group(), kind.version(), name),
+                entry.hasTextAt("Namespaced", "scope")));
+      }
+    }
+    return Optional.empty();
   }
 
   Optional<RemoteVersion> find(String group, String version) {

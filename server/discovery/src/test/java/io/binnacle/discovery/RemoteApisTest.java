@@ -7,7 +7,11 @@ import io.binnacle.apis.BuiltInApis;
 import io.binnacle.discovery.DiscoveredGroups.DiscoveredVersion;
 import io.binnacle.discovery.RemoteVersion.OpenApi2;
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.spi.admission.ScopedResource;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +81,30 @@ class RemoteApisTest {
   void anotherServerCanTakeOverAVersionOfAGroup() {
     List<DiscoveredVersion> versions = groups(version("apps", "v1", 17800, 15)).versions("apps");
     assertThat(versions).singleElement().matches(one -> one.remote().isPresent());
+  }
+
+  @Test
+  void findsTheResourceOfAKindInItsVersion() {
+    List<Value> resources =
+        List.of(
+            json("{'resource':'toys','responseKind':{'kind':'Toy'},'scope':'Namespaced'}"),
+            json("{'resource':'shops','responseKind':{'kind':'Shop'},'scope':'Cluster'}"));
+    RemoteVersion version =
+        new RemoteVersion(
+            "a.example",
+            "v1",
+            new ApiPriority(1, 1),
+            resources,
+            false,
+            Optional.empty(),
+            Optional.empty());
+    RemoteApis apis = new RemoteApis(1, List.of(version), Map.of());
+
+    assertThat(apis.findResource(GroupVersionKind.of("a.example/v1", "Toy")))
+        .contains(new ScopedResource(new GroupVersionResource("a.example", "v1", "toys"), true));
+    assertThat(apis.findResource(GroupVersionKind.of("a.example/v1", "Shop")))
+        .contains(new ScopedResource(new GroupVersionResource("a.example", "v1", "shops"), false));
+    assertThat(apis.findResource(GroupVersionKind.of("a.example/v2", "Toy"))).isEmpty();
   }
 
   private static ObjectValue json(String text) {

@@ -58,8 +58,8 @@ public interface AdmissionContext {
   AdmissionRequest patch(AdmissionRequest request, byte[] patch) throws SpiException;
 
   /// Returns the resource whose objects have a kind, such as `deployments` for `apps/v1,
-  /// Kind=Deployment`; empty if the server itself does not serve this kind in this version. Those
-  /// of aggregated APIs are not found.
+  /// Kind=Deployment`; empty if this kind is not served in this version. The kinds of an aggregated
+  /// API are found once the server has read its discovery document.
   ///
   /// @since 1.2
   default Optional<ScopedResource> findResource(GroupVersionKind kind) {
