@@ -1,5 +1,6 @@
 package io.binnacle.discovery;
 
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.discovery.OpenApi2Encoding.Part;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -25,9 +26,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /// Serves the OpenAPI documents: in OpenAPI 3 one for each group version, and in OpenAPI 2 a single
-/// one, in JSON and in the protobuf that Go clients ask for. Documents are created on first use.
-/// Those of the built-in resources are kept; those of custom resources only as long as clients ask
-/// for them. Clients that request an OpenAPI 3 document by its hash can cache it indefinitely.
+/// one, each in JSON and in the protobuf that Go clients ask for. Documents are created on first
+/// use. Those of the built-in resources are kept; those of custom resources only as long as clients
+/// ask for them. Clients that request an OpenAPI 3 document by its hash can cache it indefinitely.
 /// Thread-safe.
 public final class OpenApiHandler implements PathHandler {
   private static final String V2 = "/openapi/v2";
@@ -40,6 +41,12 @@ public final class OpenApiHandler implements PathHandler {
   /// The type that Go clients request. It is not a valid media type, so responses do not use it.
   private static final String REQUESTED_PROTOBUF =
       "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
+
+  private static final List<String> V3_MEDIA_TYPES =
+      List.of(
+          JSON,
+          OpenApi3Protobuf.MEDIA_TYPE,
+          "application/com.github.proto-openapi.spec.v3@v1.0+protobuf");
 
   private static final OpenApi2Encoding IN_JSON = new OpenApi2Json();
   private static final OpenApi2Encoding IN_PROTOBUF = new OpenApi2Protobuf();
@@ -61,6 +68,7 @@ public final class OpenApiHandler implements PathHandler {
   private final RecentlyUsedCache<CustomOpenApiDocuments> customDocuments =
       new RecentlyUsedCache<>();
   private final RecentlyUsedCache<byte[]> customOpenApi3 = new RecentlyUsedCache<>();
+  private final RecentlyUsedCache<byte[]> protobufOpenApi3 = new RecentlyUsedCache<>();
   private final RecentlyUsedCache<Part> customOpenApi2 = new RecentlyUsedCache<>();
   private final RecentlyUsedCache<RemotePart> remoteOpenApi2 = new RecentlyUsedCache<>();
 
@@ -98,6 +106,7 @@ public final class OpenApiHandler implements PathHandler {
       TimeUnit.SECONDS.sleep(KEPT_SECONDS);
       customDocuments.dropUnused();
       customOpenApi3.dropUnused();
+      protobufOpenApi3.dropUnused();
       customOpenApi2.dropUnused();
       remoteOpenApi2.dropUnused();
     }
@@ -134,14 +143,26 @@ public final class OpenApiHandler implements PathHandler {
 
   private Response answerOpenApi3(
       String name, EntityTag tag, OpenApiIndex current, RawRequest request) {
-    if (DocumentNegotiation.preferredMediaType(request.headers(), List.of(JSON)).isEmpty()) {
+    Optional<String> requested =
+        DocumentNegotiation.preferredMediaType(request.headers(), V3_MEDIA_TYPES);
+    if (requested.isEmpty()) {
       return notAcceptable();
     }
+    boolean isJson = requested.get().equals(JSON);
+    String mediaType = isJson ? JSON : OpenApi3Protobuf.MEDIA_TYPE;
     Optional<String> hash = request.query().first("hash").filter(value -> !value.isEmpty());
     if (hash.isPresent() && !hash.get().equals(tag.hash())) {
-      return tag.redirect(JSON, current.address(name));
+      return tag.redirect(mediaType, current.address(name));
     }
-    Response answer = tag.answer(request, JSON, () -> List.of(openApi3(name, tag, current)));
+    Response answer =
+        tag.answer(
+            request,
+            mediaType,
+            () ->
+                List.of(
+                    isJson
+                        ? openApi3(name, tag, current)
+                        : openApi3InProtobuf(name, tag, current)));
     if (hash.isEmpty()) {
       return answer;
     }
@@ -160,6 +181,12 @@ public final class OpenApiHandler implements PathHandler {
             JsonWriter.write(
                 customDocuments()
                     .openApi3(current.customResources(name.substring("apis/".length())))));
+  }
+
+  private byte[] openApi3InProtobuf(String name, EntityTag tag, OpenApiIndex current) {
+    return protobufOpenApi3.get(
+        tag.hash(),
+        () -> OpenApi3Protobuf.encode(JsonReader.readStored(openApi3(name, tag, current))));
   }
 
   private CustomOpenApiDocuments customDocuments() {

@@ -3,6 +3,7 @@ package io.binnacle.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -11,6 +12,7 @@ import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.value.ObjectValue;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -207,6 +209,27 @@ class DocumentNegotiationTest {
     assertThat(headers(answer))
         .containsEntry(
             "ETag", headers(openApi("/openapi/v2", Map.of(), "")).getOrDefault("ETag", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v3.v1.0", "v3@v1.0"})
+  void openApi3HasTheSameSchemasInProtobuf(String version) {
+    String path = "/openapi/v3/apis/coordination.k8s.io/v1";
+    String accept = "application/com.github.proto-openapi.spec." + version + "+protobuf";
+    Response.Content answer =
+        (Response.Content) openApi(path, Map.of("accept", List.of(accept)), "");
+    ObjectValue json =
+        JsonReader.readStored(((Response.Content) openApi(path, Map.of(), "")).body().toArray());
+
+    assertThat(answer.contentType()).isEqualTo(accept.replace('@', '.'));
+    List<Delimited> document = Delimited.all(answer.body().toArray());
+    assertThat(document).map(Delimited::number).containsExactly(1, 2, 4, 5);
+    assertThat(document.get(2).fields())
+        .map(named -> named.fields().getFirst().text())
+        .containsExactlyElementsOf(json.object("paths").orElseThrow().names());
+    assertThat(document.get(3).fields().getFirst().fields())
+        .map(named -> named.fields().getFirst().text())
+        .containsExactlyElementsOf(json.object("components", "schemas").orElseThrow().names());
   }
 
   @ParameterizedTest
