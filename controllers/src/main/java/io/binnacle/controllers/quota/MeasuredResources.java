@@ -28,7 +28,7 @@ final class MeasuredResources implements AutoCloseable {
           GroupVersionResource.core("pods"),
           GroupVersionResource.core("services"),
           GroupVersionResource.core("persistentvolumeclaims"),
-          new GroupVersionResource("resource.k8s.io", "v1", "resourceclaims"));
+          DeviceObjects.CLAIMS);
 
   private final PluginContext context;
   private final EvaluatorRegistry evaluators;
@@ -42,7 +42,7 @@ final class MeasuredResources implements AutoCloseable {
   ///   only counted
   MeasuredResources(PluginContext context, BiConsumer<String, Evaluator> deletions) {
     this.context = context;
-    this.evaluators = new EvaluatorRegistry(context.clock());
+    this.evaluators = new EvaluatorRegistry(context.clock(), new DeviceObjects(context));
     this.deletions = deletions;
   }
 

@@ -70,6 +70,8 @@ final class ResourceQuotaController implements Controller, Lifecycle {
                     .filter(quota -> before.isEmpty() || !new Quota(quota).isInForce())
                     .map(quota -> List.of(ObjectMeta.key(quota)))
                     .orElse(List.of())));
+    // A class decides which extended resource the devices of its claims count as.
+    triggers.add(new ChangeTrigger(DeviceObjects.CLASSES, _ -> quotas.list("").stream().map(ObjectMeta::key).toList()));
     for (Measured measured : resources.inDetail()) {
       triggers.add(
           new ChangeTrigger(

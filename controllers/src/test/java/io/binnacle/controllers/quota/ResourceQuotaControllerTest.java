@@ -41,7 +41,7 @@ class ResourceQuotaControllerTest {
 
   @AfterEach
   void deleteAll() {
-    for (GroupVersionResource resource : List.of(QUOTAS, PODS, CONFIG_MAPS)) {
+    for (GroupVersionResource resource : List.of(QUOTAS, PODS, CONFIG_MAPS, DeviceObjects.CLAIMS)) {
       cluster
           .list(resource)
           .forEach(
@@ -87,6 +87,52 @@ class ResourceQuotaControllerTest {
     eventuallyUsed("{requests.cpu: \"0\", pods: \"0\", count/pods: \"1\"}");
     createPod("third", "1");
     eventuallyUsed("{requests.cpu: \"1\", pods: \"1\", count/pods: \"2\"}");
+  }
+
+  private static void createClaim(String metadata, int devices) {
+    var _ =
+        cluster.create(
+            DeviceObjects.CLAIMS,
+            """
+            metadata: {%s}
+            spec: {devices: {requests: [{name: a, exactly: {deviceClassName: gpu, count: %d}}]}}
+            """
+                .formatted(metadata, devices));
+  }
+
+  @Test
+  void countsEachDeviceOnceAsTheExtendedResourceOfItsClass() {
+    String used =
+        "{requests.example.com/gpu: '%d', requests.deviceclass.resource.kubernetes.io/gpu: '%d'}";
+    createQuota("{hard: " + used.formatted(5, 9) + "}");
+    eventuallyUsed(used.formatted(0, 0));
+    createClaim("name: before", 2);
+    var _ =
+        cluster.create(
+            DeviceObjects.CLASSES,
+            "{metadata: {name: gpu}, spec: {extendedResourceName: example.com/gpu}}");
+    eventuallyUsed(used.formatted(2, 2));
+
+    ObjectValue pod =
+        cluster.create(
+            PODS,
+            """
+            metadata: {name: pod}
+            spec: {containers: [{name: main, image: none, resources: {limits: {example.com/gpu: 2}}}]}
+            """);
+    String ofPod =
+        """
+        annotations: {resource.kubernetes.io/extended-resource-claim: 'true'},
+          ownerReferences: [{apiVersion: v1, kind: Pod, name: pod, uid: %s, controller: true}]\
+        """
+            .formatted(ObjectMeta.uid(pod));
+    createClaim("name: first, " + ofPod, 2);
+    eventuallyUsed(used.formatted(4, 4));
+    assertThatThrownBy(() -> createClaim("name: second, " + ofPod, 2))
+        .hasMessageContaining("exceeded quota: quota, requested: requests.example.com/gpu=2");
+
+    cluster.delete(DeviceObjects.CLAIMS, "before", "{}");
+    eventuallyUsed(used.formatted(2, 2));
   }
 
   @Test

@@ -26,13 +26,15 @@ public final class EvaluatorRegistry {
   private final Map<String, Evaluator> specificEvaluators;
   private final Map<String, Evaluator> countEvaluators = new ConcurrentHashMap<>();
 
-  public EvaluatorRegistry(Clock clock) {
+  public EvaluatorRegistry(Clock clock, RelatedObjects objects) {
+    PodEvaluator pods = new PodEvaluator(clock);
     specificEvaluators =
         Map.of(
-            "pods", new PodEvaluator(clock),
+            "pods", pods,
             "services", new ServiceEvaluator(),
             "persistentvolumeclaims", new PersistentVolumeClaimEvaluator(),
-            "resourceclaims.resource.k8s.io", new ResourceClaimEvaluator());
+            "resourceclaims.resource.k8s.io",
+                new ResourceClaimEvaluator(new ExtendedResourceUsage(objects, pods)));
   }
 
   /// Returns the evaluator of a resource; empty if quotas ignore the resource.

@@ -18,11 +18,17 @@ final class ResourceClaimEvaluator implements Evaluator {
   /// The maximum number of devices of one claim. A request for all devices is counted as this many.
   private static final long MAX_DEVICES = 32;
 
+  private final ExtendedResourceUsage extendedResources;
+
+  ResourceClaimEvaluator(ExtendedResourceUsage extendedResources) {
+    this.extendedResources = extendedResources;
+  }
+
   @Override
   public SortedSet<String> matchingResources(Set<String> names) {
     SortedSet<String> matching = new TreeSet<>();
     for (String name : names) {
-      if (name.equals(COUNT) || name.endsWith(DEVICES)) {
+      if (name.equals(COUNT) || name.endsWith(DEVICES) || extendedResources.isMeasured(name)) {
         matching.add(name);
       }
     }
@@ -31,13 +37,18 @@ final class ResourceClaimEvaluator implements Evaluator {
 
   @Override
   public ResourceList usage(ObjectValue claim) {
-    ResourceList used = ResourceList.none().with(COUNT, Quantity.of(1));
+    ResourceList byClass = ResourceList.none();
     for (ObjectValue request : claim.objects("spec", "devices", "requests")) {
-      used = used.plus(devices(request));
+      byClass = byClass.plus(devices(request));
+    }
+    ResourceList used = extendedResources.of(claim, byClass).with(COUNT, Quantity.of(1));
+    for (String deviceClass : byClass.names()) {
+      used = used.with(deviceClass + DEVICES, byClass.quantity(deviceClass));
     }
     return used;
   }
 
+  /// Returns the devices of a request by the name of their class.
   private static ResourceList devices(ObjectValue request) {
     ResourceList maximum = ResourceList.none();
     for (ObjectValue alternative : request.objects("firstAvailable")) {
@@ -57,6 +68,6 @@ final class ResourceClaimEvaluator implements Evaluator {
           default -> 0;
         };
     Optional<String> deviceClass = request.text("deviceClassName");
-    return ResourceList.none().with(deviceClass.orElse("") + DEVICES, Quantity.of(devices));
+    return ResourceList.none().with(deviceClass.orElse(""), Quantity.of(devices));
   }
 }

@@ -1,0 +1,41 @@
+package io.binnacle.controllers.quota;
+
+import io.binnacle.apimachinery.quota.RelatedObjects;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The objects on which the usage of a ResourceClaim depends, from informers, because change
+/// triggers compute usage and must not wait for the store. Thread-safe.
+final class DeviceObjects implements RelatedObjects {
+  static final GroupVersionResource CLASSES =
+      new GroupVersionResource("resource.k8s.io", "v1", "deviceclasses");
+  static final GroupVersionResource CLAIMS =
+      new GroupVersionResource("resource.k8s.io", "v1", "resourceclaims");
+
+  private final Map<GroupVersionResource, Informer> informers;
+
+  DeviceObjects(PluginContext context) {
+    this.informers =
+        Stream.of(CLASSES, CLAIMS, GroupVersionResource.core("pods"))
+            .collect(Collectors.toUnmodifiableMap(resource -> resource, context::informer));
+  }
+
+  @Override
+  public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) {
+    return Objects.requireNonNull(informers.get(resource)).get(key);
+  }
+
+  @Override
+  public List<ObjectValue> list(GroupVersionResource resource, String namespace) {
+    return Objects.requireNonNull(informers.get(resource)).list(namespace);
+  }
+}
