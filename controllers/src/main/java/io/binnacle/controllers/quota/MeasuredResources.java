@@ -1,13 +1,17 @@
 package io.binnacle.controllers.quota;
 
+import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.apimachinery.quota.Evaluator;
 import io.binnacle.apimachinery.quota.EvaluatorRegistry;
+import io.binnacle.apimachinery.quota.QuotaScope;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
+import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -72,10 +76,34 @@ final class MeasuredResources implements AutoCloseable {
     return limited;
   }
 
+  /// Returns the usage of the aggregated resources that a quota limits.
+  ///
+  /// @param failures receives the errors of those that cannot be read
+  ResourceList aggregatedUsage(Quota quota, ControllerClient client, List<SpiException> failures)
+      throws SpiException {
+    // As for other counts, no object matches a scope.
+    boolean hasScopes = !QuotaScope.ofQuota(quota.stored()).isEmpty();
+    List<ApiResource> local = context.apiResources();
+    ResourceList used = ResourceList.none();
+    for (String name : quota.limitedNames()) {
+      try {
+        Optional<Long> count = new AggregatedCounts(client).count(name, quota.namespace(), local);
+        if (count.isPresent()) {
+          used = used.with(name, Quantity.of(hasScopes ? 0 : count.get()));
+        }
+      } catch (SpiException e) {
+        failures.add(e);
+      }
+    }
+    return used;
+  }
+
+  static boolean isCountable(ApiResource resource) {
+    return resource.namespaced() && resource.verbs().containsAll(NEEDED_VERBS);
+  }
+
   private boolean isOnlyCounted(ApiResource resource) {
-    return resource.namespaced()
-        && resource.verbs().containsAll(NEEDED_VERBS)
-        && !evaluators.canUpdateChangeUsage(resource.address());
+    return isCountable(resource) && !evaluators.canUpdateChangeUsage(resource.address());
   }
 
   private synchronized void follow(GroupVersionResource resource, Evaluator count)

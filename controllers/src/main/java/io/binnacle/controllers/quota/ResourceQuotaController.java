@@ -71,7 +71,10 @@ final class ResourceQuotaController implements Controller, Lifecycle {
                     .map(quota -> List.of(ObjectMeta.key(quota)))
                     .orElse(List.of())));
     // A class decides which extended resource the devices of its claims count as.
-    triggers.add(new ChangeTrigger(DeviceObjects.CLASSES, _ -> quotas.list("").stream().map(ObjectMeta::key).toList()));
+    triggers.add(
+        new ChangeTrigger(
+            DeviceObjects.CLASSES,
+            (_, _) -> quotas.list("").stream().map(ObjectMeta::key).toList()));
     for (Measured measured : resources.inDetail()) {
       triggers.add(
           new ChangeTrigger(
@@ -116,7 +119,9 @@ final class ResourceQuotaController implements Controller, Lifecycle {
       return new Result.Done();
     }
     List<SpiException> failures = new ArrayList<>();
-    ObjectValue updated = quota.get().withUsage(measure(quota.get(), client, failures));
+    ResourceList aggregated = resources.aggregatedUsage(quota.get(), client, failures);
+    ObjectValue updated =
+        quota.get().withUsage(measure(quota.get(), client, failures).plus(aggregated));
     boolean hasChanged = !updated.equals(quota.get().stored());
     if (hasChanged) {
       var _ = client.update(QUOTAS, "status", updated);
@@ -124,7 +129,8 @@ final class ResourceQuotaController implements Controller, Lifecycle {
     if (!failures.isEmpty()) {
       throw failures.getFirst();
     }
-    return new Result.Again(hasChanged ? CHECK_AFTER_CHANGE : CHECK_INTERVAL);
+    Duration interval = aggregated.isEmpty() ? CHECK_INTERVAL : AggregatedCounts.POLL_PERIOD;
+    return new Result.Again(hasChanged ? CHECK_AFTER_CHANGE : interval);
   }
 
   /// Returns the usage of all resources that can be read.
