@@ -115,8 +115,9 @@ public record PodTopologySpread(
     };
   }
 
+  /// The filter ignores terminating pods, but kube-scheduler retries only when they are gone.
   private static boolean counts(Optional<PodInfo> other, SpreadConstraint constraint) {
-    return other.filter(pod -> !pod.isBeingDeleted() && constraint.pods().selects(pod)).isPresent();
+    return other.filter(constraint.pods()::selects).isPresent();
   }
 
   /// The domain of a node for one constraint.

@@ -53,12 +53,18 @@ class QueueingHintsTest {
   }
 
   @Test
-  void spreadRetriesWhenAPodStartsTerminating() {
-    ClusterChange change =
-        new ClusterChange.OfPod(
-            Optional.of(pod("uid: b", "")),
-            Optional.of(pod("uid: b, deletionTimestamp: '2026-01-01T00:00:00Z'", "")));
-    assertThat(spread.mayBeSchedulableAfter(pod("uid: a", SPREAD), change)).isTrue();
+  void spreadRetriesOnlyWhenATerminatingPodIsGone() {
+    PodInfo waiting = pod("uid: a", SPREAD);
+    Optional<PodInfo> running = Optional.of(pod("uid: b", ""));
+    Optional<PodInfo> terminating =
+        Optional.of(pod("uid: b, deletionTimestamp: '2026-01-01T00:00:00Z'", ""));
+
+    assertThat(spread.mayBeSchedulableAfter(waiting, new ClusterChange.OfPod(running, terminating)))
+        .isFalse();
+    assertThat(
+            spread.mayBeSchedulableAfter(
+                waiting, new ClusterChange.OfPod(terminating, Optional.empty())))
+        .isTrue();
   }
 
   @Test
