@@ -133,8 +133,10 @@ final class GarbageCollector implements Controller, Lifecycle {
         yield new Result.Done();
       }
       case DELETES_DEPENDENTS -> {
-        graph.queueLateDependents(node.get().uid());
-        if (!graph.isBlocked(node.get().uid())) {
+        // In this order, a dependent that arrives meanwhile cannot block without being queued.
+        if (graph.isBlocked(node.get().uid())) {
+          graph.queueLateDependents(node.get().uid());
+        } else {
           new ObjectWrites(client).removeFinalizer(node.get(), Deletion.FOREGROUND);
         }
         yield new Result.Done();
