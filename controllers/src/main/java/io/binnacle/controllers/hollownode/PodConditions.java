@@ -33,7 +33,9 @@ record PodConditions(
           PodRestart.CONDITION);
 
   /// Returns all conditions: first those that others have written, then the kubelet's.
-  ListValue update(boolean hasNetwork, boolean isRestarting, Instant now) {
+  ///
+  /// @param restartEnd when the containers may start again; empty unless the pod is restarting
+  ListValue update(boolean hasNetwork, Optional<Instant> restartEnd, Instant now) {
     List<Value> conditions = new ArrayList<>();
     for (ObjectValue condition : pod.objects("status", "conditions")) {
       if (condition.text("type").filter(KUBELET_CONDITIONS::contains).isEmpty()) {
@@ -52,21 +54,26 @@ record PodConditions(
       conditions.add(toValue(condition, now));
     }
     if (PodRestart.isPossible(pod)) {
-      conditions.add(
-          toValue(restarting(isRestarting, hasEnded ? containersReady.reason() : ""), now));
+      conditions.add(restarting(restartEnd, hasEnded ? containersReady.reason() : "", now));
     }
     return new ListValue(conditions);
   }
 
-  /// @param end why the pod has ended; empty if it has not
-  private static Condition restarting(boolean isRestarting, String end) {
-    return isRestarting
-        ? new Condition(
+  /// Each restart renews the time, even if the last one has only just ended.
+  ///
+  /// @param endReason why the pod has ended; empty if it has not
+  private ObjectValue restarting(Optional<Instant> restartEnd, String endReason, Instant now) {
+    if (restartEnd.isEmpty()) {
+      return toValue(new Condition(PodRestart.CONDITION, "False", endReason, ""), now);
+    }
+    Condition started =
+        new Condition(
             PodRestart.CONDITION,
             "True",
             "RestartAllContainersStarted",
-            "container exited with restart policy rule")
-        : new Condition(PodRestart.CONDITION, "False", end, "");
+            "container exited with restart policy rule");
+    Instant start = restartEnd.get().minus(PodRestart.PAUSE);
+    return toValue(started, now).with("lastTransitionTime", Value.of(Timestamps.seconds(start)));
   }
 
   private static Condition condition(String type, boolean isTrue, String reason, String message) {

@@ -45,12 +45,12 @@ record PodSimulation(
   /// A request to end the containers of a pod.
   private record Termination(Instant requested, Duration grace) {}
 
-  /// @param areRestarting whether a rule has removed them, and they may not start yet
+  /// @param restartEnd when they may start again, if a rule has removed them
   private record Containers(
       List<SimulatedContainer> init,
       List<SimulatedContainer> main,
       List<SimulatedContainer> ephemeral,
-      boolean areRestarting) {
+      Optional<Instant> restartEnd) {
     Stream<SimulatedContainer> all() {
       return Stream.of(init, main, ephemeral).flatMap(List::stream);
     }
@@ -118,11 +118,7 @@ record PodSimulation(
       changes.clear();
     }
     ObjectValue status =
-        status(
-            startTime,
-            phase,
-            hasNetwork,
-            new Containers(init, main, ephemeral, restartEnd.isPresent()));
+        status(startTime, phase, hasNetwork, new Containers(init, main, ephemeral, restartEnd));
     return new Step(
         pod.with("status", status), changes.stream().min(Instant::compareTo), /* isOver= */ false);
   }
@@ -213,7 +209,7 @@ record PodSimulation(
             statusesBefore(initContainers(), INIT_STATUSES),
             statusesBefore(containers("containers", Role.MAIN), STATUSES),
             statusesBefore(containers("ephemeralContainers", Role.EPHEMERAL), EPHEMERAL_STATUSES),
-            /* areRestarting= */ false);
+            Optional.empty());
     Optional<Instant> end =
         before
             .all()
@@ -237,7 +233,7 @@ record PodSimulation(
             // Containers that still wait for the init containers have not failed.
             isInitialized ? stopAll(before.main(), termination.grace()) : before.main(),
             stopAll(before.ephemeral(), termination.grace()),
-            /* areRestarting= */ false);
+            Optional.empty());
     String phase = deletion.isPresent() ? PodPhase.ofEnded(after.main()) : PodPhase.FAILED;
     ObjectValue status = status(startTime, phase, /* hasNetwork= */ false, after);
     if (deletion.isEmpty()) {
@@ -270,7 +266,7 @@ record PodSimulation(
             .with(
                 "conditions",
                 new PodConditions(pod, phase, containers.init(), containers.main())
-                    .update(hasNetwork, containers.areRestarting(), now));
+                    .update(hasNetwork, containers.restartEnd(), now));
     if (ObjectMeta.generation(pod) > 0) {
       status = status.with("observedGeneration", Value.of(ObjectMeta.generation(pod)));
     }

@@ -134,6 +134,23 @@ class PodSimulationTest {
     assertThat(Conditions.isTrue(at(8, restarting).pod(), PodRestart.CONDITION)).isFalse();
   }
 
+  @Test
+  void aContainerThatFailsAtOnceRestartsItsPodOnceASecond() {
+    ObjectValue pod =
+        pod(
+            "binnacle.io/exit-code.init: '1'",
+            """
+            containers: [{name: main}], initContainers: [{name: init, restartPolicy: Never,
+              restartPolicyRules: [
+                {action: RestartAllContainers, exitCodes: {operator: NotIn, values: [0]}}]}]
+            """);
+
+    assertThat(story(pod, 3).replace(PodRestart.REASON, "gone"))
+        .isEqualTo(
+            "0 Pending gone/0 PodInitializing/0, 1 Pending gone/1 PodInitializing/0,"
+                + " 2 Pending gone/2 PodInitializing/0, ...");
+  }
+
   @ParameterizedTest
   @CsvSource({"0s, 0, 0", "5s, 5, 0", "60s, 30, 137"})
   void aDeletedPodEndsInItsGracePeriod(String delay, int end, int exitCode) {
