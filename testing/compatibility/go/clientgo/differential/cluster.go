@@ -21,6 +21,7 @@ type cluster struct {
 	host      string
 	client    *http.Client
 	sandboxes sync.Map
+	canary    *canary
 }
 
 func connect(kubeconfig string) *cluster {

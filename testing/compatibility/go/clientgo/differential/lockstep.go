@@ -28,11 +28,23 @@ type pair struct {
 	runs, comparisons  atomic.Int64
 }
 
+func connectPair(subjectKubeconfig, referenceKubeconfig string) *pair {
+	p := &pair{subject: connect(subjectKubeconfig), reference: connect(referenceKubeconfig)}
+	namespace := p.newNamespace()
+	p.subject.canary, p.reference.canary = startCanary(newSandbox(p.subject, namespace)), startCanary(newSandbox(p.reference, namespace))
+	return p
+}
+
+func (p *pair) close() {
+	both(p.subject.canary.box.close, p.reference.canary.box.close)
+}
+
 // subject is what Kubernetes is compared with: a sandbox in Binnacle, or the recording of one.
 type subject interface {
 	plan(step) []action
 	snapshot() snapshot
 	changedAt() time.Time
+	caughtUpTo() time.Time
 	resync() bool
 }
 
@@ -113,13 +125,14 @@ func (l *lockstep) settle(quiet time.Duration) outcome {
 		if time.Since(start) > settleLimit+quiet {
 			break
 		}
-		if time.Since(changedAt) < quiet {
+		idle := min(l.ours.caughtUpTo().Sub(changedAt), l.theirs.caughtUpTo().Sub(changedAt))
+		if idle < quiet {
 			continue
 		}
 		if changedAt != comparedAt {
 			comparedAt, found = changedAt, l.compared(l.ours.snapshot(), l.theirs.snapshot())
 		}
-		if len(found.differences) == 0 || time.Since(changedAt) > quiet+patience {
+		if len(found.differences) == 0 || idle > quiet+patience {
 			return found
 		}
 	}

@@ -33,7 +33,7 @@ func main() {
 		ignored := must(regexp.Compile(*ignore))
 		exemptions = append(exemptions, func(_ outcome, d difference) bool { return ignored.MatchString(d.String()) })
 	}
-	clusters := &pair{subject: connect(*subjectFile), reference: connect(*referenceFile)}
+	clusters := connectPair(*subjectFile, *referenceFile)
 	results := &report{verdicts: map[verdict]int{}, shown: map[string]bool{}}
 	grammars := loadGrammars(regexp.MustCompile("^(" + *only + ")$"))
 	if *replay != "" {
@@ -41,6 +41,7 @@ func main() {
 	} else {
 		runRandom(clusters, grammars, results)
 	}
+	clusters.close()
 	for _, v := range slices.Sorted(maps.Keys(results.verdicts)) {
 		fmt.Printf("%s: %d\n", v, results.verdicts[v])
 	}

@@ -34,6 +34,10 @@ func (r *recording) changedAt() time.Time {
 	return r.playedAt
 }
 
+func (r *recording) caughtUpTo() time.Time {
+	return time.Now()
+}
+
 func (r *recording) resync() bool {
 	return false
 }

@@ -21,7 +21,7 @@ const (
 
 // budgets are the percentages of the scenarios of all grammars that may have a verdict. A change that makes a known
 // difference common is a fault too.
-var budgets = map[verdict]int{same: 100, exempt: 5, tie: 3, kubernetesVaries: 5, different: 0}
+var budgets = map[verdict]int{same: 100, exempt: 2, tie: 4, kubernetesVaries: 4, different: 0}
 
 // allowance is added to each budget that is not zero, so that chance does not fail a short run.
 const allowance = 3
