@@ -32,6 +32,11 @@ public interface ClientConnection {
     action.run();
   }
 
+  /// Whether the request is one that the server makes to itself.
+  default boolean isInternal() {
+    return false;
+  }
+
   /// Returns a connection that never disconnects, for requests that the server makes to itself.
   static ClientConnection permanent() {
     return new ClientConnection() {
@@ -42,6 +47,11 @@ public interface ClientConnection {
 
       @Override
       public void onDisconnect(Runnable action) {}
+
+      @Override
+      public boolean isInternal() {
+        return true;
+      }
     };
   }
 }

@@ -12,11 +12,16 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
 import java.util.Optional;
 
 /// Deletes objects of any kind, or marks them as being deleted. Thread-safe.
 public final class ObjectDeleter {
   private static final int INSUFFICIENT_STORAGE = 507;
+
+  /// Controllers read their caches, and see a marked object only if its removal arrives later. On
+  /// Kubernetes a write to etcd lies between the two events, and operators rely on that.
+  private static final Duration TIME_TO_SEE_MARK = Duration.ofMillis(10);
 
   private final ObjectStore store;
   private final WriteSteps steps;
@@ -59,6 +64,7 @@ public final class ObjectDeleter {
     private DeletionPlan plan = new DeletionPlan.NoChange();
 
     private boolean isStoreFull;
+    private boolean wasMarkedBefore;
 
     Deletion(RequestTarget target, DeleteOptions options, boolean needsAdmission) {
       this.target = target;
@@ -104,6 +110,7 @@ public final class ObjectDeleter {
         throw ApiErrors.notFound(target.definition().address(), target.key().name());
       }
       ObjectValue object = current.get().value();
+      wasMarkedBefore = Metadata.isBeingDeleted(object);
       // Like upstream, checks the preconditions before admission.
       plan = strategy.plan(target, object, options, steps.now());
       if (isStoreFull && plan instanceof DeletionPlan.MarkAndRemove(ObjectValue marked)) {
@@ -135,6 +142,7 @@ public final class ObjectDeleter {
     /// admission is called again. If the request fails or the server stops before the removal, the
     /// next update or deletion of the object removes it.
     private ObjectValue removeMarked(ObjectVersion marked) {
+      letWatchersSeeMark();
       String uid = Metadata.uid(marked.value());
       Predicate<ObjectVersion> isSame = found -> Metadata.uid(found.value()).equals(uid);
       return store
@@ -159,6 +167,19 @@ public final class ObjectDeleter {
       if (needsAdmission) {
         steps.admitDeletion(
             target, strategy.optionsForAdmission(object, options), Optional.of(object));
+      }
+    }
+
+    /// Does not slow down deletions in bulk: those of a collection or of the built-in controllers.
+    private void letWatchersSeeMark() {
+      boolean isCollection = target.request().name().isEmpty();
+      if (wasMarkedBefore || isCollection || target.request().raw().client().isInternal()) {
+        return;
+      }
+      try {
+        Thread.sleep(TIME_TO_SEE_MARK);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
       }
     }
 

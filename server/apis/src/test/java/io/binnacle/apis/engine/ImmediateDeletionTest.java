@@ -5,9 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.engine.EngineClient;
 import io.binnacle.kernel.engine.EngineClient.Answer;
+import io.binnacle.kernel.exchange.ClientConnection;
+import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.value.ObjectValue;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +74,45 @@ class ImmediateDeletionTest {
         .allMatch(event -> isMarked(event.object("object").orElseThrow()))
         .extracting(event -> event.text("type").orElseThrow())
         .containsExactly("MODIFIED", "DELETED");
+  }
+
+  /// Without that time, a controller's cache usually skips the marked pod.
+  @Test
+  void aClientsDeletionLeavesWatchersTimeToSeeTheMark() {
+    ClientConnection remote =
+        new ClientConnection() {
+          @Override
+          public String host() {
+            return "localhost";
+          }
+
+          @Override
+          public void onDisconnect(Runnable action) {}
+        };
+    RawRequest deletion =
+        new RawRequest(
+            "DELETE",
+            POD,
+            Query.none(),
+            Headers.none(),
+            RequestBody.none(),
+            InetAddress.getLoopbackAddress(),
+            List.of(),
+            remote);
+    // The first deletions are slow in any case.
+    for (int i = 0; i < 10; i++) {
+      create("");
+      // A deletion starts from the cache, which this read brings up to date.
+      assertThat(engine.send("GET " + POD).code()).isEqualTo(200);
+      AtomicLong marked = new AtomicLong();
+      AtomicLong removing = new AtomicLong();
+      engine.store.onWritten((_, _) -> marked.compareAndSet(0, System.nanoTime()));
+      betweenCommits = () -> removing.set(System.nanoTime());
+
+      assertThat(EngineClient.handle(deletion, engine.dispatcher()).status()).isEqualTo(200);
+      assertThat(Duration.ofNanos(removing.get() - marked.get()))
+          .isGreaterThanOrEqualTo(Duration.ofMillis(10));
+    }
   }
 
   @Test

@@ -7,7 +7,6 @@ import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.kernel.exchange.AuditObject;
-import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.WrappedBackend;
@@ -32,9 +31,6 @@ import java.util.function.Supplier;
 /// and records requests and changes of objects. Each control plane has its own. Thread-safe.
 final class TestInstrumentation implements RequestInterceptor {
   private static final Bytes EVENTS = Bytes.utf8("/registry/events/");
-
-  /// The type of the connections by which the server and its controllers send requests.
-  private static final Class<?> OWN_CONNECTION = ClientConnection.permanent().getClass();
 
   /// The origin of the changes that this thread makes.
   private static final ScopedValue<ChangeOrigin> ORIGIN = ScopedValue.newInstance();
@@ -99,7 +95,7 @@ final class TestInstrumentation implements RequestInterceptor {
               Duration.ofNanos(System.nanoTime() - start),
               effect.map(met -> "  (fault: " + met + ")").orElse("") + failureMessage(response));
       timeline.add(line);
-      if (effect.isPresent() || !OWN_CONNECTION.isInstance(request.client())) {
+      if (effect.isPresent() || !request.client().isInternal()) {
         clientTimeline.add(line);
       }
     }
