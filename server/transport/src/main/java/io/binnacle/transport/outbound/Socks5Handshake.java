@@ -1,6 +1,5 @@
 package io.binnacle.transport.outbound;
 
-import io.binnacle.apimachinery.address.IpAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -90,11 +89,11 @@ final class Socks5Handshake {
     ByteArrayOutputStream message = new ByteArrayOutputStream();
     message.writeBytes(new byte[] {VERSION, CONNECT, 0});
     String host = server.getHostString();
-    if (IpAddress.parse(host).isPresent()) {
+    try {
       byte[] address = InetAddress.ofLiteral(host).getAddress();
       message.write(address.length == 4 ? IPV4 : IPV6);
       message.writeBytes(address);
-    } else {
+    } catch (IllegalArgumentException notAnAddress) {
       message.write(HOST_NAME);
       addText(message, host);
     }
