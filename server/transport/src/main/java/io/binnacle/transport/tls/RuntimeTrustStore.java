@@ -47,7 +47,11 @@ final class RuntimeTrustStore {
       roots.addAll(ofJava());
     }
     if (!file.isEmpty()) {
-      roots.addAll(inFile(Path.of(file)));
+      List<ParsedCertificate> found = inFile(Path.of(file));
+      if (found.isEmpty() && Files.isRegularFile(Path.of(file))) {
+        warnUnreadable(Path.of(file), "the file has no certificate in PEM format");
+      }
+      roots.addAll(found);
     }
     for (String directory : directories.split(File.pathSeparator, -1)) {
       if (!directory.isEmpty()) {
@@ -61,7 +65,7 @@ final class RuntimeTrustStore {
     try (Stream<Path> files = Files.list(directory)) {
       return files.filter(Files::isRegularFile).flatMap(file -> inFile(file).stream()).toList();
     } catch (IOException | UncheckedIOException e) {
-      warnUnreadable(directory, e);
+      warnUnreadable(directory, e.toString());
       return List.of();
     }
   }
@@ -74,15 +78,15 @@ final class RuntimeTrustStore {
           .flatMap(block -> parse(block.content().unsafeArray()).stream())
           .toList();
     } catch (IOException e) {
-      warnUnreadable(file, e);
+      warnUnreadable(file, e.toString());
       return List.of();
     }
   }
 
-  private static void warnUnreadable(Path path, Exception cause) {
+  private static void warnUnreadable(Path path, String reason) {
     LOG.atWarn()
         .addKeyValue("path", path)
-        .addKeyValue("reason", cause.toString())
+        .addKeyValue("reason", reason)
         .log("cannot read trusted CAs; check SSL_CERT_FILE and SSL_CERT_DIR, and restart");
   }
 
