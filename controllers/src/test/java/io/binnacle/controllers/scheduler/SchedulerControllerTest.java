@@ -275,4 +275,32 @@ class SchedulerControllerTest {
     assertThat(ObjectMeta.isBeingDeleted(scheduling.pod("guarded-1"))).isFalse();
     cluster.delete(BUDGETS, "all", "");
   }
+
+  @Test
+  @ResyncMayWrite("a retry during the preemption reports the terminating victim")
+  void preemptionForASpreadWaitsForATerminatingPodFirst() {
+    scheduling.createNode("a", "", "");
+    scheduling.createNode("b", "", "unschedulable: true");
+    scheduling.createPod("web-old", "0", "");
+    scheduling.createPod("web-leaving", "0", "");
+    var _ =
+        cluster.patch(
+            Pods.RESOURCE, "web-old", "status", "status: {startTime: '2020-01-01T00:00:00Z'}");
+    cluster.delete(Pods.RESOURCE, "web-leaving", "");
+
+    scheduling.createPod(
+        "web-high",
+        "0",
+        """
+        priorityClassName: high
+          topologySpreadConstraints:
+          - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule,
+            labelSelector: {matchLabels: {app: web}}}
+        """);
+    assertThat(scheduling.pod("web-high").text("status", "nominatedNodeName")).contains("a");
+    assertThat(ObjectMeta.isBeingDeleted(scheduling.pod("web-old"))).isFalse();
+
+    cluster.delete(Pods.RESOURCE, "web-leaving", "gracePeriodSeconds: 0");
+    eventually("the other pod leaves", () -> ObjectMeta.isBeingDeleted(scheduling.pod("web-old")));
+  }
 }

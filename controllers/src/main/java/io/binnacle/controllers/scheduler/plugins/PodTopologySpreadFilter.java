@@ -52,8 +52,10 @@ record PodTopologySpreadFilter(
     return changed(other, node.node(), -1);
   }
 
+  /// As in kube-scheduler, this includes a terminating pod, which the counts leave out. Preemption
+  /// can therefore wait for such a pod before it evicts another.
   private NodeFilter changed(PodInfo other, Node node, int change) {
-    if (other.isBeingDeleted() || !SpreadConstraint.hasAllLabels(node, constraints)) {
+    if (!SpreadConstraint.hasAllLabels(node, constraints)) {
       return this;
     }
     List<SpreadDomains> changed = new ArrayList<>(domains);
