@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"time"
 )
 
 // longAgo is the time of everything that the kubelet reports, so that no backoff or minReadySeconds is pending.
@@ -55,6 +56,8 @@ func (b *sandbox) reportRunning(pod canonicalObject, ready bool, restarts int) i
 	status := podStatus(pod, "Running", ready, restarts, object{"running": object{"startedAt": longAgo}})
 	if get[string](pod.actual, "status", "podIP") == "" {
 		b.addresses++
+		// Preemption breaks a tie of start times by the order of its cache.
+		status["startTime"] = must(time.Parse(time.RFC3339, longAgo)).Add(time.Duration(b.addresses) * time.Second)
 		status["podIP"] = fmt.Sprintf("10.244.0.%d", b.addresses)
 	}
 	return b.send(http.MethodPatch, b.path(pod.reference)+"/status", object{"status": status})
@@ -77,7 +80,7 @@ func podStatus(pod canonicalObject, phase string, ready bool, restarts int, stat
 	container := containerOf(pod)
 	return object{
 		"phase":      phase,
-		"startTime":  longAgo,
+		"startTime":  cmp.Or(get[string](pod.actual, "status", "startTime"), longAgo),
 		"conditions": []any{object{"type": "Ready", "status": readiness, "lastTransitionTime": longAgo}},
 		"containerStatuses": []any{object{
 			"name": container["name"], "image": container["image"], "ready": ready, "restartCount": restarts, "state": state,

@@ -94,7 +94,11 @@ func isVictimAmongUnstartedPods(o outcome, d difference) bool {
 	if d.kind != "Pod" || d.name != o.created("Pod") {
 		return false
 	}
-	if slices.ContainsFunc(chosen, hasNoGracePeriod) {
+	// The victim makes room before it is gone if it only counts toward a topology spread.
+	isSpread := o.reference.has("Pod", d.name, func(pod canonicalObject) bool {
+		return len(get[[]any](pod.actual, "spec", "topologySpreadConstraints")) > 0
+	})
+	if isSpread || slices.ContainsFunc(chosen, hasNoGracePeriod) {
 		return d.isAt(".spec.nodeName", ".status.nominatedNodeName", "Event Scheduled", ".metadata.labels.topology.kubernetes.io/zone") ||
 			strings.HasPrefix(d.path, ".status.conditions[PodScheduled]")
 	}

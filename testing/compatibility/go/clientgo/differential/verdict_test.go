@@ -313,6 +313,19 @@ var examples = []example{
 		},
 	},
 	{
+		isVictimAmongUnstartedPods,
+		scene{
+			cause:     `{do: create, kind: Pod, with: {metadata: {name: high}}}`,
+			previous:  list(waitingA, terminatingB),
+			subject:   list(victim("a"), terminatingB, `{kind: Pod, metadata: {name: high}, spec: {topologySpreadConstraints: [{}], nodeName: node-a}}`),
+			reference: list(waitingA, terminatingB, `{kind: Pod, metadata: {name: high}, spec: {topologySpreadConstraints: [{}]}}`),
+		},
+		nearMisses{
+			"the preemptor needs the victim's room": replace("topologySpreadConstraints", "containers"),
+			"both have the same victims":            replaceOurs(victim("a"), waitingA),
+		},
+	},
+	{
 		isRaceOfAdoptionWithScheduler,
 		scene{
 			cause:     `{do: create, kind: Pod, with: {metadata: {name: six}}}`,
