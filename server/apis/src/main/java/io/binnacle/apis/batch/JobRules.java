@@ -138,14 +138,10 @@ final class JobRules implements KindRules {
   /// that may change while the Job is suspended.
   private static void checkTemplate(
       ValidatedField spec, ValidatedField oldSpec, ValidatedField oldJob) {
-    boolean suspended = oldSpec.field("suspend").isTrue();
-    boolean mayReschedule = suspended && !oldJob.field("status", "startTime").isPresent();
     ObjectValue newTemplate = spec.field("template").object();
     ObjectValue oldTemplate = oldSpec.field("template").object();
-    if (mayReschedule) {
+    if (isSuspendedWithoutPods(oldJob)) {
       oldTemplate = SuspendedJobTemplate.withSchedulingOf(oldTemplate, newTemplate);
-    }
-    if (suspended) {
       ObjectValue pod = newTemplate.object("spec").orElse(ObjectValue.empty());
       ObjectValue oldPod =
           SuspendedJobTemplate.withResourcesOf(
@@ -157,6 +153,15 @@ final class JobRules implements KindRules {
         .equals(GoPodStructs.of("PodTemplateSpec", oldTemplate))) {
       reportImmutable(spec.field("template"), "PodTemplateSpec");
     }
+  }
+
+  /// Whether a Job is suspended, and has either never started or stopped all of its pods.
+  private static boolean isSuspendedWithoutPods(ValidatedField job) {
+    ValidatedField status = job.field("status");
+    return job.field("spec", "suspend").isTrue()
+        && (!status.field("startTime").isPresent()
+            || JobStatusRules.isConditionTrue(status, "Suspended"))
+        && status.field("active").integer().orElse(0) == 0;
   }
 
   private static void reportImmutable(ValidatedField field, String type) {

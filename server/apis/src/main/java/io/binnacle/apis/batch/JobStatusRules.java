@@ -35,7 +35,7 @@ final class JobStatusRules {
     rules.checkTransitions();
   }
 
-  private static boolean isConditionTrue(ValidatedField status, String condition) {
+  static boolean isConditionTrue(ValidatedField status, String condition) {
     return status.field("conditions").items().stream()
         .anyMatch(c -> c.field("type").is(condition) && c.field("status").is("True"));
   }

@@ -148,6 +148,10 @@ update:
   change: {/spec/template/spec/nodeSelector: {a: b}}
 - from: {/spec/suspend: true}
   change: {/spec/template/spec/containers/0/resources: {requests: {cpu: '1'}}}
+- from:
+    /spec/suspend: true
+    /status: {startTime: "2026-01-01T00:00:00Z", conditions: [{type: Suspended, status: "True"}]}
+  change: {/spec/template/spec/nodeSelector: {a: b}}
 - change: {/spec/podFailurePolicy: {rules: []}}
   errors:
   - "spec.podFailurePolicy: Invalid value: {\"Rules\":[]}: field is immutable"
