@@ -30,6 +30,9 @@ final class AutoscalerConversion implements Conversion {
   private static final List<String[]> ANNOTATIONS =
       List.of(METRICS, CURRENT_METRICS, CONDITIONS, BEHAVIOUR);
 
+  static final List<String[]> SPEC_ANNOTATIONS = List.of(METRICS, BEHAVIOUR);
+  static final List<String[]> STATUS_ANNOTATIONS = List.of(CURRENT_METRICS, CONDITIONS);
+
   private static final String PERCENT = "targetCPUUtilizationPercentage";
   private static final String CURRENT_PERCENT = "currentCPUUtilizationPercentage";
 
