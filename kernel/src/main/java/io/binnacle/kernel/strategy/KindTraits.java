@@ -46,7 +46,9 @@ public record KindTraits(
     ALL_BUT_OWNERS,
     /// Only the resource version and managed fields may change. Labels, annotations, finalizers and
     /// owner references may not, as upstream's `ResetObjectMetaForStatus` ensures.
-    VERSION_ONLY
+    VERSION_ONLY,
+    /// Nothing but the managed fields may change.
+    NONE
   }
 
   /// Behaviour that most kinds do not have.
@@ -199,6 +201,11 @@ public record KindTraits(
       case ALL -> merged;
       case ALL_BUT_LABELS -> keepMetadata(merged, old, "labels");
       case ALL_BUT_OWNERS -> keepMetadata(merged, old, "ownerReferences");
+      case NONE ->
+          keepMetadata(
+              merged.with("metadata", old.object("metadata").orElseThrow()),
+              object,
+              "managedFields");
       case VERSION_ONLY ->
           keepMetadata(
               merged,

@@ -11,6 +11,7 @@ public final class SelfSubjectReviewKind {
               "authentication.k8s.io/v1", "SelfSubjectReview", "selfsubjectreviews")
           .verbs(CREATE)
           .review(
+              _ -> {},
               (reviews, request, review) -> reviews.answerSelfSubjectReview(request.user(), review))
           .build();
 

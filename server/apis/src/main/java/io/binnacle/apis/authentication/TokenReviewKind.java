@@ -3,6 +3,7 @@ package io.binnacle.apis.authentication;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.review.AccessReviewValidation;
 import io.binnacle.kernel.request.RequestNotes;
 
 /// The kind TokenReview of `authentication.k8s.io/v1`.
@@ -11,7 +12,9 @@ public final class TokenReviewKind {
       KindDefinition.clusterScoped("authentication.k8s.io/v1", "TokenReview", "tokenreviews")
           .verbs(CREATE)
           // As in kube-apiserver, the warnings for the token's user are dropped.
-          .review((reviews, _, review) -> reviews.answerTokenReview(review, new RequestNotes()))
+          .review(
+              AccessReviewValidation::checkTokenReview,
+              (reviews, _, review) -> reviews.answerTokenReview(review, new RequestNotes()))
           .build();
 
   private TokenReviewKind() {}

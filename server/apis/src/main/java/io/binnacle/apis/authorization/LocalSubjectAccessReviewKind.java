@@ -3,6 +3,7 @@ package io.binnacle.apis.authorization;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.review.AccessReviewValidation;
 
 /// The kind LocalSubjectAccessReview of `authorization.k8s.io/v1`.
 public final class LocalSubjectAccessReviewKind {
@@ -11,8 +12,8 @@ public final class LocalSubjectAccessReviewKind {
               "authorization.k8s.io/v1", "LocalSubjectAccessReview", "localsubjectaccessreviews")
           .verbs(CREATE)
           .review(
-              (reviews, request, review) ->
-                  reviews.answerSubjectAccessReview(request.namespace(), review))
+              AccessReviewValidation::checkLocalSubjectAccessReview,
+              (reviews, _, review) -> reviews.answerSubjectAccessReview(review))
           .build();
 
   private LocalSubjectAccessReviewKind() {}

@@ -3,6 +3,7 @@ package io.binnacle.apis.authorization;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.review.AccessReviewValidation;
 
 /// The kind SelfSubjectAccessReview of `authorization.k8s.io/v1`.
 public final class SelfSubjectAccessReviewKind {
@@ -11,6 +12,7 @@ public final class SelfSubjectAccessReviewKind {
               "authorization.k8s.io/v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews")
           .verbs(CREATE)
           .review(
+              AccessReviewValidation::checkSelfSubjectAccessReview,
               (reviews, request, review) ->
                   reviews.answerSelfSubjectAccessReview(request.user(), review))
           .build();

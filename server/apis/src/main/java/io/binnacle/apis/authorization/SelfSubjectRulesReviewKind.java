@@ -3,6 +3,7 @@ package io.binnacle.apis.authorization;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.review.AccessReviewValidation;
 
 /// The kind SelfSubjectRulesReview of `authorization.k8s.io/v1`.
 public final class SelfSubjectRulesReviewKind {
@@ -11,6 +12,7 @@ public final class SelfSubjectRulesReviewKind {
               "authorization.k8s.io/v1", "SelfSubjectRulesReview", "selfsubjectrulesreviews")
           .verbs(CREATE)
           .review(
+              AccessReviewValidation::checkSelfSubjectRulesReview,
               (reviews, request, review) ->
                   reviews.answerSelfSubjectRulesReview(request.user(), review))
           .build();

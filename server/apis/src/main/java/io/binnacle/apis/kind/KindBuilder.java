@@ -47,6 +47,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -165,7 +166,9 @@ public final class KindBuilder {
   }
 
   /// Makes the kind a review: a creation is answered, and nothing is stored.
-  public KindBuilder review(Review review) {
+  ///
+  /// @param validation throws if a review is invalid
+  public KindBuilder review(Consumer<ObjectValue> validation, Review review) {
     return operation(
         CREATE,
         server ->
@@ -173,6 +176,7 @@ public final class KindBuilder {
                 .engine()
                 .review(
                     (request, object, validatingAdmission) -> {
+                      validation.accept(object);
                       validatingAdmission.accept(object);
                       return review.answer(server.reviews(), request, object);
                     }));
@@ -360,7 +364,7 @@ public final class KindBuilder {
           switch (traits.statusMetadata()) {
             case ALL, ALL_BUT_OWNERS -> ResetFields.only("spec");
             case ALL_BUT_LABELS -> ResetFields.only("spec", "metadata.labels");
-            case VERSION_ONLY -> ResetFields.only("spec", "metadata");
+            case VERSION_ONLY, NONE -> ResetFields.only("spec", "metadata");
           };
       default -> ResetFields.NONE;
     };

@@ -1,17 +1,21 @@
 package io.binnacle.apis.review;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /// Validates access reviews as upstream's `pkg/apis/authorization/validation` does. Confined to one
 /// thread.
-final class AccessReviewValidation {
+public final class AccessReviewValidation {
   private static final String RESOURCE = "resourceAttributes";
   private static final String PATH = "nonResourceAttributes";
 
@@ -26,33 +30,30 @@ final class AccessReviewValidation {
     this.path = review.object("spec", PATH);
   }
 
-  /// The errors of a `SelfSubjectAccessReview`.
-  static List<FieldError> selfSubjectErrors(ObjectValue review) {
+  public static void checkSelfSubjectAccessReview(ObjectValue review) {
     AccessReviewValidation validation = new AccessReviewValidation(review);
     validation.checkAttributes();
     validation.checkSelectors();
     validation.checkMetadata("", "must be empty");
-    return validation.errors;
+    validation.throwIfInvalid();
   }
 
-  /// The errors of a `SubjectAccessReview`.
-  static List<FieldError> subjectErrors(ObjectValue review) {
+  public static void checkSubjectAccessReview(ObjectValue review) {
     AccessReviewValidation validation = new AccessReviewValidation(review);
     validation.checkSubject();
     validation.checkMetadata("", "must be empty");
-    return validation.errors;
+    validation.throwIfInvalid();
   }
 
-  /// The errors of a `LocalSubjectAccessReview`.
-  ///
-  /// @param namespace the namespace of the request
-  static List<FieldError> localSubjectErrors(ObjectValue review, String namespace) {
+  /// @param review with the namespace of the request
+  public static void checkLocalSubjectAccessReview(ObjectValue review) {
     AccessReviewValidation validation = new AccessReviewValidation(review);
     validation.checkSubject();
     validation.checkMetadata("namespace", "must be empty except for namespace");
     String attributesNamespace =
         validation.resource.flatMap(attributes -> attributes.text("namespace")).orElse("");
-    if (validation.resource.isPresent() && !attributesNamespace.equals(namespace)) {
+    if (validation.resource.isPresent()
+        && !review.hasTextAt(attributesNamespace, "metadata", "namespace")) {
       validation.addInvalid(
           "spec.resourceAttributes.namespace",
           FieldError.quote(attributesNamespace),
@@ -62,7 +63,26 @@ final class AccessReviewValidation {
       validation.addInvalid(
           "spec." + PATH, validation.pathInGoSyntax(), "disallowed on this kind of request");
     }
-    return validation.errors;
+    validation.throwIfInvalid();
+  }
+
+  public static void checkSelfSubjectRulesReview(ObjectValue review) {
+    if (review.text("spec", "namespace").orElse("").isEmpty()) {
+      throw ApiErrors.badRequest("no namespace on request");
+    }
+  }
+
+  public static void checkTokenReview(ObjectValue review) {
+    if (review.text("spec", "token").orElse("").isEmpty()) {
+      throw ApiErrors.badRequest("token is required for TokenReview in authentication");
+    }
+  }
+
+  /// As in kube-apiserver, the message names the API group and not the kind.
+  private void throwIfInvalid() {
+    if (!errors.isEmpty()) {
+      throw ApiErrors.invalid(new GroupVersionKind("authorization.k8s.io", "v1", ""), "", errors);
+    }
   }
 
   private void addInvalid(String fieldPath, String value, String detail) {
@@ -104,31 +124,24 @@ final class AccessReviewValidation {
   }
 
   private void checkSelectors() {
-    Stream.of("fieldSelector", "labelSelector")
-        .forEach(
-            name ->
-                resource
-                    .flatMap(attributes -> attributes.object(name))
-                    .ifPresent(
-                        selector -> checkSelector("spec." + RESOURCE + "." + name, selector)));
+    ValidatedField attributes = ValidatedField.root(review, errors).field("spec", RESOURCE);
+    checkSelector(attributes.field("fieldSelector"), SelectorRules::checkReviewedFieldRequirement);
+    checkSelector(attributes.field("labelSelector"), SelectorRules::checkReviewedLabelRequirement);
   }
 
-  private void checkSelector(String fieldPath, ObjectValue selector) {
-    String raw = selector.text("rawSelector").orElse("");
-    boolean requirements = !selector.items("requirements").isEmpty();
-    if (!raw.isEmpty() && requirements) {
+  private static void checkSelector(
+      ValidatedField selector, Consumer<ValidatedField> checkRequirement) {
+    ValidatedField raw = selector.field("rawSelector");
+    ValidatedField requirements = selector.field("requirements");
+    if (!raw.text().isEmpty() && requirements.size() > 0) {
       // Upstream's message lacks a word.
-      addInvalid(
-          fieldPath + ".rawSelector",
-          FieldError.quote(raw),
-          "may not specified at the same time as requirements");
+      raw.reportInvalid("may not specified at the same time as requirements");
     }
-    if (raw.isEmpty() && !requirements) {
-      errors.add(
-          FieldError.required(
-              fieldPath + ".requirements",
-              "when " + fieldPath + " is specified, requirements or rawSelector is required"));
+    if (selector.isPresent() && raw.text().isEmpty()) {
+      requirements.requireNonEmpty(
+          "when " + selector.path() + " is specified, requirements or rawSelector is required");
     }
+    requirements.items().forEach(checkRequirement);
   }
 
   /// Requires the metadata to be empty.

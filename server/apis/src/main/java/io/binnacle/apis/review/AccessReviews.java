@@ -2,8 +2,6 @@ package io.binnacle.apis.review;
 
 import java.util.stream.Stream;
 import io.binnacle.apimachinery.error.AggregateError;
-import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.Times;
 import io.binnacle.apimachinery.selector.SelectorReader;
 import io.binnacle.apimachinery.value.TextLists;
@@ -15,7 +13,6 @@ import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.authorization.RuleSet;
-import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -31,7 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// Answers the reviews of `authentication.k8s.io` and `authorization.k8s.io`: who a user is, and
-/// what the user may do. Thread-safe.
+/// what the user may do. The reviews must have passed [AccessReviewValidation]. Thread-safe.
 public final class AccessReviews {
   private final AuthenticationChain authentication;
   private final AuthorizationChain authorization;
@@ -59,19 +56,12 @@ public final class AccessReviews {
 
   /// `SelfSubjectAccessReview`: whether the user who makes the request may do something.
   public ObjectValue answerSelfSubjectAccessReview(UserInfo user, ObjectValue review) {
-    throwIfInvalid(AccessReviewValidation.selfSubjectErrors(review));
     return withDecision(review, accessRequest(user, review));
   }
 
-  /// `SubjectAccessReview` and, with a namespace, `LocalSubjectAccessReview`: whether the user whom
-  /// the review names may do something.
-  ///
-  /// @param namespace the namespace of the request; empty for any
-  public ObjectValue answerSubjectAccessReview(String namespace, ObjectValue review) {
-    throwIfInvalid(
-        namespace.isEmpty()
-            ? AccessReviewValidation.subjectErrors(review)
-            : AccessReviewValidation.localSubjectErrors(review, namespace));
+  /// `SubjectAccessReview` and `LocalSubjectAccessReview`: whether the user whom the review names
+  /// may do something.
+  public ObjectValue answerSubjectAccessReview(ObjectValue review) {
     String name = review.text("spec", "user").orElse("");
     List<String> groups = review.texts("spec", "groups");
     Map<String, List<String>> extra = new HashMap<>();
@@ -85,10 +75,7 @@ public final class AccessReviews {
   /// `SelfSubjectRulesReview`: everything that the user who makes the request may do in a
   /// namespace.
   public ObjectValue answerSelfSubjectRulesReview(UserInfo user, ObjectValue review) {
-    String namespace = review.text("spec", "namespace").orElse("");
-    if (namespace.isEmpty()) {
-      throw ApiErrors.badRequest("no namespace on request");
-    }
+    String namespace = review.text("spec", "namespace").orElseThrow();
     RuleSet rules = authorization.rulesFor(user, namespace);
     ObjectValue.Builder status =
         ObjectValue.builder()
@@ -143,10 +130,7 @@ public final class AccessReviews {
   ///
   /// @param context gets the warnings and audit annotations of the authenticators
   public ObjectValue answerTokenReview(ObjectValue review, AuthenticationContext context) {
-    String token = review.text("spec", "token").orElse("");
-    if (token.isEmpty()) {
-      throw ApiErrors.badRequest("token is required for TokenReview in authentication");
-    }
+    String token = review.text("spec", "token").orElseThrow();
     List<String> requestedAudiences = review.texts("spec", "audiences");
     List<String> audiences = requestedAudiences.isEmpty() ? ownAudiences : requestedAudiences;
     List<String> rejections = new ArrayList<>();
@@ -162,7 +146,11 @@ public final class AccessReviews {
             rejections::add);
     ObjectValue.Builder status = ObjectValue.builder();
     if (found.isEmpty()) {
-      status.put("user", ObjectValue.empty()).put("error", errorText(rejections));
+      // As upstream, the rest of a status that the client sent stays.
+      status
+          .put("user", ObjectValue.empty())
+          .putAll(review.object("status").orElse(ObjectValue.empty()).without("authenticated"))
+          .put("error", errorText(rejections));
     } else {
       List<String> validAudiences =
           audiences.stream().filter(found.get().audiences()::contains).toList();
@@ -199,14 +187,6 @@ public final class AccessReviews {
     ObjectValue attributes = review.object("spec", "nonResourceAttributes").orElseThrow();
     return new AccessRequest.PathAccess(
         user, attributes.text("verb").orElse(""), attributes.text("path").orElse(""));
-  }
-
-  /// Throws 422 if there are errors. As in kube-apiserver, the message names the API group and not
-  /// the kind.
-  private static void throwIfInvalid(List<FieldError> errors) {
-    if (!errors.isEmpty()) {
-      throw ApiErrors.invalid(new GroupVersionKind("authorization.k8s.io", "v1", ""), "", errors);
-    }
   }
 
   private ObjectValue withDecision(ObjectValue review, AccessRequest request) {

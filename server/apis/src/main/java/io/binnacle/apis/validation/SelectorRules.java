@@ -34,6 +34,25 @@ public final class SelectorRules {
     checkKeyAndValues(expression, allowAnyLabelValue);
   }
 
+  /// Validates a requirement of a label selector in an access review. An unknown operator passes,
+  /// since a newer client may send one.
+  public static void checkReviewedLabelRequirement(ValidatedField requirement) {
+    if (hasSetOperator(requirement)) {
+      checkValueCount(requirement);
+    }
+    checkKeyAndValues(requirement, /* allowAnyLabelValue= */ false);
+  }
+
+  /// Like [#checkReviewedLabelRequirement], for a field selector.
+  public static void checkReviewedFieldRequirement(ValidatedField requirement) {
+    if (requirement.field("key").text().isEmpty()) {
+      requirement.field("key").reportRequired("must be specified");
+    }
+    if (hasSetOperator(requirement)) {
+      checkValueCount(requirement);
+    }
+  }
+
   /// Whether the operator is a set operator, which both label selectors and node selectors have.
   static boolean hasSetOperator(ValidatedField expression) {
     return expression.field("operator").isOneOf("In", "NotIn", "Exists", "DoesNotExist");

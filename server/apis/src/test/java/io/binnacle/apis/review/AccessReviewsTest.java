@@ -20,6 +20,7 @@ import io.binnacle.spi.authorization.SelectorRequirements.Requirement;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -170,7 +171,8 @@ class AccessReviewsTest {
 
   @Test
   void aReviewAsksForExactlyOneThing() {
-    Status none = failure(() -> reviews().answerSelfSubjectAccessReview(USER, json("{'spec':{}}")));
+    Status none =
+        failure(() -> AccessReviewValidation.checkSelfSubjectAccessReview(json("{'spec':{}}")));
     assertThat(none.code()).isEqualTo(422);
     assertThat(none.message())
         .isEqualTo(
@@ -180,12 +182,10 @@ class AccessReviewsTest {
     Status both =
         failure(
             () ->
-                reviews()
-                    .answerSelfSubjectAccessReview(
-                        USER,
-                        json(
-                            "{'spec':{'resourceAttributes':{'verb':'get'},"
-                                + "'nonResourceAttributes':{'verb':'get'}}}")));
+                AccessReviewValidation.checkSelfSubjectAccessReview(
+                    json(
+                        "{'spec':{'resourceAttributes':{'verb':'get'},"
+                            + "'nonResourceAttributes':{'verb':'get'}}}")));
     assertThat(both.code()).isEqualTo(422);
     assertThat(both.message())
         .contains("cannot be specified in combination with resourceAttributes");
@@ -197,16 +197,15 @@ class AccessReviewsTest {
         json(
             "{'spec':{'user':'bob','uid':'7','groups':['g'],'extra':{'k':['v']},"
                 + "'resourceAttributes':{'verb':'get','resource':'pods','namespace':'ns'}}}");
-    assertThat(status(reviews().answerSubjectAccessReview("", review)).flag("allowed")).isTrue();
+    assertThat(status(reviews().answerSubjectAccessReview(review)).flag("allowed")).isTrue();
     assertThat(asked.getFirst().user())
         .isEqualTo(new UserInfo("bob", "7", List.of("g"), Map.of("k", List.of("v"))));
 
     Status nobody =
         failure(
             () ->
-                reviews()
-                    .answerSubjectAccessReview(
-                        "", json("{'spec':{'resourceAttributes':{'verb':'get'}}}")));
+                AccessReviewValidation.checkSubjectAccessReview(
+                    json("{'spec':{'resourceAttributes':{'verb':'get'}}}")));
     assertThat(nobody.code()).isEqualTo(422);
     assertThat(nobody.message()).contains("at least one of user or group must be specified");
   }
@@ -217,8 +216,10 @@ class AccessReviewsTest {
         json(
             "{'spec':{'user':'bob',"
                 + "'resourceAttributes':{'verb':'get','resource':'pods','namespace':'ns'}}}");
-    assertThat(status(reviews().answerSubjectAccessReview("ns", review)).flag("allowed")).isTrue();
-    Status other = failure(() -> reviews().answerSubjectAccessReview("other", review));
+    AccessReviewValidation.checkLocalSubjectAccessReview(
+        review.withAt(Value.of("ns"), "metadata", "namespace"));
+    ObjectValue elsewhere = review.withAt(Value.of("other"), "metadata", "namespace");
+    Status other = failure(() -> AccessReviewValidation.checkLocalSubjectAccessReview(elsewhere));
     assertThat(other.code()).isEqualTo(422);
     assertThat(other.message())
         .isEqualTo(
@@ -238,7 +239,7 @@ class AccessReviewsTest {
                     + "'nonResourceRules':[{'verbs':['get'],'nonResourceURLs':['/version']}],"
                     + "'incomplete':true,'evaluationError':'half of it'}"));
     Status missing =
-        failure(() -> reviews().answerSelfSubjectRulesReview(USER, json("{'spec':{}}")));
+        failure(() -> AccessReviewValidation.checkSelfSubjectRulesReview(json("{'spec':{}}")));
     assertThat(missing.code()).isEqualTo(400);
     assertThat(missing.message()).isEqualTo("no namespace on request");
   }
@@ -261,8 +262,7 @@ class AccessReviewsTest {
                 reviews().answerTokenReview(json("{'spec':{'token':'bad'}}"), new RequestNotes())))
         .isEqualTo(json("{'user':{},'error':'invalid bearer token'}"));
     assertThat(
-            failure(() -> reviews().answerTokenReview(json("{'spec':{}}"), new RequestNotes()))
-                .message())
+            failure(() -> AccessReviewValidation.checkTokenReview(json("{'spec':{}}"))).message())
         .isEqualTo("token is required for TokenReview in authentication");
   }
 
