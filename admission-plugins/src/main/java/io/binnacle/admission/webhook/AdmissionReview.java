@@ -63,9 +63,21 @@ record AdmissionReview(String version, String uid) {
         .build();
   }
 
-  /// Returns the namespace of the request; for a Namespace, its own name.
+  /// Returns the namespace of the request; for a Namespace, its own name unless the server has just
+  /// generated that.
   private static String namespace(AdmissionRequest request) {
-    return request.resource().equals(NAMESPACES) ? request.key().name() : request.key().namespace();
+    if (!request.resource().equals(NAMESPACES)) {
+      return request.key().namespace();
+    }
+    String name = request.key().name();
+    boolean isGenerated =
+        request.oldObject().isEmpty()
+            && request
+                .object()
+                .flatMap(created -> created.text("metadata", "generateName"))
+                .filter(name::startsWith)
+                .isPresent();
+    return isGenerated ? "" : name;
   }
 
   private static Value orNull(Optional<ObjectValue> object) {

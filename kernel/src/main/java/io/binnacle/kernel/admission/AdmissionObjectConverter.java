@@ -1,6 +1,7 @@
 package io.binnacle.kernel.admission;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
@@ -230,12 +231,16 @@ public final class AdmissionObjectConverter {
     ResourceCatalog served = catalog.get();
     Optional<ServedResource> resource = resourceOfObject(served, request);
     if (resource.isEmpty()) {
-      return ObjectNormalizer.normalize(document, KindSchemas.of(served, request.kind()));
+      StructSchema type = KindSchemas.of(served, request.kind());
+      NormalizedObject decoded = ObjectNormalizer.normalize(document, type);
+      ObjectValue complete =
+          served
+              .findServed(request.resource())
+              .map(parent -> parent.withDefaults(type, decoded.object()))
+              .orElse(decoded.object());
+      return new NormalizedObject(complete, decoded.unknownFields());
     }
-    NormalizedObject decoded =
-        hasAppliedNulls(resource.get(), request)
-            ? resource.get().decodeApplied(document)
-            : resource.get().decode(document);
+    NormalizedObject decoded = resource.get().decodeWithoutPruning(document);
     return new NormalizedObject(
         resource.get().normalize(resource.get().withDefaults(decoded.object())),
         resource.get().goType().isEmpty() ? List.of() : decoded.unknownFields());
@@ -264,17 +269,6 @@ public final class AdmissionObjectConverter {
     return served
         .findServed(request.resource())
         .filter(found -> found.definition().kind().equals(request.kind()));
-  }
-
-  /// Whether server-side apply left nulls in a custom resource. They must reach validation even if
-  /// a plugin changes the object.
-  private static boolean hasAppliedNulls(ServedResource resource, AdmissionRequest request)
-      throws IllTypedException {
-    if (resource.goType().isPresent() || request.object().isEmpty()) {
-      return false;
-    }
-    ObjectValue object = request.object().get();
-    return !resource.decode(object).object().equals(resource.decodeApplied(object).object());
   }
 
   private static SpiException failure(String code, Throwable cause) {

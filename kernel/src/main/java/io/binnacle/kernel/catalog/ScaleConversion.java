@@ -7,6 +7,11 @@ public interface ScaleConversion {
   /// Returns the scale of a stored object.
   ObjectValue show(ObjectValue stored);
 
+  /// Like [#show], for validating admission: an object without a number of replicas has 0.
+  default ObjectValue showForValidation(ObjectValue stored) {
+    return show(stored);
+  }
+
   /// Like [#show], with the `managedFields` that writes need.
   ObjectValue showWithFieldManagers(ObjectValue stored);
 

@@ -40,14 +40,15 @@ public interface ServedResource {
   /// and no strategic merge patch.
   Optional<StructSchema> goType();
 
-  /// Decodes an object that a client sent, or that admission or a patch made: fields that the
-  /// schema does not have are dropped and reported.
+  /// Decodes an object that a client sent, or that a patch made: fields that the schema does not
+  /// have are dropped and reported.
   ///
   /// @throws IllTypedException if upstream's decoder refuses a value
   NormalizedObject decode(ObjectValue document) throws IllTypedException;
 
-  /// Like [#decode], for the result of server-side apply: nulls that validation must reject stay.
-  default NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
+  /// Like [#decode], for the result of server-side apply or of an admission plugin: a custom
+  /// resource keeps its nulls and unknown fields until it is stored.
+  default NormalizedObject decodeWithoutPruning(ObjectValue document) throws IllTypedException {
     return decode(document);
   }
 

@@ -159,6 +159,22 @@ public record DeleteOptions(
         ignoreReadError);
   }
 
+  public DeleteOptions withGracePeriod(long seconds) {
+    return new DeleteOptions(
+        OptionalLong.of(seconds),
+        uid,
+        resourceVersion,
+        orphanDependents,
+        propagationPolicy,
+        dryRun,
+        ignoreReadError);
+  }
+
+  /// Returns the options with a grace period of one second in place of a negative one, as upstream.
+  public DeleteOptions withoutNegativeGracePeriod() {
+    return gracePeriodSeconds.orElse(0) < 0 ? withGracePeriod(1) : this;
+  }
+
   public DeleteOptions withDryRun() {
     return new DeleteOptions(
         gracePeriodSeconds,

@@ -43,11 +43,7 @@ public sealed interface DeletionPlan {
       DeleteOptions options,
       Instant now) {
     checkPreconditions(object, kind, options);
-    OptionalLong requested = options.gracePeriodSeconds();
-    // As upstream, a negative grace period means one second.
-    if (requested.isPresent() && requested.getAsLong() < 0) {
-      requested = OptionalLong.of(1);
-    }
+    OptionalLong requested = options.withoutNegativeGracePeriod().gracePeriodSeconds();
     OptionalLong seconds = strategy.gracePeriod(object, requested);
     GracePeriod gracePeriod =
         seconds.isEmpty()
@@ -113,7 +109,7 @@ public sealed interface DeletionPlan {
             object, options, strategy.traits().defaultPropagation());
     ObjectValue changed = finalizers.map(f -> Metadata.withFinalizers(object, f)).orElse(object);
     return Metadata.finalizers(changed).isEmpty()
-        ? new Remove(changed)
+        ? new Remove(object)
         : new Mark(Metadata.markAsBeingDeleted(changed, now.toString()));
   }
 

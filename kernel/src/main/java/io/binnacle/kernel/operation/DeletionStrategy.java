@@ -2,6 +2,7 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
+import java.util.OptionalLong;
 
 /// Decides what a DELETE does to the objects of a resource. The default methods suit most kinds.
 /// Pure.
@@ -11,7 +12,8 @@ public interface DeletionStrategy {
 
   default DeletionPlan plan(
       RequestTarget target, ObjectValue object, DeleteOptions options, Instant now) {
-    return DeletionPlan.of(object, target.definition().kind(), target.strategy(), options, now);
+    return DeletionPlan.of(
+        object, target.resource().storageKind(), target.strategy(), options, now);
   }
 
   /// Returns whether finalizers outside `metadata.finalizers` keep the object from being removed.
@@ -19,8 +21,14 @@ public interface DeletionStrategy {
     return false;
   }
 
-  /// Returns the options that admission plugins see.
-  default DeleteOptions optionsForAdmission(ObjectValue object, DeleteOptions options) {
-    return options;
+  /// Returns the options that admission plugins see when one object is deleted by its name: they
+  /// have the grace period that the object gets.
+  default DeleteOptions optionsForAdmission(
+      RequestTarget target, ObjectValue object, DeleteOptions options) {
+    DeleteOptions valid = options.withoutNegativeGracePeriod();
+    OptionalLong seconds = target.strategy().gracePeriod(object, valid.gracePeriodSeconds());
+    return seconds.isEmpty() || Metadata.isBeingDeleted(object)
+        ? valid
+        : valid.withGracePeriod(seconds.getAsLong());
   }
 }

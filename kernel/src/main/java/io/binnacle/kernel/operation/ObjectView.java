@@ -66,6 +66,11 @@ public interface ObjectView {
     return stored;
   }
 
+  /// Like [#show], for an object that validating admission sees but a client might not get.
+  default ObjectValue showForValidation(ObjectValue stored) {
+    return stored;
+  }
+
   /// Like [#show], with the `managedFields` that writes need.
   default ObjectValue showWithFieldManagers(ObjectValue stored) {
     return stored;
@@ -103,7 +108,7 @@ public interface ObjectView {
 
     @Override
     public NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
-      return resource.decodeApplied(document);
+      return resource.decodeWithoutPruning(document);
     }
 
     @Override
@@ -136,6 +141,11 @@ public interface ObjectView {
     @Override
     public ObjectValue show(ObjectValue stored) {
       return conversion.show(stored);
+    }
+
+    @Override
+    public ObjectValue showForValidation(ObjectValue stored) {
+      return conversion.showForValidation(stored);
     }
 
     @Override

@@ -36,8 +36,7 @@ public final class CreateOperation implements Operation {
               create.submitted().withObject(exported));
       return rendering.writeResult(target, target.view(), format, restored);
     }
-    ObjectValue object = Metadata.withoutSystemFields(create.submitted().object());
-    object = Metadata.inNamespace(object, target.key().namespace());
+    ObjectValue object = create.withoutSystemFields().objectInNamespace(target);
     object = Metadata.withDistinctOwners(object, target.warnings());
     WriteResult written =
         writer.create(

@@ -17,6 +17,12 @@ public record CreateRequest(WriteOptions options, SubmittedObject submitted) {
         options, decoder.decode(target, target.view(), encoding, body, options.fieldValidation()));
   }
 
+  /// Returns the request without the metadata that only the server sets, such as `uid`.
+  public CreateRequest withoutSystemFields() {
+    return new CreateRequest(
+        options, submitted.withObject(Metadata.withoutSystemFields(submitted.object())));
+  }
+
   /// The object in the namespace of the path.
   public ObjectValue objectInNamespace(RequestTarget target) {
     return Metadata.inNamespace(submitted.object(), target.key().namespace());

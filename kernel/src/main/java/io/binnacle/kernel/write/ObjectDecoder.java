@@ -138,7 +138,7 @@ public final class ObjectDecoder {
             () ->
                 view.hasStoredType()
                     ? target.strategy().normalize(target.resource().withDefaults(object))
-                    : object);
+                    : target.resource().withDefaults(view.schema(), object));
     return submittedObject(target, object, view, document);
   }
 

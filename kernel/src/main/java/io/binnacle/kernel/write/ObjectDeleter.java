@@ -1,6 +1,7 @@
 package io.binnacle.kernel.write;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.operation.Verb;
 import java.util.function.Predicate;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.operation.DeleteOptions;
@@ -34,8 +35,7 @@ public final class ObjectDeleter {
   /// The result of a deletion.
   ///
   /// @param object the last state of the object, or its current one while it waits for finalizers
-  /// @param wasDeleted upstream's `wasDeleted`: whether the object was removed, or was being
-  ///   deleted before
+  /// @param wasDeleted upstream's `wasDeleted`: whether the object was removed
   record DeletionResult(ObjectValue object, boolean wasDeleted) {}
 
   DeletionResult delete(RequestTarget target, DeleteOptions options) {
@@ -60,6 +60,9 @@ public final class ObjectDeleter {
     private final DeleteOptions options;
     private final boolean needsAdmission;
 
+    /// The options that admission plugins see, as the latest attempt found them.
+    private DeleteOptions admittedOptions;
+
     /// The plan of the latest attempt.
     private DeletionPlan plan = new DeletionPlan.NoChange();
 
@@ -70,6 +73,7 @@ public final class ObjectDeleter {
       this.target = target;
       this.strategy = target.handlers().deletion();
       this.options = options;
+      this.admittedOptions = options;
       this.needsAdmission = needsAdmission;
     }
 
@@ -84,7 +88,8 @@ public final class ObjectDeleter {
             new DeletionResult(dryRun ? marked : written.value(), /* wasDeleted= */ false);
         case DeletionPlan.MarkAndRemove(ObjectValue marked) ->
             new DeletionResult(dryRun ? marked : removeMarked(written), /* wasDeleted= */ true);
-        case DeletionPlan.NoChange _ -> new DeletionResult(written.value(), /* wasDeleted= */ true);
+        case DeletionPlan.NoChange _ ->
+            new DeletionResult(written.value(), /* wasDeleted= */ false);
       };
     }
 
@@ -116,6 +121,9 @@ public final class ObjectDeleter {
       if (isStoreFull && plan instanceof DeletionPlan.MarkAndRemove(ObjectValue marked)) {
         plan = new DeletionPlan.Remove(marked);
       }
+      if (target.request().verb() != Verb.DELETE_COLLECTION) {
+        admittedOptions = strategy.optionsForAdmission(target, object, options);
+      }
       if (!isUnderWay(object)) {
         admit(object);
       }
@@ -125,7 +133,11 @@ public final class ObjectDeleter {
       return switch (plan) {
         case DeletionPlan.Remove(ObjectValue last) -> removal(current, last);
         case DeletionPlan.Mark(ObjectValue marked) ->
-            marked.equals(object) ? new UpdateAction.None() : new UpdateAction.Put(marked);
+            marked.equals(object)
+                    && !store.isOutdated(
+                        target.definition(), current.get(), target.request().deadline())
+                ? new UpdateAction.None()
+                : new UpdateAction.Put(marked);
         case DeletionPlan.MarkAndRemove(ObjectValue marked) -> new UpdateAction.Put(marked);
         case DeletionPlan.NoChange _ -> new UpdateAction.None();
       };
@@ -165,8 +177,7 @@ public final class ObjectDeleter {
 
     private void admit(ObjectValue object) {
       if (needsAdmission) {
-        steps.admitDeletion(
-            target, strategy.optionsForAdmission(object, options), Optional.of(object));
+        steps.admitDeletion(target, admittedOptions, Optional.of(object));
       }
     }
 

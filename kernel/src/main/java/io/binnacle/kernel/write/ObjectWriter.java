@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
@@ -250,18 +251,18 @@ public final class ObjectWriter {
         ObjectValue before = steps.storedForComparison(write, object);
         object = steps.prepareForUpdate(write, object, before);
         steps.validateUpdate(write, object, before);
+        object = ManagedFields.ignoreTimestampChanges(object, before);
       }
       steps.runValidatingAdmission(write, object);
-      object = steps.afterStorageRoundTrip(write, object);
       return commit(write, object, current);
     }
 
     private UpdateAction commit(
-        WriteRequest write, ObjectValue converted, Optional<ObjectVersion> current) {
+        WriteRequest write, ObjectValue admitted, Optional<ObjectVersion> current) {
       ObjectValue old = write.old();
-      ObjectValue object =
-          write.creates() ? converted : steps.ignoringTimestampChanges(write, converted);
-      boolean deletes = !write.creates() && completesDeletion(target, object, old);
+      boolean deletes = !write.creates() && completesDeletion(target, admitted, old);
+      // An update that removes the object stores nothing, and returns the object as it is.
+      ObjectValue object = deletes ? admitted : steps.afterStorageRoundTrip(write, admitted);
       created = write.creates();
       notPersisted =
           options.dryRun()

@@ -28,13 +28,10 @@ public final class ReviewOperation implements Operation {
   public Response execute(RequestTarget target) {
     OutputFormat format = Negotiation.outputWithoutTables(target.request());
     CreateRequest create = CreateRequest.read(target, decoder);
-    ObjectValue submitted =
-        steps.withFieldManagers(
-            steps.writeRequest(target, create.options(), create.submitted(), ObjectValue.empty()),
-            target
-                .resource()
-                .withDefaults(target.view().schema(), create.objectInNamespace(target)));
-    ObjectValue review = steps.mutateUnstored(target, create.options(), submitted);
+    // The object of a subresource can identify its parent by UID.
+    boolean isSubresource = !target.request().subresource().isEmpty();
+    ObjectValue review =
+        steps.mutateUnstored(target, isSubresource ? create : create.withoutSystemFields());
     ObjectValue reviewed =
         reviewer.review(
             target.request(),

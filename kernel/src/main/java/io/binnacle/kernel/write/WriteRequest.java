@@ -9,6 +9,7 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// One attempt to create or update an object, which [WriteSteps] processes. Immutable.
 ///
@@ -54,7 +55,8 @@ record WriteRequest(
   /// Returns the request for the admission plugins.
   ///
   /// @param object the new object in the type of the path, such as Scale
-  AdmissionRequest admissionRequest(ObjectValue object) {
+  /// @param show converts the stored object to that type
+  AdmissionRequest admissionRequest(ObjectValue object, UnaryOperator<ObjectValue> show) {
     WriteOptions.Kind kind = creates() ? WriteOptions.Kind.CREATE : WriteOptions.Kind.UPDATE;
     // The path of a creation has no name.
     RequestTarget named =
@@ -62,7 +64,7 @@ record WriteRequest(
     return named.admissionRequest(
         creates() ? Operation.CREATE : Operation.UPDATE,
         Optional.of(object),
-        creates() ? Optional.empty() : Optional.of(target.view().showWithFieldManagers(old)),
+        creates() ? Optional.empty() : Optional.of(show.apply(old)),
         options.as(kind).toValue(),
         options.dryRun());
   }

@@ -13,6 +13,7 @@ import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.DeleteOptions;
 import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
@@ -55,7 +56,7 @@ public final class WriteSteps {
   }
 
   /// @param old the stored object; empty when there is none
-  public WriteRequest writeRequest(
+  WriteRequest writeRequest(
       RequestTarget target, WriteOptions options, SubmittedObject submitted, ObjectValue old) {
     return new WriteRequest(target, options, submitted, old, now());
   }
@@ -98,7 +99,7 @@ public final class WriteSteps {
   /// this is already done.
   ///
   /// @param shown the new object as the path shows it, such as its Scale
-  public ObjectValue withFieldManagers(WriteRequest write, ObjectValue shown) {
+  ObjectValue withFieldManagers(WriteRequest write, ObjectValue shown) {
     if (write.submitted().hasNewManagedFields()) {
       return shown;
     }
@@ -108,6 +109,7 @@ public final class WriteSteps {
     return manager.update(
         write.creates() ? manager.zero() : target.view().showWithFieldManagers(write.old()),
         shown,
+        write.submitted().emptyFields(),
         write.options().effectiveFieldManager(target.request().headers()),
         write.now());
   }
@@ -140,7 +142,10 @@ public final class WriteSteps {
       Metadata.checkName(object, target.key().name());
     }
     ObjectValue mutated =
-        runMutatingAdmission(write.admissionRequest(object), object, target.request());
+        runMutatingAdmission(
+            write.admissionRequest(object, target.view()::showWithFieldManagers),
+            object,
+            target.request());
     RequestTrace.completed("mutating admission");
     // A plugin must not move the object: it is stored where the request was authorized.
     ObjectValue admitted = Metadata.inNamespace(mutated, target.key().namespace());
@@ -186,7 +191,7 @@ public final class WriteSteps {
     Strategy strategy = write.target().strategy();
     WriteContext context = write.context();
     ObjectValue object = write.resource().withoutDisabledFields(newObject, Optional.empty());
-    object = applyStoredDefaults(write, strategy.prepareForCreate(object, context));
+    object = strategy.prepareForCreate(object, context);
     return write.resource().normalize(strategy.allocate(object, Optional.empty(), context));
   }
 
@@ -204,7 +209,7 @@ public final class WriteSteps {
     }
     UpdateStrategy updateStrategy = target.updateStrategy();
     object = updateStrategy.prepare(object, before, context);
-    object = applyStoredDefaults(write, Metadata.withSystemFieldsOf(object, write.old()));
+    object = Metadata.withSystemFieldsOf(object, write.old());
     if (updateStrategy.usesMainStrategy()) {
       object = strategy.allocate(object, Optional.of(write.old()), context);
     }
@@ -272,29 +277,27 @@ public final class WriteSteps {
   void runValidatingAdmission(WriteRequest write, ObjectValue object) {
     RequestTarget target = write.target();
     RequestTrace.completed("preparation and validation");
-    admission.validate(write.admissionRequest(target.view().show(object)), target.request());
+    ObjectView view = target.view();
+    admission.validate(
+        write.admissionRequest(view.show(object), view::showForValidation), target.request());
     RequestTrace.completed("validating admission");
   }
 
   /// Returns the object as upstream would read it from its store, whose encoding does not keep
-  /// every empty value.
+  /// every empty value. Defaults are set again on reading, even of fields that a client had left
+  /// empty in order to have none. A custom resource gets only those of its storage version.
   ObjectValue afterStorageRoundTrip(WriteRequest write, ObjectValue object) {
     ServedResource resource = write.resource();
     ObjectValue stored = resource.afterStorage(object);
-    // When upstream reads from its store, it sets the defaults again, even of fields that a client
-    // had left empty in order to have no default.
-    return write.submitted().emptyFields().isEmpty()
-        ? stored
-        : resource.normalize(resource.withDefaults(stored));
+    if (isCustomResource(write) && !resource.storageKind().equals(resource.definition().kind())) {
+      return stored;
+    }
+    ObjectValue complete = resource.withDefaults(stored);
+    return complete.equals(stored) ? stored : resource.normalize(complete);
   }
 
-  /// Keeps the times of field managers that changed nothing.
-  ObjectValue ignoringTimestampChanges(WriteRequest write, ObjectValue object) {
-    return ManagedFields.ignoreTimestampChanges(object, storedForComparison(write, object));
-  }
-
-  /// Returns the stored object for comparison with a changed one: quantities and bytes of equal
-  /// value are spelled as in the changed one. Covers only the fields that the path may change.
+  /// Returns the stored object for comparison with a changed one: equal values, such as quantities,
+  /// are spelled as in the changed one. Covers only the fields that the path may change.
   ObjectValue storedForComparison(WriteRequest write, ObjectValue changed) {
     RequestTarget target = write.target();
     if (target.resource().hasOneNotation()) {
@@ -315,12 +318,19 @@ public final class WriteSteps {
     return target.resource().alignNotation(write.old(), changeable);
   }
 
-  /// Lets the mutating admission plugins change a new object that is not stored.
-  public ObjectValue mutateUnstored(
-      RequestTarget target, WriteOptions options, ObjectValue object) {
-    return admission
-        .mutate(creationOfUnstored(target, options, object), target.request())
-        .orElse(object);
+  /// Returns a new object that is not stored, such as a review, as mutating admission changes it.
+  public ObjectValue mutateUnstored(RequestTarget target, CreateRequest create) {
+    ObjectValue object =
+        Metadata.withDistinctOwners(create.objectInNamespace(target), target.warnings());
+    object =
+        target.view().normalize(target.resource().withDefaults(target.view().schema(), object));
+    object =
+        withFieldManagers(
+            writeRequest(target, create.options(), create.submitted(), ObjectValue.empty()),
+            object);
+    AdmissionRequest request = creationOfUnstored(target, create.options(), object);
+    return Metadata.withDistinctOwnersAfterAdmission(
+        runMutatingAdmission(request, object, target.request()), target.warnings());
   }
 
   /// Runs the validating admission plugins for a new object that is not stored.
@@ -348,14 +358,6 @@ public final class WriteSteps {
                 Operation.DELETE, Optional.empty(), old, options.toValue(), options.dryRun());
     admission.mutate(request, target.request());
     admission.validate(request, target.request());
-  }
-
-  /// Sets the defaults that the object will have when it is read from the store: a custom resource
-  /// gets only those of its storage version.
-  private static ObjectValue applyStoredDefaults(WriteRequest write, ObjectValue object) {
-    ServedResource resource = write.resource();
-    boolean isStored = resource.storageKind().equals(resource.definition().kind());
-    return isCustomResource(write) && !isStored ? object : applyDefaults(write, object);
   }
 
   private static ObjectValue applyDefaults(WriteRequest write, ObjectValue object) {

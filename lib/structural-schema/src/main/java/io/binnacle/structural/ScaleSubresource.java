@@ -65,6 +65,11 @@ public final class ScaleSubresource {
       throw ApiErrors.internal(
           "the spec replicas field " + FieldError.quote(specReplicasPath) + " does not exist");
     }
+    return showOrZero(stored);
+  }
+
+  /// Like [#show], but an object without a number of replicas has 0.
+  public ObjectValue showOrZero(ObjectValue stored) {
     return scale(stored, 0);
   }
 

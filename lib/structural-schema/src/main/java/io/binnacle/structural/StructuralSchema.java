@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -25,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 /// their error messages.
 ///
 /// A request body passes through [#decode] and [#withDefaults], and after admission through
-/// [#withDefaults] again. Then [CustomResourceStrategy] validates it, by this schema and by the
-/// rules that do not depend on a schema. An object from the store passes through [#decodeStored],
-/// the result of a conversion through [#decode].
+/// [#decodeWithoutPruning] and [#withDefaults]. Then [CustomResourceStrategy] validates it, by this
+/// schema and by the rules that do not depend on a schema. An object from the store passes through
+/// [#decodeStored], the result of a conversion through [#decode].
 ///
 /// Making an instance compiles the schema, which takes long: make it on first use and keep it.
 /// Immutable and thread-safe.
@@ -80,11 +81,12 @@ public final class StructuralSchema {
     return decode(document, steps);
   }
 
-  /// Decodes the result of server-side apply. Unlike [#decode(ObjectValue)], keeps nulls, so that
-  /// validation rejects them: a null also stands for an object or list that lost its last member,
-  /// and dropping it would remove a field that a manager still owns.
-  public NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
-    return decode(document, steps.contains(Step.PRUNE) ? Set.of(Step.PRUNE) : Set.of());
+  /// Decodes the result of server-side apply or of an admission plugin. Unknown fields and nulls
+  /// stay until the object is stored, so validation rejects a null: it also stands for an object or
+  /// list that lost its last member, and dropping it would remove a field that a manager still
+  /// owns.
+  public NormalizedObject decodeWithoutPruning(ObjectValue document) throws IllTypedException {
+    return decode(document, Set.of());
   }
 
   private NormalizedObject decode(ObjectValue document, Set<Step> chosen) throws IllTypedException {
@@ -163,7 +165,7 @@ public final class StructuralSchema {
     Value status = object.get("status").orElse(null);
     return schema == null || status == null
         ? List.of()
-        : ValueValidator.errors("status", status, old.get("status").orElse(null), schema);
+        : ValueValidator.errors("status", status, old.get("status").orElse(NullValue.NULL), schema);
   }
 
   /// Adds the errors of a new object that upstream looks for after [#valueErrors]: those of

@@ -1,6 +1,7 @@
 package io.binnacle.customresources;
 
 import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
@@ -120,7 +121,8 @@ final class CustomResource implements ServedResource {
   /// @param subresource the subresource in the path; empty for the object itself
   private static ResetFields resetFields(String subresource, boolean hasStatus) {
     return switch (subresource) {
-      case "" -> hasStatus ? ResetFields.only("status") : ResetFields.NONE;
+      case "" ->
+          hasStatus ? new ResetFields.InOwnVersion(ResetFields.only("status")) : ResetFields.NONE;
       case "status" -> ResetFields.only("metadata", "spec");
       default -> ResetFields.NONE;
     };
@@ -162,8 +164,8 @@ final class CustomResource implements ServedResource {
   }
 
   @Override
-  public NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
-    return schema.get().decodeApplied(document);
+  public NormalizedObject decodeWithoutPruning(ObjectValue document) throws IllTypedException {
+    return schema.get().decodeWithoutPruning(document);
   }
 
   /// Returns the object unchanged: values that the server sets are normalized already.
@@ -187,9 +189,14 @@ final class CustomResource implements ServedResource {
     return object;
   }
 
+  /// Drops the unknown fields that server-side apply or admission plugins have left.
   @Override
   public ObjectValue afterStorage(ObjectValue object) {
-    return object;
+    try {
+      return schema.get().decode(object).object();
+    } catch (IllTypedException illTyped) {
+      throw ApiErrors.internal(String.valueOf(illTyped.getMessage()), illTyped);
+    }
   }
 
   @Override

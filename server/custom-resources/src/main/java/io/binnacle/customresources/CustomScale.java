@@ -19,6 +19,11 @@ record CustomScale(GroupVersionResource resource, ScaleSubresource scale)
   }
 
   @Override
+  public ObjectValue showForValidation(ObjectValue stored) {
+    return scale.showOrZero(stored);
+  }
+
+  @Override
   public ObjectValue showWithFieldManagers(ObjectValue stored) {
     return scale.showWithFieldManagers(stored);
   }

@@ -43,6 +43,11 @@ final class CustomVersionConverter implements VersionConverter {
   }
 
   @Override
+  public boolean mayMismatch() {
+    return true;
+  }
+
+  @Override
   public Optional<String> managerVersionError(String apiVersion) {
     return versions.has(apiVersion)
         ? Optional.empty()

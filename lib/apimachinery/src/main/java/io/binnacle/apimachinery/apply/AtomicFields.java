@@ -22,7 +22,7 @@ final class AtomicFields {
         continue;
       }
       FieldSet below = set.childAt(i);
-      boolean atomic = isAtomic(inner, below);
+      boolean atomic = isAtomic(inner);
       FieldSet collapsed = atomic ? FieldSet.EMPTY : collapse(below, inner);
       if (!Values.identical(collapsed, below)) {
         FieldSet.Builder replacement = new FieldSet.Builder().addBelow(parent, collapsed);
@@ -45,13 +45,10 @@ final class AtomicFields {
     return list == null ? null : list.element();
   }
 
-  /// @param below the owned parts, which show whether an untyped value is a map or a list
-  private static boolean isAtomic(TypeDef type, FieldSet below) {
+  /// An untyped value counts as a map, whatever it holds.
+  private static boolean isAtomic(TypeDef type) {
     TypeDef.MapDef map = type.asMap();
     TypeDef.ListDef list = type.asList();
-    if (map != null && (list == null || below.anyElement() instanceof FieldName)) {
-      return map.atomic();
-    }
-    return list != null && list.atomic();
+    return map != null ? map.atomic() : list != null && list.atomic();
   }
 }

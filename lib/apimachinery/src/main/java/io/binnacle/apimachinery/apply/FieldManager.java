@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.apply;
 
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import java.util.Optional;
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -92,6 +93,17 @@ public final class FieldManager {
   /// @param updated the object after the update, in which the client may have set `managedFields`
   /// @param manager the field manager
   public ObjectValue update(ObjectValue live, ObjectValue updated, String manager, Instant now) {
+    return update(live, updated, OmittedEmptyFields.none(), manager, now);
+  }
+
+  /// Like the other `update`, for an object from which decoding has dropped empty lists or maps.
+  /// Inside an atomic list, upstream takes one of them for a change of that list.
+  public ObjectValue update(
+      ObjectValue live,
+      ObjectValue updated,
+      OmittedEmptyFields emptyFields,
+      String manager,
+      Instant now) {
     List<Value> entries = ManagedFields.entries(live);
     if (subresource.isEmpty()) {
       List<Value> newEntries = ManagedFields.entries(updated);
@@ -109,11 +121,17 @@ public final class FieldManager {
     try {
       TypedObject before = toTyped(ManagedFields.withoutEntries(live));
       TypedObject after = toTyped(content);
-      Comparison changes = updater.compare(before, after);
+      Comparison changes =
+          updater.compare(
+              before,
+              emptyFields.isEmpty() ? after : toTyped(emptyFields.restoreInAtomicLists(content)));
       boolean areStored = entries.equals(ManagedFields.entries(live));
       // If nothing changed, the entries stay. But entries that a client or `scale` wrote may have
       // to be normalized first.
-      if (changesOnly(changes, STRIPPED) && areStored && isNormalized(live, entries)) {
+      if (changesOnly(changes, STRIPPED)
+          && areStored
+          && isNormalized(live, entries)
+          && !othersMaySeeChanges(entries)) {
         return ManagedFields.withEntries(content, new ListValue(entries));
       }
       ManagedFields managed = ManagedFields.decodeOrEmpty(entries);
@@ -190,6 +208,16 @@ public final class FieldManager {
     return true;
   }
 
+  /// Returns whether a manager of another version would see changes of the fields that are reset.
+  private boolean othersMaySeeChanges(List<Value> entries) {
+    return !updater.resetsInAllVersions()
+        && entries.stream()
+            .anyMatch(
+                entry ->
+                    entry instanceof ObjectValue owner
+                        && !owner.hasTextAt(apiVersion, "apiVersion"));
+  }
+
   /// Returns whether no other fields than these changed.
   private static boolean changesOnly(Comparison changes, FieldSet fields) {
     return changes.removed().difference(fields).isEmpty()
@@ -244,11 +272,12 @@ public final class FieldManager {
     try {
       return apply(managed, live, before, patch, manager, force, now);
     } catch (SchemaMismatchException mismatch) {
+      String liveErrors = ValidatingWalker.errorsOfStored(before.type().typeDef(), before.object());
+      // If the object matches this version, it does not match that of another manager.
       throw internalError(
-          "failed to create typed live object ("
-              + describe(live)
-              + "): "
-              + errors(before, mismatch));
+          liveErrors.isEmpty()
+              ? String.valueOf(mismatch.getMessage())
+              : "failed to create typed live object (" + describe(live) + "): " + liveErrors);
     } catch (ConflictException conflict) {
       throw new ApiException(conflict.status());
     }
@@ -272,7 +301,7 @@ public final class FieldManager {
 
   /// Returns the schema errors of an object with their paths.
   private static String errors(TypedObject object, SchemaMismatchException mismatch) {
-    String errors = ValidatingWalker.errors(object.type().typeDef(), object.object());
+    String errors = ValidatingWalker.errorsOfStored(object.type().typeDef(), object.object());
     return errors.isEmpty() ? String.valueOf(mismatch.getMessage()) : errors;
   }
 

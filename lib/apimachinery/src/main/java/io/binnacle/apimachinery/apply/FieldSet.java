@@ -54,11 +54,6 @@ public final class FieldSet {
     return List.of(members);
   }
 
-  /// Returns an element of the first level of a set that is not empty.
-  PathElement anyElement() {
-    return members.length > 0 ? members[0] : parents[0];
-  }
-
   int parentCount() {
     return parents.length;
   }

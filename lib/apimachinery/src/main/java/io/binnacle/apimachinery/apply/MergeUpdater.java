@@ -20,8 +20,18 @@ record MergeUpdater(VersionConverter converter, ResetFields resetFields, FieldSe
 
   /// Compares an object before and after an update. Leaves out the fields that the endpoint resets.
   Comparison compare(TypedObject live, TypedObject updated) throws SchemaMismatchException {
+    if (converter.mayMismatch()) {
+      throwIfAny("", ValidatingWalker.errorsOfStored(live.type().typeDef(), live.object()));
+      throwIfAny("", ValidatingWalker.errorsOfStored(live.type().typeDef(), updated.object()));
+    }
     return CompareWalker.compare(live.type().typeDef(), live.object(), updated.object())
         .without(resetFields);
+  }
+
+  private static void throwIfAny(String prefix, String errors) throws SchemaMismatchException {
+    if (!errors.isEmpty()) {
+      throw new SchemaMismatchException(prefix + errors);
+    }
   }
 
   /// Returns the managers after an update.
@@ -164,11 +174,22 @@ record MergeUpdater(VersionConverter converter, ResetFields resetFields, FieldSe
       throws SchemaMismatchException {
     Optional<TypedObject> before = converter.convert(live, apiVersion);
     Optional<TypedObject> after = converter.convert(changed, apiVersion);
-    return before.isEmpty() || after.isEmpty()
-        ? Comparison.SAME
-        : CompareWalker.compare(
-                before.get().type().typeDef(), before.get().object(), after.get().object())
-            .without(resetFields);
+    if (before.isEmpty() || after.isEmpty()) {
+      return Comparison.SAME;
+    }
+    TypeDef type = before.get().type().typeDef();
+    if (converter.mayMismatch()) {
+      // Unlike in the version of the request, upstream accepts no duplicate keys here.
+      throwIfAny("", ValidatingWalker.errors(type, before.get().object()));
+      throwIfAny(
+          "failed to convert new object: ", ValidatingWalker.errors(type, after.get().object()));
+    }
+    return CompareWalker.compare(type, before.get().object(), after.get().object())
+        .without(resetsInAllVersions() ? resetFields : ResetFields.NONE);
+  }
+
+  boolean resetsInAllVersions() {
+    return !(resetFields instanceof ResetFields.InOwnVersion);
   }
 
   /// Casts a value to an object. Null, which remains when all fields were removed, becomes an empty

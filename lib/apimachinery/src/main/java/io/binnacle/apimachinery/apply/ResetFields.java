@@ -19,6 +19,14 @@ public sealed interface ResetFields {
   /// Returns the fields of a set that the endpoint does not reset.
   FieldSet filter(FieldSet set);
 
+  /// Resets fields, but the managers of other API versions still see their changes.
+  record InOwnVersion(ResetFields fields) implements ResetFields {
+    @Override
+    public FieldSet filter(FieldSet set) {
+      return fields.filter(set);
+    }
+  }
+
   /// Resets these fields and all below them.
   record ResetOnly(FieldSet fields) implements ResetFields {
     @Override

@@ -19,10 +19,17 @@ final class ValidatingWalker {
   private final List<ValidationError> errors = new ArrayList<>();
   private final List<PathElement> path = new ArrayList<>();
 
-  private final boolean acceptsNulls;
+  private final Source source;
 
-  private ValidatingWalker(boolean acceptsNulls) {
-    this.acceptsNulls = acceptsNulls;
+  /// Where a value comes from. A CEL value cannot have nulls; a stored object can have duplicates.
+  private enum Source {
+    CLIENT,
+    CEL,
+    STORE
+  }
+
+  private ValidatingWalker(Source source) {
+    this.source = source;
   }
 
   private record ValidationError(String path, String message) {
@@ -34,12 +41,17 @@ final class ValidatingWalker {
 
   /// Returns the errors as one message; empty if the value is valid.
   static String errors(TypeDef type, Value value) {
-    return new ValidatingWalker(/* acceptsNulls= */ true).check(type, value);
+    return new ValidatingWalker(Source.CLIENT).check(type, value);
   }
 
   /// Returns the errors of a value that a CEL expression created, where a null fits no type.
   static String errorsOfCelValue(TypeDef type, Value value) {
-    return new ValidatingWalker(/* acceptsNulls= */ false).check(type, value);
+    return new ValidatingWalker(Source.CEL).check(type, value);
+  }
+
+  /// Returns the errors of an object that may have been stored under another schema.
+  static String errorsOfStored(TypeDef type, Value value) {
+    return new ValidatingWalker(Source.STORE).check(type, value);
   }
 
   private String check(TypeDef type, Value value) {
@@ -61,7 +73,7 @@ final class ValidatingWalker {
   private void validate(TypeDef declared, Value value) {
     TypeDef type = declared.resolve(value);
     if (value == NullValue.NULL) {
-      if (!acceptsNulls) {
+      if (source == Source.CEL) {
         reportNull(type);
       }
       return;
@@ -157,7 +169,7 @@ final class ValidatingWalker {
           report("element " + i + ": " + mismatch.getMessage());
           return;
         }
-        if (!seen.add(element)) {
+        if (source != Source.STORE && !seen.add(element)) {
           report("duplicate entries for key " + element);
         }
       }

@@ -24,6 +24,12 @@ public interface VersionConverter {
     return Optional.empty();
   }
 
+  /// Whether an object may not match the schema of a version, as after a change of its CRD. The
+  /// field manager then checks all of it, not only what changes.
+  default boolean mayMismatch() {
+    return false;
+  }
+
   /// Returns the type of a version without converting an object, which could call a webhook; empty
   /// if the version is not served.
   default Optional<ObjectType> typeOf(String apiVersion) {

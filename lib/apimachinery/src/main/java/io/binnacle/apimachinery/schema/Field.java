@@ -37,4 +37,10 @@ public record Field(
     patchStrategies = List.copyOf(patchStrategies);
     enumValues = List.copyOf(enumValues);
   }
+
+  /// Whether the field is a list or map that can be empty or null. Other fields are left out then.
+  boolean keepsEmptyCollection() {
+    return presence == JsonPresence.ALWAYS
+        && (schema instanceof ListSchema || schema instanceof MapSchema);
+  }
 }

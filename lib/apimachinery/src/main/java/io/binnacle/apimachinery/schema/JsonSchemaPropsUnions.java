@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.schema;
 
+import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -23,6 +24,10 @@ final class JsonSchemaPropsUnions {
 
   /// @param schema the schema of `JSONSchemaProps`
   static Value normalize(Value value, Field field, StructSchema schema) throws IllTypedException {
+    if (field.name().startsWith("additional")
+        && !(value instanceof ObjectValue || value instanceof BoolValue)) {
+      throw new IllTypedException("boolean or JSON schema expected");
+    }
     if (!field.name().equals("dependencies")) {
       return normalizeUnion(value, schema);
     }

@@ -59,6 +59,34 @@ public final class OmittedEmptyFields {
             .restoreStruct(object, withoutSelectors(tree, schema), schema);
   }
 
+  /// Adds the empty fields inside of atomic lists, which Go compares without regard to `omitempty`.
+  public ObjectValue restoreInAtomicLists(ObjectValue object) {
+    return new Restorer(/* includesBytes= */ false)
+        .restoreStruct(object, onlyInAtomicLists(tree, schema), schema);
+  }
+
+  private static ObjectValue onlyInAtomicLists(ObjectValue tree, Schema schema) {
+    if (schema instanceof ListSchema list && list.mapKeys().isEmpty()) {
+      return tree;
+    }
+    ObjectValue.Builder kept = ObjectValue.builder();
+    for (String name : tree.names()) {
+      Schema below =
+          switch (schema) {
+            case StructSchema struct -> struct.field(name).orElseThrow().schema();
+            case ListSchema list -> list.element();
+            case MapSchema map -> map.value();
+            default -> schema;
+          };
+      tree.object(name)
+          .filter(inner -> !isLeaf(inner))
+          .map(inner -> onlyInAtomicLists(inner, below))
+          .filter(inner -> !inner.isEmpty())
+          .ifPresent(inner -> kept.put(name, inner));
+    }
+    return kept.build();
+  }
+
   private static ObjectValue withoutSelectors(ObjectValue tree, StructSchema schema) {
     if (schema.name().endsWith(SELECTOR)) {
       return ObjectValue.empty();

@@ -2,6 +2,7 @@ package io.binnacle.apimachinery.schema;
 
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -12,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Compares objects as upstream's `apiequality.Semantic.DeepEqual` does, which compares quantities
-/// and bytes by value: `2Gi` equals `2147483648`, and line breaks in base64 make no difference.
-/// Immutable and thread-safe.
+/// and bytes by value: `2Gi` equals `2147483648`, line breaks in base64 make no difference, and an
+/// empty list or map equals null. Immutable and thread-safe.
 public final class SemanticEquality {
-  /// The fields that are or contain quantities or bytes.
+  /// The fields that are or contain values with several notations.
   private final Map<StructSchema, List<Field>> comparedByValue = new HashMap<>();
 
   private final StructSchema schema;
@@ -27,7 +28,7 @@ public final class SemanticEquality {
 
   /// Fills [#comparedByValue] for the structs in a type.
   ///
-  /// @return whether the type is or contains quantities or bytes
+  /// @return whether the type is or contains values with several notations
   private boolean findFieldsComparedByValue(Schema type) {
     return switch (type) {
       case ScalarSchema(ScalarType scalar) ->
@@ -42,7 +43,9 @@ public final class SemanticEquality {
           comparedByValue.put(
               struct,
               struct.fields().stream()
-                  .filter(field -> findFieldsComparedByValue(field.schema()))
+                  .filter(
+                      field ->
+                          findFieldsComparedByValue(field.schema()) || field.keepsEmptyCollection())
                   .toList());
         }
         yield !comparedByValue(struct).isEmpty();
@@ -54,14 +57,14 @@ public final class SemanticEquality {
     return comparedByValue.getOrDefault(struct, List.of());
   }
 
-  /// Returns whether the type has neither quantities nor bytes, so that `equals` gives the same
+  /// Returns whether each value of the type has one notation, so that `equals` gives the same
   /// result.
   public boolean isPlainEquality() {
     return comparedByValue(schema).isEmpty();
   }
 
-  /// Returns the older of two objects with its quantities and bytes spelled as in the newer one
-  /// wherever they are equal, so that the result can be compared by plain equality.
+  /// Returns the older of two objects with its values spelled as in the newer one wherever they are
+  /// equal, so that the result can be compared by plain equality.
   public ObjectValue alignNotation(ObjectValue older, ObjectValue newer) {
     return alignStruct(older, newer, schema);
   }
@@ -86,6 +89,7 @@ public final class SemanticEquality {
 
   private Value alignValue(Value older, Value newer, Schema type) {
     return switch (type) {
+      case ListSchema _, MapSchema _ when isEmptyOrNull(older) && isEmptyOrNull(newer) -> newer;
       case ScalarSchema(ScalarType scalar) ->
           differsInNotationOnly(older, newer, scalar) ? newer : older;
       case StructSchema struct
@@ -102,6 +106,12 @@ public final class SemanticEquality {
       }
       default -> older;
     };
+  }
+
+  private static boolean isEmptyOrNull(Value collection) {
+    return collection == NullValue.NULL
+        || collection.equals(ListValue.empty())
+        || collection.equals(ObjectValue.empty());
   }
 
   private ListValue alignList(ListValue older, ListValue newer, Schema element) {

@@ -51,7 +51,8 @@ public final class StorageRoundTrip {
     for (Field field : struct.fields()) {
       Optional<StructSchema> inner = structIn(field.schema());
       inner.ifPresent(this::findAffectedFields);
-      if (isNullIfEmpty(field) || inner.filter(s -> !affectedFields(s).isEmpty()).isPresent()) {
+      if (field.keepsEmptyCollection()
+          || inner.filter(s -> !affectedFields(s).isEmpty()).isPresent()) {
         fields.add(field);
       }
     }
@@ -60,11 +61,6 @@ public final class StorageRoundTrip {
 
   private List<Field> affectedFields(StructSchema struct) {
     return affectedFields.getOrDefault(struct, List.of());
-  }
-
-  private static boolean isNullIfEmpty(Field field) {
-    return field.presence() == JsonPresence.ALWAYS
-        && (field.schema() instanceof ListSchema || field.schema() instanceof MapSchema);
   }
 
   private static Optional<StructSchema> structIn(Schema schema) {
@@ -81,7 +77,7 @@ public final class StorageRoundTrip {
     for (Field field : affectedFields(struct)) {
       Value value = object.get(field.name()).orElse(NullValue.NULL);
       Value result =
-          isNullIfEmpty(field) && isEmpty(value)
+          field.keepsEmptyCollection() && isEmpty(value)
               ? NullValue.NULL
               : convertValue(value, field.schema());
       if (!same(result, value)) {

@@ -21,10 +21,10 @@ final class CustomResourceDefinitionDeletion implements DeletionStrategy {
   @Override
   public DeletionPlan plan(
       RequestTarget target, ObjectValue definition, DeleteOptions options, Instant now) {
+    PreconditionErrors.throwIfUnmet(definition, target.definition().address(), options);
     if (Metadata.isBeingDeleted(definition)) {
       return DeletionStrategy.super.plan(target, definition, options, now);
     }
-    PreconditionErrors.throwIfUnmet(definition, target.definition().address(), options);
     List<String> finalizers = new ArrayList<>(Metadata.finalizers(definition));
     if (!finalizers.contains(FINALIZER)) {
       finalizers.add(FINALIZER);
@@ -49,5 +49,14 @@ final class CustomResourceDefinitionDeletion implements DeletionStrategy {
         Metadata.withFinalizers(definition, finalizers)
             .withAt(Value.of(now.toString()), "metadata", "deletionTimestamp")
             .withAt(new ListValue(conditions), "status", "conditions"));
+  }
+
+  /// As upstream, the options always have the UID as a precondition.
+  @Override
+  public DeleteOptions optionsForAdmission(
+      RequestTarget target, ObjectValue definition, DeleteOptions options) {
+    DeleteOptions seen =
+        Metadata.isBeingDeleted(definition) ? options.withoutNegativeGracePeriod() : options;
+    return seen.withUid(Metadata.uid(definition));
   }
 }

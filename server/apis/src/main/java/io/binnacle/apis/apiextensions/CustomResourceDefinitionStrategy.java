@@ -15,6 +15,17 @@ import java.util.Optional;
 /// ever the storage version.
 record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
 
+  /// Drops a conversion webhook without any settings, which upstream's internal version cannot
+  /// hold.
+  @Override
+  public ObjectValue normalize(ObjectValue object) {
+    ObjectValue webhook =
+        object.object("spec", "conversion", "webhook").orElse(ObjectValue.empty());
+    return webhook.has("clientConfig") || !webhook.items("conversionReviewVersions").isEmpty()
+        ? object
+        : object.withoutAt("spec", "conversion", "webhook");
+  }
+
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
     return withStoredVersion(traits.beginGeneration(traits.dropStatus(object)));

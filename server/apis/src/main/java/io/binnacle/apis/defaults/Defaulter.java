@@ -134,7 +134,9 @@ public final class Defaulter {
   private static boolean isResourceList(StructSchema owner, Schema schema) {
     return schema instanceof MapSchema(ScalarSchema(ScalarType type), boolean _)
         && type == ScalarType.QUANTITY
-        && owner.name().startsWith(CORE);
+        && owner.name().startsWith(CORE)
+        // The only other map of quantities in that group.
+        && !owner.name().endsWith(".NodeAllocatableResourceClaimStatus");
   }
 
   /// Returns a value with the defaults of the structs that it contains.

@@ -20,7 +20,7 @@ public final class FlowSchemaKind {
           .statusSubresource()
           .traits(
               KindTraits.plain()
-                  .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
+                  .withStatus(StatusRule.SEPARATE, StatusMetadata.NONE)
                   .withGeneration("spec"))
           .defaults(constant("flowcontrol.v1.FlowSchemaSpec", "matchingPrecedence", 1000))
           .metadataChecks("", AS_NEW)

@@ -23,7 +23,7 @@ public final class PriorityLevelConfigurationKind {
           .statusSubresource()
           .traits(
               KindTraits.plain()
-                  .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
+                  .withStatus(StatusRule.SEPARATE, StatusMetadata.NONE)
                   .withGeneration("spec"))
           .defaults(
               constant(

@@ -16,6 +16,7 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -98,7 +99,7 @@ public record ConnectSteps(
         putUnlessEmpty(options, "container", QueryParameters.text(query, "container"));
         if (request.subresource().equals("exec")) {
           List<Value> command = query.all("command").stream().<Value>map(TextValue::new).toList();
-          putUnlessEmpty(options, "command", command);
+          options.put("command", command.isEmpty() ? NullValue.NULL : new ListValue(command));
         }
       }
     }

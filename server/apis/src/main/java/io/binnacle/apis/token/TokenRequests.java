@@ -99,7 +99,7 @@ public final class TokenRequests {
     if (audiences.isEmpty()) {
       audiences = settings.audiences();
     }
-    // A mutating webhook can have removed the default.
+    // A plugin can have removed the default.
     long seconds = request.integer("spec", "expirationSeconds").orElse((long) DEFAULT_SECONDS);
     checkSeconds(seconds);
     ObjectValue complete =
@@ -265,6 +265,9 @@ public final class TokenRequests {
   }
 
   private ObjectValue find(GroupVersionResource resource, ObjectKey key) {
+    if (key.name().isEmpty()) {
+      throw ApiErrors.badRequest("Name parameter required.");
+    }
     return read(resource, key).orElseThrow(() -> ApiErrors.notFound(resource, key.name()));
   }
 

@@ -25,10 +25,10 @@ class KindRulesTest {
   }
 
   @Test
-  void aClaimBeginsPending() {
+  void newClaimHasNoStatusUntilItIsStored() {
     ObjectValue claim = ObjectValue.empty().withAt(Value.of("Bound"), "status", "phase");
     assertThat(strategy("", "persistentvolumeclaims").prepareForCreate(claim, CONTEXT))
-        .isEqualTo(ObjectValue.empty().withAt(Value.of("Pending"), "status", "phase"));
+        .isEqualTo(ObjectValue.of("status", ObjectValue.empty()));
   }
 
   @Test

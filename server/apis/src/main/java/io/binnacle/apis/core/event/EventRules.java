@@ -7,6 +7,7 @@ import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.List;
 
 /// Validates Events, as `ValidateEventCreate` and `ValidateEventUpdate` of Kubernetes 1.36 do.
@@ -91,9 +92,14 @@ record EventRules(boolean eventsGroup) implements KindRules {
     switch (now.path()) {
       case "involvedObject", "related" -> checkUnchanged(now, before, REFERENCE);
       case "source" -> checkUnchanged(now, before, "component,host");
-      case "eventTime", "firstTimestamp", "lastTimestamp", "count" -> now.requireUnchanged(before);
+      case "eventTime", "firstTimestamp", "lastTimestamp" -> now.requireUnchanged(before);
+      case "count" -> withZero(now).requireUnchanged(withZero(before));
       default -> now.requireUnchangedString(before);
     }
+  }
+
+  private static ValidatedField withZero(ValidatedField count) {
+    return count.withValue(Value.of(count.integer().orElse(0)));
   }
 
   private static void checkUnchanged(ValidatedField now, ValidatedField before, String fields) {

@@ -30,9 +30,17 @@ final class NamespaceDeletion implements DeletionStrategy {
             .withAt(Value.of(now.toString()), "metadata", "deletionTimestamp")
             .withAt(Value.of("Terminating"), "status", "phase");
     return new DeletionPlan.Mark(
-        GarbageCollectionFinalizers.finalizers(terminating, options, DefaultPropagation.BACKGROUND)
+        GarbageCollectionFinalizers.finalizers(
+                terminating, withPolicy(options), DefaultPropagation.BACKGROUND)
             .map(f -> Metadata.withFinalizers(terminating, f))
             .orElse(terminating));
+  }
+
+  /// For a Namespace alone, upstream takes `orphanDependents: false` for foreground deletion.
+  private static DeleteOptions withPolicy(DeleteOptions options) {
+    return options.orphanDependents().orElse(true)
+        ? options
+        : DeleteOptions.of(ObjectValue.of("propagationPolicy", Value.of("Foreground")));
   }
 
   @Override
@@ -42,7 +50,8 @@ final class NamespaceDeletion implements DeletionStrategy {
 
   /// As upstream, the options always have the UID as a precondition.
   @Override
-  public DeleteOptions optionsForAdmission(ObjectValue namespace, DeleteOptions options) {
+  public DeleteOptions optionsForAdmission(
+      RequestTarget target, ObjectValue namespace, DeleteOptions options) {
     return options.uid().isEmpty() ? options.withUid(Metadata.uid(namespace)) : options;
   }
 }

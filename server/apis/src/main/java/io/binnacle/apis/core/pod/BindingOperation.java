@@ -57,9 +57,12 @@ final class BindingOperation implements Operation {
     OutputFormat format = Negotiation.outputOfWrite(target);
     CreateRequest create = CreateRequest.read(target, decoder);
     WriteOptions options = create.options();
-    ObjectValue submitted = create.objectInNamespace(target);
-    String name = target.key().name().isEmpty() ? Metadata.name(submitted) : target.key().name();
-    ObjectValue binding = steps.mutateUnstored(target.withName(name), options, submitted);
+    // Only the subresource, which has a name in its path, takes the UID as a precondition.
+    boolean isSubresource = !target.key().name().isEmpty();
+    String name = isSubresource ? target.key().name() : Metadata.name(create.submitted().object());
+    ObjectValue binding =
+        steps.mutateUnstored(
+            target.withName(name), isSubresource ? create : create.withoutSystemFields());
     if (!name.equals(Metadata.name(binding))) {
       throw ApiErrors.badRequest("name in URL does not match name in Binding object");
     }

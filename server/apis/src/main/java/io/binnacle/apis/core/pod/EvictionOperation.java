@@ -21,7 +21,9 @@ import io.binnacle.kernel.write.ObjectDecoder;
 import io.binnacle.kernel.write.ObjectDeleter;
 import io.binnacle.kernel.write.WriteOptions;
 import io.binnacle.kernel.write.WriteSteps;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,12 +60,17 @@ final class EvictionOperation implements Operation {
     OutputFormat format = Negotiation.outputOfWrite(target);
     CreateRequest create = CreateRequest.read(target, decoder);
     WriteOptions options = create.options();
-    ObjectValue eviction = steps.mutateUnstored(target, options, create.objectInNamespace(target));
+    ObjectValue eviction = steps.mutateUnstored(target, create.withoutSystemFields());
     if (!target.key().name().equals(Metadata.name(eviction))) {
       throw ApiErrors.badRequest("name in URL does not match name in Eviction object");
     }
     DeleteOptions deletion = deletionOptions(target, options, eviction);
-    steps.validateUnstored(target, options, eviction);
+    steps.validateUnstored(
+        target,
+        options,
+        options.dryRun()
+            ? eviction.withAt(ListValue.of(Value.of("All")), "deleteOptions", "dryRun")
+            : eviction);
     evict(target, deletion);
     return rendering.creationStatus(format);
   }

@@ -188,6 +188,7 @@ final class ServiceAllocator {
     }
     List<Value> allocated = new ArrayList<>();
     Map<Long, Long> chosenByPort = new HashMap<>();
+    Set<String> seen = new HashSet<>();
     for (int i = 0; i < ports.size(); i++) {
       Value value = ports.get(i);
       if (value instanceof ObjectValue port && (nodePort(port) != 0 || needed)) {
@@ -196,6 +197,11 @@ final class ServiceAllocator {
             old.isEmpty()
                 ? nodePortOfNewService(port, path, chosenByPort)
                 : nodePortOfExistingService(port, path);
+        String nodePort = port.text("protocol").orElse("") + " " + number;
+        if (old.isPresent() && !seen.add(nodePort)) {
+          // Upstream finds this before validation does, and returns 500.
+          throw ApiErrors.withoutReason("duplicate nodePort: {" + nodePort + "}");
+        }
         value = port.with("nodePort", NumberValue.of(number));
       }
       allocated.add(value);

@@ -4,7 +4,6 @@ import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
 /// The strategy for PersistentVolumeClaims: a new claim is Pending, and `dataSource` and
@@ -15,7 +14,7 @@ record PersistentVolumeClaimStrategy(KindTraits traits) implements Strategy {
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
     return traits
         .beginGeneration(withMatchingSources(object, ObjectValue.empty()))
-        .with("status", ObjectValue.of("phase", Value.of("Pending")));
+        .with("status", ObjectValue.empty());
   }
 
   @Override
