@@ -22,6 +22,6 @@ jobs:
     uses: ./.github/workflows/suites.yml
     with:
       suites: >-
-        ["benchmarks", "charts", "controller-runtime", "differential", "docs", "e2e", "e2e-hollow-nodes",
-        "e2e-kubemark", "envtest", "fuzz", "guided-fuzz", "kubectl-cmd", "planted-bugs", "published-crds", "soak",
-        "upstream-components"]
+        ["api-differential", "benchmarks", "charts", "controller-runtime", "differential", "docs", "e2e",
+        "e2e-hollow-nodes", "e2e-kubemark", "envtest", "fuzz", "guided-fuzz", "kubectl-cmd", "planted-bugs",
+        "published-crds", "soak", "upstream-components"]

@@ -1,0 +1,133 @@
+package io.binnacle.compatibility.differential;
+
+import com.google.gson.JsonElement;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The entries of `docs/reference/differences.md` that sequences can reach. Each explains single
+/// values; all other values of the step are still compared.
+enum KnownDifference {
+  /// kube-apiserver sets a default or drops a null or unknown field when it reads an object, and
+  /// stores the result with the next update.
+  STORED_WITH_NEXT_UPDATE {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      Predicate<JsonElement> changesOnReading =
+          switch (sequence.target().resource()) {
+            case "jobs" -> object -> Json.at(object, "metadata", "labels").isJsonNull();
+            case "persistentvolumeclaims" ->
+                object -> Json.at(object, "status", "phase").isJsonNull();
+            case "widgets" -> object -> object.toString().matches(".*(:null|\"unknown\":).*");
+            default -> _ -> false;
+          };
+      return isOfAnIdleWrite(difference) && lastWritesDifferIn(sequence, changesOnReading);
+    }
+  },
+
+  /// Binnacle drops empty and unknown metadata of a custom resource before admission, not after it.
+  NORMALIZED_METADATA {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      return sequence.target().isCustomResource()
+          && difference
+              .signature()
+              .matches("(reviews.request.object|response|audit.responseObject).metadata..+")
+          && difference.binnacle().equals(Difference.ABSENT)
+          && (difference.isBetweenEmptyValues()
+              || difference.kubernetes().equals("0")
+              || difference.path().endsWith(".unknown"));
+    }
+  },
+
+  /// Likewise, null in the data of a Secret or ConfigMap becomes an empty value before admission.
+  NORMALIZED_DATA {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      return difference
+              .signature()
+              .matches("(reviews.request.object|audit.requestObject).(data|binaryData)..+")
+          && difference.binnacle().equals("\"\"")
+          && difference.kubernetes().equals("null");
+    }
+  },
+
+  /// Binnacle sets this default of a device's taint after mutating admission.
+  TAINT_TIME {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      return sequence.target().resource().equals("resourceslices")
+          && difference
+              .signature()
+              .matches("(reviews.request.object|audit.requestObject).spec.devices.taints.timeAdded")
+          && difference.binnacle().equals(Difference.ABSENT);
+    }
+  },
+
+  /// A message can show an empty list or map as null, or the reverse.
+  EMPTY_VALUE_IN_MESSAGE {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      String empty = "\\[]|\\{}";
+      return difference.path().endsWith(".message")
+          && difference
+              .binnacle()
+              .replaceAll(empty, "null")
+              .equals(difference.kubernetes().replaceAll(empty, "null"));
+    }
+  },
+
+  /// kube-apiserver keeps this field when a Service becomes ExternalName, and hides it from GET.
+  EXTERNAL_NAME_TRAFFIC_POLICY {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      boolean isAboutTheField =
+          difference.path().endsWith("internalTrafficPolicy")
+              && !difference.path().equals("stored.spec.internalTrafficPolicy");
+      boolean isOrWasExternalName =
+          sequence.expected().reversed().stream()
+              .limit(2)
+              .anyMatch(observed -> observed.toString().contains("\"type\":\"ExternalName\""));
+      return isOrWasExternalName
+          && (isAboutTheField
+              || (isOfAnIdleWrite(difference)
+                  && lastWritesDifferIn(
+                      sequence,
+                      service -> Json.at(service, "spec", "internalTrafficPolicy").isJsonNull())));
+    }
+  };
+
+  /// @param sequence ends with the step that has the difference
+  abstract boolean explains(Difference difference, Sequence sequence);
+
+  static Optional<KnownDifference> explaining(Difference difference, Sequence sequence) {
+    return Arrays.stream(values())
+        .filter(known -> known.explains(difference, sequence))
+        .findFirst();
+  }
+
+  /// Whether only kube-apiserver shows a new resource version, or the event for it. A change of any
+  /// other field is a difference of its own.
+  private static boolean isOfAnIdleWrite(Difference difference) {
+    return difference.path().equals("events.0")
+        ? difference.binnacle().equals(Difference.ABSENT)
+        : difference.path().endsWith(".metadata.resourceVersion")
+            && difference.binnacle().equals("\"$version1\"")
+            && difference.kubernetes().equals("\"$version2\"");
+  }
+
+  /// Whether only one of the last two objects that kube-apiserver stored has a property. The
+  /// validating webhook sees what is stored, which a client does not.
+  private static boolean lastWritesDifferIn(Sequence sequence, Predicate<JsonElement> property) {
+    return sequence.expected().reversed().stream()
+            .filter(observed -> !Json.items(observed, "events").isEmpty())
+            .map(
+                observed -> Json.at(Json.items(observed, "reviews").getLast(), "request", "object"))
+            .filter(JsonElement::isJsonObject)
+            .limit(2)
+            .map(property::test)
+            .distinct()
+            .count()
+        == 2;
+  }
+}

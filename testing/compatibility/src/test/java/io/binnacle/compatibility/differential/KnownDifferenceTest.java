@@ -1,0 +1,102 @@
+package io.binnacle.compatibility.differential;
+
+import static io.binnacle.compatibility.differential.Difference.ABSENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Each known difference explains its own values, and not similar ones.
+class KnownDifferenceTest {
+  private static final Difference NEW_VERSION =
+      new Difference("stored.metadata.resourceVersion", "\"$version1\"", "\"$version2\"");
+
+  @Test
+  void idleWriteIsExplainedOnlyAfterAWriteWithoutTheDefault() {
+    String without = "{metadata: {}}";
+    String with = "{metadata: {labels: {a: b}}}";
+
+    assertThat(explain(NEW_VERSION, "jobs", without, with))
+        .contains(KnownDifference.STORED_WITH_NEXT_UPDATE);
+    assertThat(explain(NEW_VERSION, "jobs", with, with)).isEmpty();
+    assertThat(explain(NEW_VERSION, "deployments", without, with)).isEmpty();
+    assertThat(explain(new Difference("stored.spec.parallelism", "1", "2"), "jobs", without, with))
+        .isEmpty();
+  }
+
+  @Test
+  void onlyEmptyMetadataOfCustomResourcesMayBeMissing() {
+    String finalizers = "reviews.0.request.object.metadata.finalizers";
+
+    assertThat(explain(new Difference(finalizers, ABSENT, "[]"), "widgets"))
+        .contains(KnownDifference.NORMALIZED_METADATA);
+    assertThat(explain(new Difference(finalizers, ABSENT, "[\"a\"]"), "widgets")).isEmpty();
+    assertThat(explain(new Difference(finalizers, ABSENT, "[]"), "pods")).isEmpty();
+    assertThat(explain(new Difference("stored.metadata.finalizers", ABSENT, "[]"), "widgets"))
+        .isEmpty();
+  }
+
+  @Test
+  void nullDataMayBeEmptyOnlyBeforeItIsStored() {
+    assertThat(
+            explain(new Difference("reviews.0.request.object.data.a", "\"\"", "null"), "secrets"))
+        .contains(KnownDifference.NORMALIZED_DATA);
+    assertThat(explain(new Difference("stored.data.a", "\"\"", "null"), "secrets")).isEmpty();
+  }
+
+  @Test
+  void timeOfATaintMayBeMissingOnlyBeforeItIsStored() {
+    String time = "spec.devices.0.taints.0.timeAdded";
+
+    assertThat(
+            explain(
+                new Difference("reviews.0.request.object." + time, ABSENT, "1"), "resourceslices"))
+        .contains(KnownDifference.TAINT_TIME);
+    assertThat(explain(new Difference("stored." + time, ABSENT, "1"), "resourceslices")).isEmpty();
+  }
+
+  @Test
+  void trafficPolicyMayBeMissingOnlyFromAnExternalNameService() {
+    Difference missing =
+        new Difference("events.0.object.spec.internalTrafficPolicy", ABSENT, "\"Cluster\"");
+
+    assertThat(explain(missing, "services", "{spec: {type: ExternalName}}"))
+        .contains(KnownDifference.EXTERNAL_NAME_TRAFFIC_POLICY);
+    assertThat(explain(missing, "services", "{spec: {type: ClusterIP}}")).isEmpty();
+  }
+
+  @Test
+  void messagesMayDifferOnlyInTheNotationOfEmptyValues() {
+    assertThat(
+            explain(
+                new Difference(
+                    "response.message", "value: []: is immutable", "value: null: is immutable"),
+                "pods"))
+        .contains(KnownDifference.EMPTY_VALUE_IN_MESSAGE);
+    assertThat(
+            explain(
+                new Difference(
+                    "response.message", "value: []: is immutable", "value: null: is required"),
+                "pods"))
+        .isEmpty();
+    assertThat(explain(new Difference("stored.spec.ports", "[]", "null"), "pods")).isEmpty();
+  }
+
+  /// @param writes the objects that kube-apiserver admitted and stored, one for each step
+  private static Optional<KnownDifference> explain(
+      Difference difference, String resource, String... writes) {
+    String group = resource.equals("widgets") ? "/apis/$name.example.com/v1/" : "/api/v1/";
+    List<JsonElement> observed =
+        Stream.of(writes)
+            .map(
+                object ->
+                    Json.parse("{events: [{}], reviews: [{request: {object: " + object + "}}]}"))
+            .toList();
+    return KnownDifference.explaining(
+        difference,
+        new Sequence("", new Sequence.Target(group + resource, "web"), List.of(), observed));
+  }
+}

@@ -1,0 +1,43 @@
+package io.binnacle.compatibility.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.server.Served;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Plays sequences that the differential test recorded on kube-apiserver.
+class RecordedSequencesIT {
+  @Test
+  void clientsWatchersWebhooksAndTheAuditLogSeeWhatTheyDoOnKubernetes(@TempDir Path folder)
+      throws Exception {
+    List<Sequence> sequences = new ArrayList<>(table("kinds.jsonl.gz"));
+    sequences.addAll(table("regressions.jsonl.gz"));
+    Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
+
+    try (Served server = ObservedServer.startBinnacle(folder);
+        ObservedServer observed =
+            new ObservedServer(folder, server.address(), server.authority())) {
+      Schedule.run(
+          sequences,
+          sequence -> sequence.target().collection(),
+          sequence -> outcomes.add(Outcome.of(sequence, observed)));
+    }
+
+    assertThat(outcomes).hasSameSizeAs(sequences).filteredOn(Outcome::differs).isEmpty();
+  }
+
+  private static List<Sequence> table(String name) throws IOException {
+    List<Sequence> sequences =
+        Sequence.read(Objects.requireNonNull(Sequence.class.getResourceAsStream(name), name));
+    assertThat(sequences).as(name).isNotEmpty();
+    return sequences;
+  }
+}
