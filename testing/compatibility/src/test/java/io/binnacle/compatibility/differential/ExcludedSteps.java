@@ -8,6 +8,20 @@ import java.util.Set;
 /// The steps that are not generated, because an entry of `docs/reference/differences.md` changes
 /// most of their effects. A [KnownDifference] would have to excuse everything about them.
 final class ExcludedSteps {
+  private static final List<String> REQUESTS =
+      List.of(
+          // kube-apiserver leaves the custom resources behind.
+          "DELETE \\S*/customresourcedefinitions\\?.*",
+          // kube-apiserver returns 500.
+          "PATCH \\S*/widgets/\\S*/scale\\S* application/apply.*",
+          // kube-apiserver merges these parts of a webhook's result with the earlier ones.
+          ".*/daemonsets.* mutated: .*\"annotations\".*",
+          ".*/customresourcedefinitions.* mutated: .*\"versions\".*",
+          // Binnacle's type check then writes the status, which no webhook can prevent.
+          ".*/validatingadmissionpolicies.*observedGeneration.*",
+          // kube-apiserver raises the generation for fields of disabled features.
+          ".*/resourceslices.*\\b(nodeAllocatableResourceMappings|bools|ints|strings|versions)\\b.*");
+
   private static final String ONLY_CPU_UTILIZATION =
       """
       \\[\\{"type":"Resource","resource":\\{"name":"cpu",\
@@ -18,14 +32,7 @@ final class ExcludedSteps {
 
   /// @param object the object before the step, in the version of the sequence
   static boolean contain(Step step, JsonElement object) {
-    String text = step.toString();
-    return text.matches("DELETE \\S*/customresourcedefinitions\\?.*")
-        || text.matches("PATCH \\S*/widgets/\\S*/scale\\S* application/apply.*")
-        || text.matches(".*/daemonsets.* mutated: .*\"annotations\".*")
-        || text.matches(".*/customresourcedefinitions.* mutated: .*\"versions\".*")
-        || text.matches(".*/validatingadmissionpolicies.*observedGeneration.*")
-        || text.matches(
-            ".*/resourceslices.*\\b(nodeAllocatableResourceMappings|bools|ints|strings|versions)\\b.*")
+    return REQUESTS.stream().anyMatch(step.toString()::matches)
         || convertsHpaWithLoss(step, object)
         || hasItemsWithoutUniqueKeys(step, object)
         || checksRemovalOfLastFinalizer(step, object);

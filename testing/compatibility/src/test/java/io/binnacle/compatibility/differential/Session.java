@@ -156,9 +156,9 @@ final class Session implements AutoCloseable {
         && placeholders.mask(before).equals(placeholders.mask(after));
   }
 
-  private static List<JsonElement> managers(JsonElement object) {
+  private static List<String> managers(JsonElement object) {
     return Json.items(object, "metadata", "managedFields").stream()
-        .map(entry -> Json.at(entry, "fieldsV1"))
+        .map(entry -> entry.toString().replace(Json.text(entry, "time"), ""))
         .toList();
   }
 
