@@ -37,15 +37,12 @@ final class RuntimeTrustStore {
 
   private RuntimeTrustStore() {}
 
-  /// In Go each variable replaces one of two places that have the system's CAs, so only both
-  /// together replace those.
+  /// In Go the variables replace the system's CAs. Here they add to Java's: many shells set them for
+  /// other programs, and a CA that someone added to Java's trust store must stay trusted.
   static List<ParsedCertificate> read(Map<String, String> environment) {
     String file = environment.getOrDefault("SSL_CERT_FILE", "");
     String directories = environment.getOrDefault("SSL_CERT_DIR", "");
-    List<ParsedCertificate> roots = new ArrayList<>();
-    if (file.isEmpty() || directories.isEmpty()) {
-      roots.addAll(ofJava());
-    }
+    List<ParsedCertificate> roots = new ArrayList<>(ofJava());
     if (!file.isEmpty()) {
       List<ParsedCertificate> found = inFile(Path.of(file));
       if (found.isEmpty() && Files.isRegularFile(Path.of(file))) {

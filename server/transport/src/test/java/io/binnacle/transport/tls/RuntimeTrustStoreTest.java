@@ -23,7 +23,7 @@ class RuntimeTrustStoreTest {
   }
 
   @Test
-  void oneVariableAddsToTheCertificatesOfJavaAndBothReplaceThem() throws Exception {
+  void variablesAddToTheCertificatesOfJava() throws Exception {
     String malformed = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n";
     Path file =
         Files.writeString(
@@ -40,7 +40,7 @@ class RuntimeTrustStoreTest {
     assertThat(
             RuntimeTrustStore.read(
                 Map.of("SSL_CERT_FILE", file.toString(), "SSL_CERT_DIR", folders)))
-        .hasSize(3);
+        .hasSize(ofJava + 3);
   }
 
   @Test
