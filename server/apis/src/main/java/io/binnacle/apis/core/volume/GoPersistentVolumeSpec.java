@@ -150,10 +150,11 @@ public final class GoPersistentVolumeSpec {
       return GoStruct.fieldOrNull(spec, name);
     }
     ObjectValue struct = GoStruct.of(spec.object(name).orElse(ObjectValue.empty()), fields);
+    String reference = name.equals("storageos") ? REFERENCE : SECRET;
     for (String member : struct.names()) {
       if (member.endsWith("SecretRef")
           && !(struct.get(member).orElse(NullValue.NULL) instanceof NullValue)) {
-        struct = struct.with(member, GoStruct.structOrNull(struct, member, SECRET));
+        struct = struct.with(member, GoStruct.structOrNull(struct, member, reference));
       }
     }
     return struct;
