@@ -37,8 +37,8 @@ final class RuntimeTrustStore {
 
   private RuntimeTrustStore() {}
 
-  /// In Go the variables replace the system's CAs. Here they add to Java's: many shells set them for
-  /// other programs, and a CA that someone added to Java's trust store must stay trusted.
+  /// In Go the variables replace the system's CAs. Here they add to Java's: many shells set them
+  /// for other programs, and a CA that someone added to Java's trust store must stay trusted.
   static List<ParsedCertificate> read(Map<String, String> environment) {
     String file = environment.getOrDefault("SSL_CERT_FILE", "");
     String directories = environment.getOrDefault("SSL_CERT_DIR", "");
