@@ -66,7 +66,7 @@ final class Examination {
               + " or array type|^list element types are not identical|^cannot merge lists without"
               + " merge key for struct|^merging an object in json but data|^\\[?target\\.|^unable"
               + " to find api field|^merging lists cannot yet be|^The order in patch list:|does not"
-              + " contain declared merge key",
+              + " contain declared merge key|^no preferred addresses found|^duplicate nodePort: ",
           Pattern.DOTALL);
 
   /// A controller of the server changes its objects as soon as they are written.
