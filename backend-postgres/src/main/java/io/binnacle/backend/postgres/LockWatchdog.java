@@ -1,8 +1,10 @@
 package io.binnacle.backend.postgres;
 
+import io.binnacle.spi.storage.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,14 +52,21 @@ final class LockWatchdog {
       """
           .formatted(IS_WRITER);
 
-  private volatile String blocker = "";
+  /// For up to two checks after one statement has timed out, the next has not waited long enough to
+  /// be found, although the same session blocks it.
+  private static final Duration BLOCKER_MEMORY = INTERVAL.multipliedBy(5);
+
+  private volatile Blocker blocker = new Blocker("", Deadline.after(Duration.ZERO));
   private volatile boolean wasDenied;
+
+  private record Blocker(String description, Deadline expiry) {}
 
   /// @param session a connection that no lock can block
   void check(Transaction session) throws SQLException {
     try {
       endStalledSessions(session);
-      blocker = findBlocker(session);
+      findBlocker(session)
+          .ifPresent(found -> blocker = new Blocker(found, Deadline.after(BLOCKER_MEMORY)));
     } catch (SQLException e) {
       // An administrator can revoke access to these views and functions.
       if (!INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
@@ -87,19 +96,17 @@ final class LockWatchdog {
     }
   }
 
-  private static String findBlocker(Transaction session) throws SQLException {
-    return session
-        .first(
-            FIND_BLOCKER,
-            row ->
-                "; blocked by the session with PID %d (%s)"
-                    .formatted(row.getInt(1), row.getString(2)),
-            ConnectionSource.APPLICATION)
-        .orElse("");
+  private static Optional<String> findBlocker(Transaction session) throws SQLException {
+    return session.first(
+        FIND_BLOCKER,
+        row ->
+            "; blocked by the session with PID %d (%s)".formatted(row.getInt(1), row.getString(2)),
+        ConnectionSource.APPLICATION);
   }
 
   /// Returns what to append to the message of a timeout; empty if no lock explains it.
   String blocker() {
-    return blocker;
+    Blocker last = blocker;
+    return last.expiry().passed() ? "" : last.description();
   }
 }

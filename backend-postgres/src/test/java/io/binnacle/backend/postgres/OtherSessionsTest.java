@@ -15,12 +15,17 @@ import io.binnacle.testing.Tier;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.PGConnection;
 
 /// Sessions that hold locks or snapshots for too long.
 @Tag(Tier.FULL)
@@ -97,6 +102,39 @@ class OtherSessionsTest {
           .hasMessageEndingWith("blocked by the session with PID %d (psql)", pid);
       assertThat(other.number("SELECT 1")).isOne();
       assertThat(backup.number("SELECT 1")).isOne();
+    }
+  }
+
+  @Test
+  void aBlockerIsStillNamedBetweenTwoStatementsThatWaitForIt() throws Exception {
+    servers.start(config, "a").close();
+    ConnectionSource source = new ConnectionSource(config);
+    LockWatchdog watchdog = new LockWatchdog();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        Connection ofWaiter = source.getConnection();
+        Connection ofHolder = source.getConnection();
+        Connection ofWatchdog = source.getConnection()) {
+      Transaction holder = new Transaction(ofHolder);
+      holder.execute("SET application_name = 'psql'");
+      ofHolder.setAutoCommit(false);
+      holder.allowPauses();
+      holder.execute("SELECT FROM binnacle_state FOR UPDATE");
+      Transaction waiter = new Transaction(ofWaiter);
+      waiter.execute("SET lock_timeout = 0");
+      Future<?> wait =
+          threads.submit(() -> waiter.execute("SELECT FROM binnacle_state FOR UPDATE"));
+      Transaction checks = new Transaction(ofWatchdog);
+      eventually(
+          () -> {
+            watchdog.check(checks);
+            return !watchdog.blocker().isEmpty();
+          });
+
+      ofWaiter.unwrap(PGConnection.class).cancelQuery();
+      assertThatThrownBy(wait::get).hasCauseInstanceOf(SQLException.class);
+      watchdog.check(checks);
+
+      assertThat(watchdog.blocker()).endsWith("(psql)");
     }
   }
 
