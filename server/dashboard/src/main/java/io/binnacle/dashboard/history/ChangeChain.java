@@ -16,6 +16,7 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ public final class ChangeChain {
   private static final long MAX_BYTES = 16 << 20;
   private static final int MAX_CHANGES = 12;
   private static final int MAX_VALUE_LENGTH = 200;
+
+  /// That of an API request. It includes decoding and the wait for memory, not only the store.
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final String rootKey;
   private final String namespace;
@@ -77,7 +81,7 @@ public final class ChangeChain {
         .get(resource, key)
         .ifPresent(root -> chain.addFamily(root, new Dependents(objects, key.namespace())));
     KeyRange all = KeyRange.prefix(Bytes.utf8(StorageKeys.ROOT));
-    long start = changes.read(all, first - 1, last, Deadline.usual(), chain::add);
+    long start = changes.read(all, first - 1, last, Deadline.after(TIMEOUT), chain::add);
     chain.steps.forEach(step -> objects.audit(step.object().resource()));
     return ObjectValue.builder()
         .put(
