@@ -2,7 +2,7 @@ package io.binnacle.admission.quota;
 
 import io.binnacle.admission.SimpleAdmissionFactory;
 import io.binnacle.apimachinery.quota.EvaluatorRegistry;
-import io.binnacle.apimachinery.quota.RelatedObjects;
+import io.binnacle.apimachinery.quota.QuotaUsageLookup;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.admission.AdmissionFactory;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class ResourceQuotaPlugin implements Plugin {
             ResourceQuotaSettings.class,
             (settings, context) ->
                 new ResourceQuotaAdmission(
-                    new EvaluatorRegistry(context.clock(), RelatedObjects.of(context.client())),
+                    new EvaluatorRegistry(context.clock(), QuotaUsageLookup.of(context.client())),
                     new QuotaEvaluator(
                         new QuotaAccessor(context.client()),
                         new RequiredQuotas(settings.limitedResources())))));

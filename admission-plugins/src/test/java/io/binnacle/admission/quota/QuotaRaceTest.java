@@ -6,7 +6,7 @@ import io.binnacle.admission.FakeClient;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
 import io.binnacle.apimachinery.quota.EvaluatorRegistry;
-import io.binnacle.apimachinery.quota.RelatedObjects;
+import io.binnacle.apimachinery.quota.QuotaUsageLookup;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -41,7 +41,7 @@ class QuotaRaceTest {
     for (int i = 0; i < servers; i++) {
       plugins.add(
           new ResourceQuotaAdmission(
-              new EvaluatorRegistry(Clock.systemUTC(), RelatedObjects.of(new FakeClient())),
+              new EvaluatorRegistry(Clock.systemUTC(), QuotaUsageLookup.of(new FakeClient())),
               new QuotaEvaluator(new QuotaAccessor(client), new RequiredQuotas(List.of()))));
     }
     CyclicBarrier start = new CyclicBarrier(REQUESTS);

@@ -8,7 +8,7 @@ import io.binnacle.admission.Requests;
 import io.binnacle.admission.quota.ResourceQuotaSettings.LimitedResource;
 import io.binnacle.admission.quota.ResourceQuotaSettings.Scope;
 import io.binnacle.apimachinery.quota.EvaluatorRegistry;
-import io.binnacle.apimachinery.quota.RelatedObjects;
+import io.binnacle.apimachinery.quota.QuotaUsageLookup;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Verdict;
@@ -38,7 +38,7 @@ class ResourceQuotaAdmissionTest {
 
   private ResourceQuotaAdmission pluginWith(LimitedResource... limited) {
     return new ResourceQuotaAdmission(
-        new EvaluatorRegistry(CLOCK, RelatedObjects.of(client)),
+        new EvaluatorRegistry(CLOCK, QuotaUsageLookup.of(client)),
         new QuotaEvaluator(new QuotaAccessor(client), new RequiredQuotas(List.of(limited))));
   }
 

@@ -191,7 +191,7 @@ record ContainerSimulation(
   /// Returns the status after a run has ended: it waits if the container is restarted.
   private ObjectValue ended(ObjectValue status, int exitCode, Instant now) {
     ObjectValue terminated = terminated(status, exitCode, now);
-    if (!isRestartedAfter(exitCode) || PodRestart.isCausedBy(spec, exitCode)) {
+    if (!isRestartedAfter(exitCode) || RestartAllContainers.isCausedBy(spec, exitCode)) {
       return terminated;
     }
     Duration delay = restartDelay(terminated, "state");

@@ -154,7 +154,7 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
     String image = image(container.spec());
     List<Event> events = new ArrayList<>();
     switch (reason) {
-      case "", "ContainerCreating", "PodInitializing", PodRestart.REASON -> {}
+      case "", "ContainerCreating", "PodInitializing", RestartAllContainers.REASON -> {}
       case "CrashLoopBackOff" ->
           events.add(
               Event.warning(

@@ -30,7 +30,7 @@ record PodConditions(
           "Ready",
           "ContainersReady",
           "PodScheduled",
-          PodRestart.CONDITION);
+          RestartAllContainers.CONDITION);
 
   /// Returns all conditions: first those that others have written, then the kubelet's.
   ///
@@ -53,7 +53,7 @@ record PodConditions(
             condition("PodScheduled", /* isTrue= */ true, "", ""))) {
       conditions.add(toValue(condition, now));
     }
-    if (PodRestart.isPossible(pod)) {
+    if (RestartAllContainers.isPossible(pod)) {
       conditions.add(restarting(restartEnd, hasEnded ? containersReady.reason() : "", now));
     }
     return new ListValue(conditions);
@@ -64,15 +64,15 @@ record PodConditions(
   /// @param endReason why the pod has ended; empty if it has not
   private ObjectValue restarting(Optional<Instant> restartEnd, String endReason, Instant now) {
     if (restartEnd.isEmpty()) {
-      return toValue(new Condition(PodRestart.CONDITION, "False", endReason, ""), now);
+      return toValue(new Condition(RestartAllContainers.CONDITION, "False", endReason, ""), now);
     }
     Condition started =
         new Condition(
-            PodRestart.CONDITION,
+            RestartAllContainers.CONDITION,
             "True",
             "RestartAllContainersStarted",
             "container exited with restart policy rule");
-    Instant start = restartEnd.get().minus(PodRestart.PAUSE);
+    Instant start = restartEnd.get().minus(RestartAllContainers.PAUSE);
     return toValue(started, now).with("lastTransitionTime", Value.of(Timestamps.seconds(start)));
   }
 

@@ -28,14 +28,16 @@ final class PodPhase {
     }
 
     boolean isFinished() {
-      return !PodRestart.isAwaitedBy(status)
+      return !RestartAllContainers.isAwaitedBy(status)
           && exitCode().filter(code -> !simulation.isRestartedAfter(code)).isPresent();
     }
 
     /// Whether it has just ended, and a rule demands a restart of the whole pod.
     boolean restartsPod() {
       return status.object("state", "terminated").isPresent()
-          && exitCode().filter(code -> PodRestart.isCausedBy(simulation.spec(), code)).isPresent();
+          && exitCode()
+              .filter(code -> RestartAllContainers.isCausedBy(simulation.spec(), code))
+              .isPresent();
     }
 
     boolean hasFinallyFailed() {

@@ -89,7 +89,7 @@ record PodSimulation(
     if (networkTime.isAfter(now)) {
       changes.add(networkTime);
     }
-    Optional<Instant> restartEnd = PodRestart.end(pod).filter(now::isBefore);
+    Optional<Instant> restartEnd = RestartAllContainers.end(pod).filter(now::isBefore);
     boolean mayStart = hasNetwork && restartEnd.isEmpty();
     for (ContainerSimulation container : initContainers()) {
       SimulatedContainer simulated = simulate(container, INIT_STATUSES, mayStart, changes);
@@ -108,7 +108,8 @@ record PodSimulation(
     if (Stream.concat(init.stream(), main.stream()).anyMatch(SimulatedContainer::restartsPod)) {
       init = removeAll(init);
       main = removeAll(main);
-      restartEnd = Optional.of(now.truncatedTo(ChronoUnit.SECONDS).plus(PodRestart.PAUSE));
+      restartEnd =
+          Optional.of(now.truncatedTo(ChronoUnit.SECONDS).plus(RestartAllContainers.PAUSE));
     }
     restartEnd.ifPresent(changes::add);
     String phase = PodPhase.of(init, main);
@@ -169,12 +170,15 @@ record PodSimulation(
   /// Whether the regular containers no longer depend on the init containers.
   private boolean isPastInitialization() {
     return pod.objects("status", STATUSES).stream()
-        .anyMatch(status -> status.has("containerID") && !PodRestart.isAwaitedBy(status));
+        .anyMatch(status -> status.has("containerID") && !RestartAllContainers.isAwaitedBy(status));
   }
 
   private static List<SimulatedContainer> removeAll(List<SimulatedContainer> containers) {
     return containers.stream()
-        .map(each -> new SimulatedContainer(each.simulation(), PodRestart.removed(each.status())))
+        .map(
+            each ->
+                new SimulatedContainer(
+                    each.simulation(), RestartAllContainers.removed(each.status())))
         .toList();
   }
 

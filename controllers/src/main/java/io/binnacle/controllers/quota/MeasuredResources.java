@@ -32,7 +32,7 @@ final class MeasuredResources implements AutoCloseable {
           GroupVersionResource.core("pods"),
           GroupVersionResource.core("services"),
           GroupVersionResource.core("persistentvolumeclaims"),
-          DeviceObjects.CLAIMS);
+          DeviceClassAndPodCache.CLAIMS);
 
   private final PluginContext context;
   private final EvaluatorRegistry evaluators;
@@ -46,7 +46,7 @@ final class MeasuredResources implements AutoCloseable {
   ///   only counted
   MeasuredResources(PluginContext context, BiConsumer<String, Evaluator> deletions) {
     this.context = context;
-    this.evaluators = new EvaluatorRegistry(context.clock(), new DeviceObjects(context));
+    this.evaluators = new EvaluatorRegistry(context.clock(), new DeviceClassAndPodCache(context));
     this.deletions = deletions;
   }
 
@@ -87,7 +87,8 @@ final class MeasuredResources implements AutoCloseable {
     ResourceList used = ResourceList.none();
     for (String name : quota.limitedNames()) {
       try {
-        Optional<Long> count = new AggregatedCounts(client).count(name, quota.namespace(), local);
+        Optional<Long> count =
+            new AggregatedObjectCounter(client).count(name, quota.namespace(), local);
         if (count.isPresent()) {
           used = used.with(name, Quantity.of(hasScopes ? 0 : count.get()));
         }

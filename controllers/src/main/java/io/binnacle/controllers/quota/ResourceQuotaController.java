@@ -73,7 +73,7 @@ final class ResourceQuotaController implements Controller, Lifecycle {
     // A class decides which extended resource the devices of its claims count as.
     triggers.add(
         new ChangeTrigger(
-            DeviceObjects.CLASSES,
+            DeviceClassAndPodCache.CLASSES,
             (_, _) -> quotas.list("").stream().map(ObjectMeta::key).toList()));
     for (Measured measured : resources.inDetail()) {
       triggers.add(
@@ -129,7 +129,7 @@ final class ResourceQuotaController implements Controller, Lifecycle {
     if (!failures.isEmpty()) {
       throw failures.getFirst();
     }
-    Duration interval = aggregated.isEmpty() ? CHECK_INTERVAL : AggregatedCounts.POLL_PERIOD;
+    Duration interval = aggregated.isEmpty() ? CHECK_INTERVAL : AggregatedObjectCounter.POLL_PERIOD;
     return new Result.Again(hasChanged ? CHECK_AFTER_CHANGE : interval);
   }
 

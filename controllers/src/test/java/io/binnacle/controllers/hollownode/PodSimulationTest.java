@@ -124,14 +124,15 @@ class PodSimulationTest {
                 {action: RestartAllContainers, exitCodes: {operator: In, values: [42]}}]}]
             """);
 
-    assertThat(story(pod, 5).replace(PodRestart.REASON, "gone"))
+    assertThat(story(pod, 5).replace(RestartAllContainers.REASON, "gone"))
         .isEqualTo(
             "0 Pending ready/0 PodInitializing/0 PodInitializing/0,"
                 + " 2 Running exit0/0 ready/0 ready/0, 7 Running gone/0 gone/0 gone/0,"
                 + " 8 Running ready/1 gone/0 gone/0, 10 Running exit0/1 ready/1 ready/1, ...");
     ObjectValue restarting = at(7, at(2, at(0, pod).pod()).pod()).pod();
-    assertThat(Conditions.isTrue(restarting, PodRestart.CONDITION)).isTrue();
-    assertThat(Conditions.isTrue(at(8, restarting).pod(), PodRestart.CONDITION)).isFalse();
+    assertThat(Conditions.isTrue(restarting, RestartAllContainers.CONDITION)).isTrue();
+    assertThat(Conditions.isTrue(at(8, restarting).pod(), RestartAllContainers.CONDITION))
+        .isFalse();
   }
 
   @Test
@@ -145,7 +146,7 @@ class PodSimulationTest {
                 {action: RestartAllContainers, exitCodes: {operator: NotIn, values: [0]}}]}]
             """);
 
-    assertThat(story(pod, 3).replace(PodRestart.REASON, "gone"))
+    assertThat(story(pod, 3).replace(RestartAllContainers.REASON, "gone"))
         .isEqualTo(
             "0 Pending gone/0 PodInitializing/0, 1 Pending gone/1 PodInitializing/0,"
                 + " 2 Pending gone/2 PodInitializing/0, ...");

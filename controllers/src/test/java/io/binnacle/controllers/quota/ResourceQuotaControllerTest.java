@@ -41,7 +41,8 @@ class ResourceQuotaControllerTest {
 
   @AfterEach
   void deleteAll() {
-    for (GroupVersionResource resource : List.of(QUOTAS, PODS, CONFIG_MAPS, DeviceObjects.CLAIMS)) {
+    for (GroupVersionResource resource :
+        List.of(QUOTAS, PODS, CONFIG_MAPS, DeviceClassAndPodCache.CLAIMS)) {
       cluster
           .list(resource)
           .forEach(
@@ -92,7 +93,7 @@ class ResourceQuotaControllerTest {
   private static void createClaim(String metadata, int devices) {
     var _ =
         cluster.create(
-            DeviceObjects.CLAIMS,
+            DeviceClassAndPodCache.CLAIMS,
             """
             metadata: {%s}
             spec: {devices: {requests: [{name: a, exactly: {deviceClassName: gpu, count: %d}}]}}
@@ -109,7 +110,7 @@ class ResourceQuotaControllerTest {
     createClaim("name: before", 2);
     var _ =
         cluster.create(
-            DeviceObjects.CLASSES,
+            DeviceClassAndPodCache.CLASSES,
             "{metadata: {name: gpu}, spec: {extendedResourceName: example.com/gpu}}");
     eventuallyUsed(used.formatted(2, 2));
 
@@ -131,7 +132,7 @@ class ResourceQuotaControllerTest {
     assertThatThrownBy(() -> createClaim("name: second, " + ofPod, 2))
         .hasMessageContaining("exceeded quota: quota, requested: requests.example.com/gpu=2");
 
-    cluster.delete(DeviceObjects.CLAIMS, "before", "{}");
+    cluster.delete(DeviceClassAndPodCache.CLAIMS, "before", "{}");
     eventuallyUsed(used.formatted(2, 2));
   }
 

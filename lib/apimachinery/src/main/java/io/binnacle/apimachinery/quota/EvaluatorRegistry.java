@@ -26,7 +26,7 @@ public final class EvaluatorRegistry {
   private final Map<String, Evaluator> specificEvaluators;
   private final Map<String, Evaluator> countEvaluators = new ConcurrentHashMap<>();
 
-  public EvaluatorRegistry(Clock clock, RelatedObjects objects) {
+  public EvaluatorRegistry(Clock clock, QuotaUsageLookup objects) {
     PodEvaluator pods = new PodEvaluator(clock);
     specificEvaluators =
         Map.of(

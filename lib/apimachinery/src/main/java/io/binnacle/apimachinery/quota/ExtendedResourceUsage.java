@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /// Counts the devices of ResourceClaims as the extended resources that their DeviceClasses provide,
 /// so that one limit covers a device whether a pod requests it or a claim does. Thread-safe.
-record ExtendedResourceUsage(RelatedObjects objects, PodEvaluator pods) {
+record ExtendedResourceUsage(QuotaUsageLookup objects, PodEvaluator pods) {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource CLAIMS =
       new GroupVersionResource("resource.k8s.io", "v1", "resourceclaims");

@@ -37,7 +37,7 @@ public final class HorizontalPodAutoscalerKind {
   public static final KindDefinition V1 =
       inVersion("autoscaling/v1")
           .conversion(new AutoscalerConversion())
-          .strategy(AutoscalerV1Strategy::new)
+          .strategy(HpaV1Strategy::new)
           .defaults(
               constant("autoscaling.v1.HorizontalPodAutoscalerSpec", "minReplicas", 1),
               computed(

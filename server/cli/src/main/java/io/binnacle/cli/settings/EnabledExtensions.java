@@ -40,7 +40,7 @@ public record EnabledExtensions(
           "taint-nodes-by-condition",
           "pod-security",
           "priority",
-          SectionFlags.TOLERATIONS.extension(),
+          PluginFlags.TOLERATIONS.extension(),
           "default-storage-class",
           "storage-object-in-use-protection",
           "pod-group-protection",
@@ -158,7 +158,7 @@ public record EnabledExtensions(
     for (String name : names) {
       ExtensionChoice choice =
           choice(configuration, ExtensionPoint.ADMISSION, name, Setting.ENABLE_ADMISSION_PLUGINS);
-      choices.add(SectionFlags.TOLERATIONS.configure(configuration, file.configure(choice)));
+      choices.add(PluginFlags.TOLERATIONS.configure(configuration, file.configure(choice)));
     }
     return choices;
   }
@@ -200,7 +200,7 @@ public record EnabledExtensions(
             path,
             configuration.sourceOf(setting));
     return point.equals(ExtensionPoint.STORAGE)
-        ? SectionFlags.ETCD_STORE.configure(configuration, choice)
+        ? PluginFlags.ETCD_STORE.configure(configuration, choice)
         : choice;
   }
 

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class AggregatedCountsTest {
+class AggregatedObjectCounterTest {
   private static final String LIST = "GET /apis/example.com/v1/namespaces/ns/widgets";
 
   private final FakeApi api = new FakeApi();
-  private final AggregatedCounts counts = new AggregatedCounts(api.client());
+  private final AggregatedObjectCounter counts = new AggregatedObjectCounter(api.client());
 
-  AggregatedCountsTest() {
+  AggregatedObjectCounterTest() {
     api.respond("GET /apis", "groups: [{name: example.com, versions: [version: v1]}]");
     api.respond(
         "GET /apis/example.com/v1",
@@ -36,6 +36,16 @@ class AggregatedCountsTest {
     api.respond(LIST + " continue=next limit=500", "items: [{}]");
 
     assertThat(counts.count("count/widgets.example.com", "ns", List.of())).contains(3L);
+  }
+
+  @Test
+  void aListWithoutEndFails() {
+    api.respond(LIST + " limit=500", "metadata: {continue: a}");
+    api.respond(LIST + " continue=a limit=500", "metadata: {continue: b}");
+    api.respond(LIST + " continue=b limit=500", "metadata: {continue: a}");
+
+    assertThatThrownBy(() -> counts.count("count/widgets.example.com", "ns", List.of()))
+        .hasMessageEndingWith("has more than 200 pages");
   }
 
   @Test

@@ -10,14 +10,14 @@ import java.util.Optional;
 
 /// The other objects on which the usage of an object can depend. What cannot be read counts as
 /// missing. Thread-safe.
-public interface RelatedObjects {
+public interface QuotaUsageLookup {
   Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key);
 
   /// @param namespace empty for all namespaces
   List<ObjectValue> list(GroupVersionResource resource, String namespace);
 
-  static RelatedObjects of(ObjectReader reader) {
-    return new RelatedObjects() {
+  static QuotaUsageLookup of(ObjectReader reader) {
+    return new QuotaUsageLookup() {
       @Override
       public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) {
         try {

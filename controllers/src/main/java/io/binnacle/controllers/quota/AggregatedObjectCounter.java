@@ -1,6 +1,8 @@
 package io.binnacle.controllers.quota;
 
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.controllers.discovery.Discovery;
+import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -15,12 +17,15 @@ import java.util.regex.Pattern;
 
 /// Counts the objects of aggregated APIs for quotas. The server does not cache them, so they are
 /// listed each time.
-record AggregatedCounts(ControllerClient client) {
+record AggregatedObjectCounter(ControllerClient client) {
   /// How long a deleted object can still count.
   static final Duration POLL_PERIOD = Duration.ofSeconds(15);
 
   private static final Pattern COUNT = Pattern.compile("count/([^.]+)\\.(.+)");
   private static final String PAGE_SIZE = "500";
+
+  /// A server that always returns another token would never end the list.
+  private static final int MAX_PAGES = 200;
 
   /// Returns the number of objects for a name in a quota; empty if the name is not that of an
   /// aggregated resource.
@@ -55,13 +60,16 @@ record AggregatedCounts(ControllerClient client) {
             resource.resource());
     long count = 0;
     String next = "";
-    do {
+    for (int pages = 0; pages < MAX_PAGES; pages++) {
       ObjectValue page = client.fetchPath(path, Map.of("limit", PAGE_SIZE, "continue", next));
       count += page.items("items").size();
-      String previous = next;
-      // A server that repeats its token would never end the list.
-      next = page.text("metadata", "continue").filter(token -> !token.equals(previous)).orElse("");
-    } while (!next.isEmpty());
-    return count;
+      next = page.text("metadata", "continue").orElse("");
+      if (next.isEmpty()) {
+        return count;
+      }
+    }
+    String message = "the list of %s has more than %d pages".formatted(resource, MAX_PAGES);
+    throw new ApiFailure(
+        ErrorKind.UNAVAILABLE, ApiErrors.unavailable(message, ApiErrors.NO_RETRY_AFTER).status());
   }
 }

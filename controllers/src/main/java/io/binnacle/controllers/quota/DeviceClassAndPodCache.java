@@ -1,6 +1,6 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.apimachinery.quota.RelatedObjects;
+import io.binnacle.apimachinery.quota.QuotaUsageLookup;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// The objects on which the usage of a ResourceClaim depends, from informers, because change
 /// triggers compute usage and must not wait for the store. Thread-safe.
-final class DeviceObjects implements RelatedObjects {
+final class DeviceClassAndPodCache implements QuotaUsageLookup {
   static final GroupVersionResource CLASSES =
       new GroupVersionResource("resource.k8s.io", "v1", "deviceclasses");
   static final GroupVersionResource CLAIMS =
@@ -23,7 +23,7 @@ final class DeviceObjects implements RelatedObjects {
 
   private final Map<GroupVersionResource, Informer> informers;
 
-  DeviceObjects(PluginContext context) {
+  DeviceClassAndPodCache(PluginContext context) {
     this.informers =
         Stream.of(CLASSES, CLAIMS, GroupVersionResource.core("pods"))
             .collect(Collectors.toUnmodifiableMap(resource -> resource, context::informer));

@@ -12,7 +12,7 @@ import java.util.List;
 /// The strategy for HorizontalPodAutoscalers of `autoscaling/v1`, where annotations hold a part of
 /// the spec and of the status. A write that may not change one of these may not change its
 /// annotations either.
-record AutoscalerV1Strategy(KindTraits traits) implements Strategy {
+record HpaV1Strategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {

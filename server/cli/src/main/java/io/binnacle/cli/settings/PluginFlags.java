@@ -13,16 +13,16 @@ import java.util.Map;
 ///
 /// @param extension the extension's name
 /// @param keys the key of each flag
-record SectionFlags(String extension, List<Map.Entry<Setting, String>> keys) {
-  static final SectionFlags TOLERATIONS =
-      new SectionFlags(
+record PluginFlags(String extension, List<Map.Entry<Setting, String>> keys) {
+  static final PluginFlags TOLERATIONS =
+      new PluginFlags(
           "default-toleration-seconds",
           List.of(
               Map.entry(Setting.DEFAULT_NOT_READY_TOLERATION_SECONDS, "not-ready-seconds"),
               Map.entry(Setting.DEFAULT_UNREACHABLE_TOLERATION_SECONDS, "unreachable-seconds")));
 
-  static final SectionFlags ETCD_STORE =
-      new SectionFlags(
+  static final PluginFlags ETCD_STORE =
+      new PluginFlags(
           EtcdStoreSettings.STORE,
           EtcdStoreSettings.ALL.stream()
               .map(setting -> Map.entry(setting, setting.flag().substring("--etcd-".length())))

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// The action `RestartAllContainers` of a restart rule: all containers of a pod are removed, and
 /// start again in their order.
-final class PodRestart {
+final class RestartAllContainers {
   static final String CONDITION = "AllContainersRestarting";
   static final String REASON = "RestartingAllContainers";
 
@@ -21,18 +21,20 @@ final class PodRestart {
   private static final String MESSAGE =
       "The container is removed because RestartAllContainers in place";
 
-  private PodRestart() {}
+  private RestartAllContainers() {}
 
   /// Whether any container of the pod has a rule with the action.
   static boolean isPossible(ObjectValue pod) {
     return Stream.of("initContainers", "containers")
         .flatMap(field -> pod.objects("spec", field).stream())
         .flatMap(container -> container.objects("restartPolicyRules").stream())
-        .anyMatch(PodRestart::hasAction);
+        .anyMatch(RestartAllContainers::hasAction);
   }
 
   static boolean isCausedBy(ObjectValue container, int exitCode) {
-    return RestartPolicy.ruleFor(container, exitCode).filter(PodRestart::hasAction).isPresent();
+    return RestartPolicy.ruleFor(container, exitCode)
+        .filter(RestartAllContainers::hasAction)
+        .isPresent();
   }
 
   private static boolean hasAction(ObjectValue rule) {
