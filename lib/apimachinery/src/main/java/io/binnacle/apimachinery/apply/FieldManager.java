@@ -208,9 +208,10 @@ public final class FieldManager {
     return true;
   }
 
-  /// Returns whether a manager of another version would see changes of the fields that are reset.
+  /// Returns whether a manager of another version would see changes of the fields that are reset,
+  /// or an object that does not match its schema.
   private boolean othersMaySeeChanges(List<Value> entries) {
-    return !updater.resetsInAllVersions()
+    return (!updater.resetsInAllVersions() || converter.mayMismatch())
         && entries.stream()
             .anyMatch(
                 entry ->
@@ -267,20 +268,25 @@ public final class FieldManager {
     }
     Optional<String> versionError = versionError(managed);
     if (versionError.isPresent()) {
-      throw internalError(versionError.get());
+      throw mismatchOfLiveOr(versionError.get(), live, before);
     }
     try {
       return apply(managed, live, before, patch, manager, force, now);
     } catch (SchemaMismatchException mismatch) {
-      String liveErrors = ValidatingWalker.errorsOfStored(before.type().typeDef(), before.object());
       // If the object matches this version, it does not match that of another manager.
-      throw internalError(
-          liveErrors.isEmpty()
-              ? String.valueOf(mismatch.getMessage())
-              : "failed to create typed live object (" + describe(live) + "): " + liveErrors);
+      throw mismatchOfLiveOr(String.valueOf(mismatch.getMessage()), live, before);
     } catch (ConflictException conflict) {
       throw new ApiException(conflict.status());
     }
+  }
+
+  /// As upstream, an object that does not match its own schema is reported before other errors.
+  private ApiException mismatchOfLiveOr(String otherError, ObjectValue live, TypedObject typed) {
+    String errors = ValidatingWalker.errorsOfStored(typed.type().typeDef(), typed.object());
+    return internalError(
+        errors.isEmpty()
+            ? otherError
+            : "failed to create typed live object (" + describe(live) + "): " + errors);
   }
 
   /// Makes one manager the owner of all fields that the object had before the first apply.

@@ -28,7 +28,7 @@ record MergeUpdater(VersionConverter converter, ResetFields resetFields, FieldSe
         .without(resetFields);
   }
 
-  private static void throwIfAny(String prefix, String errors) throws SchemaMismatchException {
+  static void throwIfAny(String prefix, String errors) throws SchemaMismatchException {
     if (!errors.isEmpty()) {
       throw new SchemaMismatchException(prefix + errors);
     }

@@ -26,6 +26,11 @@ record Pruner(VersionConverter converter) {
       return merged;
     }
     TypedObject whole = converted.get();
+    if (converter.mayMismatch() && !last.apiVersion().equals(apiVersion)) {
+      MergeUpdater.throwIfAny(
+          "failed to prune fields: failed to convert merged object to last applied version: ",
+          ValidatingWalker.errorsOfStored(whole.type().typeDef(), whole.object()));
+    }
     FieldSet before = NamedFields.ensureMembers(last.fields(), whole.type().typeDef());
     TypedObject pruned = remove(whole, before);
     pruned = addBackOwnedItems(whole, pruned, last.apiVersion(), managers);

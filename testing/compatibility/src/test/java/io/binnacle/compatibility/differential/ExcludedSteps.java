@@ -19,6 +19,10 @@ final class ExcludedSteps {
           ".*/customresourcedefinitions.* mutated: .*\"versions\".*",
           // Binnacle's type check then writes the status, which no webhook can prevent.
           ".*/validatingadmissionpolicies.*observedGeneration.*",
+          // kube-apiserver stores it empty, and sets the default when it reads the Node.
+          ".*/nodes\\b.*\"allocatable\":\\{}.*",
+          // Only kube-apiserver's validation tells an empty list from none.
+          ".*/resourceslices.*\"(devices|sharedCounters)\":\\[].*",
           // kube-apiserver raises the generation for fields of disabled features.
           ".*/resourceslices.*\\b(nodeAllocatableResourceMappings|bools|ints|strings|versions)\\b.*");
 
@@ -35,12 +39,25 @@ final class ExcludedSteps {
     return REQUESTS.stream().anyMatch(step.toString()::matches)
         || convertsHpaWithLoss(step, object)
         || hasItemsWithoutUniqueKeys(step, object)
-        || checksRemovalOfLastFinalizer(step, object);
+        || checksRemovalOfLastFinalizer(step, object)
+        || respellsQuantity(step, object)
+        || addsEmptyDataToImmutableObject(step, object);
+  }
+
+  private static boolean addsEmptyDataToImmutableObject(Step step, JsonElement object) {
+    return Json.at(object, "immutable").toString().equals("true")
+        && step.toString().matches(".*\"(data|binaryData)\":\\{}.*");
+  }
+
+  /// In an atomic list, kube-apiserver takes the other notation for a change.
+  private static boolean respellsQuantity(Step step, JsonElement object) {
+    return step.body().toString().contains("\"1024Mi\"") && object.toString().contains("\"1Gi\"");
   }
 
   private static boolean convertsHpaWithLoss(Step step, JsonElement object) {
     return step.path().startsWith("/apis/autoscaling/v1/")
         && (!step.mutations().isEmpty()
+            || step.toString().contains("autoscaling.alpha.kubernetes.io/")
             || step.toString().contains("currentCPUUtilizationPercentage")
             || !Json.items(object, "status", "currentMetrics").isEmpty()
             || !Json.at(object, "spec", "metrics")

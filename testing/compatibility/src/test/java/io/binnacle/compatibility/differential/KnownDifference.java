@@ -2,8 +2,10 @@ package io.binnacle.compatibility.differential;
 
 import com.google.gson.JsonElement;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The entries of `docs/reference/differences.md` that sequences can reach. Each explains single
 /// values; all other values of the step are still compared.
@@ -21,7 +23,7 @@ enum KnownDifference {
             case "widgets" -> object -> object.toString().matches(".*(:null|\"unknown\":).*");
             default -> _ -> false;
           };
-      return isOfAnIdleWrite(difference) && lastWritesDifferIn(sequence, changesOnReading);
+      return isOfAnIdleWrite(difference) && lastWrites(sequence).anyMatch(changesOnReading);
     }
   },
 
@@ -77,6 +79,29 @@ enum KnownDifference {
     }
   },
 
+  /// kube-apiserver adds no suffix to the `generateName` of an IPAddress. Both reject the name.
+  GENERATED_IP_ADDRESS {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      return sequence.target().resource().equals("ipaddresses")
+          && difference.binnacle().replaceAll("\\$suffix\\d+", "").equals(difference.kubernetes());
+    }
+  },
+
+  /// A message can show the keys of a ControllerRevision's `data` in another order.
+  KEY_ORDER_IN_MESSAGE {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      return sequence.target().resource().equals("controllerrevisions")
+          && difference.path().endsWith(".message")
+          && sortedParts(difference.binnacle()).equals(sortedParts(difference.kubernetes()));
+    }
+
+    private static List<String> sortedParts(String message) {
+      return Arrays.stream(message.split("[{},]")).sorted().toList();
+    }
+  },
+
   /// kube-apiserver keeps this field when a Service becomes ExternalName, and hides it from GET.
   EXTERNAL_NAME_TRAFFIC_POLICY {
     @Override
@@ -116,18 +141,18 @@ enum KnownDifference {
             && difference.kubernetes().equals("\"$version2\"");
   }
 
-  /// Whether only one of the last two objects that kube-apiserver stored has a property. The
-  /// validating webhook sees what is stored, which a client does not.
   private static boolean lastWritesDifferIn(Sequence sequence, Predicate<JsonElement> property) {
+    return lastWrites(sequence).map(property::test).distinct().count() == 2;
+  }
+
+  /// Returns the last two objects that kube-apiserver stored. The validating webhook sees what is
+  /// stored, which a client does not.
+  private static Stream<JsonElement> lastWrites(Sequence sequence) {
     return sequence.expected().reversed().stream()
-            .filter(observed -> !Json.items(observed, "events").isEmpty())
-            .map(
-                observed -> Json.at(Json.items(observed, "reviews").getLast(), "request", "object"))
-            .filter(JsonElement::isJsonObject)
-            .limit(2)
-            .map(property::test)
-            .distinct()
-            .count()
-        == 2;
+        .filter(observed -> !Json.items(observed, "events").isEmpty())
+        .flatMap(observed -> Json.items(observed, "reviews").reversed().stream().limit(1))
+        .map(review -> Json.at(review, "request", "object"))
+        .filter(JsonElement::isJsonObject)
+        .limit(2);
   }
 }

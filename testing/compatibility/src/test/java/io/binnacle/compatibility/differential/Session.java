@@ -62,7 +62,11 @@ final class Session implements AutoCloseable {
   }
 
   private Placeholders placeholders() {
-    return new Placeholders(Map.of("$name", name, "$user", user.user()), stored);
+    return placeholders(stored);
+  }
+
+  private Placeholders placeholders(JsonElement before) {
+    return new Placeholders(Map.of("$name", name, "$user", user.user()), before);
   }
 
   /// The object after the last step, or JSON's null.
@@ -150,7 +154,7 @@ final class Session implements AutoCloseable {
   /// Whether a request without effect was stored because its manager's new time changed the order
   /// of `managedFields`. On both servers, that depends on whether a new second has begun.
   private boolean onlyReordersManagers(JsonElement before, JsonElement after) {
-    Placeholders placeholders = placeholders();
+    Placeholders placeholders = placeholders(before);
     placeholders.keepVersion(after);
     return !managers(before).equals(managers(after))
         && placeholders.mask(before).equals(placeholders.mask(after));

@@ -21,9 +21,9 @@ final class NamespaceDeletion implements DeletionStrategy {
       RequestTarget target, ObjectValue namespace, DeleteOptions options, Instant now) {
     PreconditionErrors.throwIfUnmet(namespace, target.definition().address(), options);
     if (Metadata.isBeingDeleted(namespace)) {
-      boolean hasFinalizers =
-          hasOwnFinalizers(namespace) || !Metadata.finalizers(namespace).isEmpty();
-      return hasFinalizers ? new DeletionPlan.Mark(namespace) : new DeletionPlan.Remove(namespace);
+      return hasOwnFinalizers(namespace)
+          ? new DeletionPlan.Mark(namespace)
+          : DeletionStrategy.super.plan(target, namespace, options, now);
     }
     ObjectValue terminating =
         namespace

@@ -186,7 +186,7 @@ final class EvictionOperation implements Operation {
             .put("reason", "EvictionByEvictionAPI")
             .put("message", "Eviction API: evicting")
             .build();
-    return new UpdateAction.Put(
-        PodConditions.withTrue(pod, "DisruptionTarget", reason, steps.now()));
+    ObjectValue marked = PodConditions.withTrue(pod, "DisruptionTarget", reason, steps.now());
+    return marked.equals(pod) ? new UpdateAction.None() : new UpdateAction.Put(marked);
   }
 }

@@ -22,16 +22,23 @@ final class PodConditions {
                     && condition.text("status").orElse("").equals("True"));
   }
 
-  /// Sets a condition to `True`, replacing one of the same type.
+  /// Sets a condition to `True`, replacing one of the same type. One that is true already keeps its
+  /// transition time.
   ///
   /// @param details further fields of the condition, such as `reason` and `message`
   static ObjectValue withTrue(ObjectValue pod, String type, ObjectValue details, Instant now) {
+    String since =
+        pod.objects("status", "conditions").stream()
+            .filter(old -> old.hasTextAt(type, "type") && old.hasTextAt("True", "status"))
+            .flatMap(old -> old.text("lastTransitionTime").stream())
+            .findFirst()
+            .orElseGet(now::toString);
     ObjectValue condition =
         ObjectValue.builder()
             .put("type", type)
             .put("status", "True")
             .put("lastProbeTime", NullValue.NULL)
-            .put("lastTransitionTime", now.toString())
+            .put("lastTransitionTime", since)
             .putAll(details)
             .build();
     List<Value> conditions = new ArrayList<>();
