@@ -3,14 +3,13 @@ package io.binnacle.backend.etcd;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
+import io.binnacle.files.HostName;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -41,16 +40,7 @@ final class ServerDirectory {
   /// @param name empty for the host name
   ServerIdentity identity(Optional<String> name) throws SpiException {
     return new ServerIdentity(
-        name.orElseGet(ServerDirectory::hostName),
-        read(idFile).orElseGet(() -> UUID.randomUUID().toString()));
-  }
-
-  private static String hostName() {
-    try {
-      return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException e) {
-      return "localhost";
-    }
+        name.orElseGet(HostName::get), read(idFile).orElseGet(() -> UUID.randomUUID().toString()));
   }
 
   void save(ServerIdentity identity, StoreRecord store) throws StorageException {

@@ -93,6 +93,14 @@ public final class JavaFinder {
     List<File> bundles = new ArrayList<>();
     bundles.addAll(children(new File(root, "Library/Java/JavaVirtualMachines")));
     bundles.addAll(children(new File(userHome, "Library/Java/JavaVirtualMachines")));
+    // Homebrew links its JDKs into neither of these.
+    for (String prefix : Arrays.asList("opt/homebrew/opt", "usr/local/opt")) {
+      for (File formula : children(new File(root, prefix))) {
+        if (formula.getName().startsWith("openjdk")) {
+          bundles.add(new File(formula, "libexec/openjdk.jdk"));
+        }
+      }
+    }
     for (File bundle : bundles) {
       homes.add(new File(bundle, "Contents/Home"));
     }

@@ -36,6 +36,8 @@ class JavaFinderTest {
         "opt/java/jdk-25",
         "home/.sdkman/candidates/java/25.0.3-tem",
         "home/.jdks/temurin-25.0.3",
+        "opt/homebrew/opt/openjdk@25/libexec/openjdk.jdk/Contents/Home",
+        "usr/local/opt/openjdk/libexec/openjdk.jdk/Contents/Home",
         "Library/Java/JavaVirtualMachines/temurin-25.jdk/Contents/Home"
       })
   void findsWhereSystemsAndToolsInstall(String place) throws Exception {

@@ -3,8 +3,12 @@ package io.binnacle.server.options;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apis.allocation.IpFamily;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +23,7 @@ import java.util.stream.Stream;
 ///
 /// @param routeTable the content of Linux's `/proc/net/route` or `ipv6_route`; empty on other
 ///   systems
-/// @param interfaces the network interfaces that are up, ordered by index
+/// @param interfaces the network interfaces that are up, the preferred ones first
 record HostInterfaces(String routeTable, List<Interface> interfaces) {
   /// A route whose destination and mask are zero. Captures the interface and the metric.
   private static final Pattern DEFAULT_ROUTE =
@@ -42,7 +46,31 @@ record HostInterfaces(String routeTable, List<Interface> interfaces) {
 
   /// Reads the kernel's tables. Sends no packet.
   static HostInterfaces read(IpFamily family) {
-    return new HostInterfaces(readRouteTable(family), readInterfaces(family));
+    String routeTable = readRouteTable(family);
+    HostInterfaces host = new HostInterfaces(routeTable, readInterfaces(family));
+    return routeTable.isEmpty() ? routedSource(family).map(host::preferring).orElse(host) : host;
+  }
+
+  /// Returns the source address that the kernel selects for a destination without a route of its
+  /// own. Connecting a UDP socket only looks up the route.
+  private static Optional<String> routedSource(IpFamily family) {
+    String reservedForExamples = family == IpFamily.IPV4 ? "192.0.2.1" : "2001:db8::1";
+    try (DatagramChannel socket = DatagramChannel.open()) {
+      socket.connect(new InetSocketAddress(InetAddress.ofLiteral(reservedForExamples), 1));
+      return AdvertisedAddress.withoutScope(socket.socket().getLocalAddress())
+          .map(IpAddress::toString);
+    } catch (IOException | UnsupportedAddressTypeException noDefaultRoute) {
+      return Optional.empty();
+    }
+  }
+
+  /// Moves the interface that has an address to the front.
+  HostInterfaces preferring(String address) {
+    return new HostInterfaces(
+        routeTable,
+        interfaces.stream()
+            .sorted(Comparator.comparing(each -> !each.addresses().contains(address)))
+            .toList());
   }
 
   /// Returns the address of the default route's interface, as kube-apiserver chooses it. Without a

@@ -3,11 +3,10 @@ package io.binnacle.server.options;
 import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.cluster.presence.IdentityLease;
+import io.binnacle.files.HostName;
 import io.binnacle.transport.tls.PeerSettings;
 import io.binnacle.transport.tls.ServingCertificates;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -111,17 +110,7 @@ public final class ServerNames {
 
   /// Returns the server's id, which is the name of its identity Lease.
   public String serverId() {
-    return IdentityLease.nameOf(
-        options.peers().map(PeerSettings::name).orElseGet(ServerNames::hostName));
-  }
-
-  /// Returns the name of this machine.
-  public static String hostName() {
-    try {
-      return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException unknown) {
-      return "localhost";
-    }
+    return IdentityLease.nameOf(options.peers().map(PeerSettings::name).orElseGet(HostName::get));
   }
 
   public AdvertisedAddress advertised() {

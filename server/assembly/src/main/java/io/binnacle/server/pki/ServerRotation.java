@@ -6,9 +6,9 @@ import io.binnacle.cluster.rotation.RotationHandler;
 import io.binnacle.cluster.rotation.RotationParticipant;
 import io.binnacle.cluster.rotation.RotationStore;
 import io.binnacle.files.FileWatcher;
+import io.binnacle.files.HostName;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.server.lifecycle.BackgroundTasks;
-import io.binnacle.server.options.ServerNames;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.transport.tls.PkiRotation;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public final class ServerRotation {
   /// @param storage need not be started yet
   public ServerRotation(StorageBackend storage, Path data, Clock clock) {
     this.storage = storage;
-    this.store = new RotationStore(storage, ServerNames::hostName);
+    this.store = new RotationStore(storage, HostName::get);
     this.pki = new PkiRotation(data, clock);
     this.oldClients = new OldAuthorityClients(clock);
     this.clock = clock;

@@ -3,6 +3,7 @@ package io.binnacle.server.storage;
 import io.binnacle.cluster.maintenance.EtcdQuota;
 import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.files.FileWatcher;
+import io.binnacle.files.HostName;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.server.options.EtcdEndpoint;
 import io.binnacle.server.options.EtcdEndpointOptions;
@@ -60,7 +61,7 @@ public final class EtcdEndpointLifecycle implements AutoCloseable {
     return new EtcdEndpointLifecycle(
         options,
         names.etcdHost(options.bindAddress()),
-        server.peers().map(PeerSettings::name).orElseGet(ServerNames::hostName),
+        server.peers().map(PeerSettings::name).orElseGet(HostName::get),
         pki.serverContext(watcher.watch(pki.servingFiles(), pki::readServing)),
         clock);
   }

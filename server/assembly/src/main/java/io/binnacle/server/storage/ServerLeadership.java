@@ -5,7 +5,7 @@ import io.binnacle.cluster.presence.MasterLeases;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.controllermanager.StoreLeadership;
 import io.binnacle.controllermanager.fence.TermKey;
-import io.binnacle.server.options.ServerNames;
+import io.binnacle.files.HostName;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
@@ -48,7 +48,7 @@ public final class ServerLeadership implements StoreLeadership {
 
   static ServerIdentity identityOf(StorageBackend storage, ServerOptions options) {
     return new ServerIdentity(
-        storage.leadership().map(Leadership::self).orElseGet(ServerNames::hostName),
+        storage.leadership().map(Leadership::self).orElseGet(HostName::get),
         ThisRelease.version(),
         options.storage().name());
   }

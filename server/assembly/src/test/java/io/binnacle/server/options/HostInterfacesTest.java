@@ -49,6 +49,20 @@ class HostInterfacesTest {
     assertThat(new HostInterfaces("", List.of()).defaultAddress()).isEmpty();
   }
 
+  @Test
+  void withoutARouteTableTheKernelsChoiceComesFirst() {
+    HostInterfaces host =
+        new HostInterfaces(
+            "",
+            List.of(
+                new HostInterfaces.Interface(
+                    "bridge0", HostInterfaces.Type.ORDINARY, List.of("10.1.0.1")),
+                new HostInterfaces.Interface(
+                    "en0", HostInterfaces.Type.ORDINARY, List.of("10.2.0.1"))));
+
+    assertThat(host.preferring("10.2.0.1").defaultAddress()).contains("10.2.0.1");
+  }
+
   private static String ipv6Route(String device, int prefixLength, int metric) {
     return "%1$s %2$02x %1$s 00 %1$s %3$08x 00000001 00000000 00000003 %4$8s\n"
         .formatted("0".repeat(32), prefixLength, metric, device);

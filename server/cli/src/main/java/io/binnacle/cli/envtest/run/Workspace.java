@@ -30,9 +30,8 @@ final class Workspace implements AutoCloseable {
 
   static Workspace create(Path parent, CommandEnvironment environment) throws IOException {
     Path directory = Files.createTempDirectory(parent.toAbsolutePath(), "binnacle-envtest-");
-    List<String> command = new ArrayList<>();
     // In a session of its own, the cleaner survives a SIGKILL to the process group.
-    TestCommand.find("setsid", environment).ifPresent(setsid -> command.add(setsid.toString()));
+    List<String> command = new ArrayList<>(inNewSession(environment));
     String script = JarResource.text(Workspace.class, "clean-up.sh");
     command.addAll(List.of("/bin/sh", "-c", script, "binnacle-envtest", directory.toString()));
     try {
@@ -46,6 +45,18 @@ final class Workspace implements AutoCloseable {
       Files.delete(directory);
       throw e;
     }
+  }
+
+  /// Returns the words that start a program in a new session. macOS has Perl, but no `setsid`.
+  private static List<String> inNewSession(CommandEnvironment environment) {
+    String script = "POSIX::setsid(); exec @ARGV";
+    return TestCommand.find("setsid", environment)
+        .map(setsid -> List.of(setsid.toString()))
+        .or(
+            () ->
+                TestCommand.find("perl", environment)
+                    .map(perl -> List.of(perl.toString(), "-MPOSIX", "-e", script)))
+        .orElse(List.of());
   }
 
   /// Returns the directory for `KUBEBUILDER_ASSETS`.
