@@ -6,7 +6,7 @@ quietly openssl ec -in old.key -pubout -out old.pub
 cp old.key signing.key
 cp old.pub keys.pub
 page security/authorization
-run 'abac.authorization' 'jar dev=jar dev --data-dir DATA --token-auth-file tokens.csv --basic-auth-file passwords.csv \
+run 'abac.authorization' 'binnacle dev=binnacle dev --data-dir DATA --token-auth-file tokens.csv --basic-auth-file passwords.csv \
   --service-account-signing-key-file signing.key --service-account-key-file keys.pub'
 prints 'yes' kubectl auth can-i list pods --as alice
 refuses 'no' kubectl auth can-i delete pods --as alice
@@ -37,7 +37,7 @@ page security/service-accounts
 run 'create serviceaccount builder'
 run 'auth whoami'
 printed 'system:serviceaccount:default:builder'
-run 'binnacle.jar token create'
+run 'binnacle token create'
 prints 'default:builder' as_token "$(head --lines=1 "$OUTPUT")" auth whoami
 run 'TokenReview'
 printed 'authenticated: true'

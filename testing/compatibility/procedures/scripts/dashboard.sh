@@ -1,7 +1,7 @@
 page guides/dashboard
 quietly binnacle dev --data-dir DATA
 
-run 'binnacle.jar history'
+run 'binnacle history'
 printed 'modified by kubectl-set'
 sample '+ spec.template.spec.containers[name=nginx].image: nginx:1.29'
 prints '"manager": "kubectl-create"' binnacle history deploy/web -n default -o json

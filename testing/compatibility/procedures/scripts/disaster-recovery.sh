@@ -36,9 +36,9 @@ stop
 rm -r DATA backups etc/binnacle/* var
 
 page operations/disaster-recovery
-run 'binnacle.jar verify'
+run 'binnacle verify'
 sample 'encrypted, includes the PKI'
-run 'binnacle.jar restore'
+run 'binnacle restore'
 sample 'NEW: restored the PKI'
 sample 'NEW: restored the settings; review them, then run: binnacle server --config NEW/restored-config/binnacle.yaml'
 printed "missing: $WORK/etc/binnacle/backup.key for --backup-key-file"
@@ -47,7 +47,7 @@ printed 'did not enable the setting "backup-hook"'
 test "$(grep --count warning "$OUTPUT")" = 3
 cp backup.key etc/binnacle
 grep --quiet '^# backup-hook:' NEW/restored-config/binnacle.yaml
-run 'binnacle.jar server --config'
+run 'binnacle server --config='
 run 'get secrets'
 printed kept
 

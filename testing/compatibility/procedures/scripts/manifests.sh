@@ -28,7 +28,19 @@ END
 failing=1 run 'config check'
 sample 'binnacle: app.yaml:9: Pod "web": unknown field "spec.containers[0].imagee"'
 sed --in-place /imagee/d app.yaml
-run 'config check'
+failing=1 run 'config check'
+printed 'is its CRD among the manifests?'
+prints 'the configuration is valid' binnacle config check --manifests crds/ --manifests - < app.yaml
+
+# Only what a kustomization lists is loaded, in the form that it specifies.
+mkdir overlay
+echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}' > overlay/settings.yaml
+echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: unlisted}}' > overlay/unlisted.yaml
+echo '{namePrefix: dev-, resources: [settings.yaml]}' > overlay/kustomization.yaml
+quietly binnacle dev --data-dir DATA --manifests overlay
+quietly kubectl get configmap dev-settings
+refuses 'not found' kubectl get configmap unlisted
+stop DATA
 
 run '--manifests crds/'
 export KUBECONFIG=$WORK/binnacle-data/admin.kubeconfig

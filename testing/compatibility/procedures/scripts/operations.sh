@@ -1,7 +1,7 @@
 page operations/maintenance
 quietly binnacle dev --data-dir DATA --backup-dir backups --backup-interval 1s --backup-keep 2
 
-run 'binnacle.jar status'
+run 'binnacle status'
 printed 'raft-mapdb'
 prints '[+]quorum ok' kubectl get --raw '/readyz?verbose'
 
@@ -14,14 +14,14 @@ eventually prints 'Terminating' kubectl get servicecidr more -o 'jsonpath={.stat
 page operations/backup-and-restore
 quietly kubectl create secret generic kept --from-literal=word=before
 run '> backup.key'
-run 'binnacle.jar backup FILE --data-dir DATA --key-file'
+run 'binnacle backup FILE --data-dir DATA --key-file'
 sample 'store raft-mapdb, encrypted, includes the PKI'
-run 'binnacle.jar backup plain.backup'
+run 'binnacle backup plain.backup'
 test "$(stat --format=%a plain.backup)" = 600
 run 'DATA/pki'
 test "$(grep --count pki "$OUTPUT")" = 0
 quietly kubectl create secret generic lost
-run 'binnacle.jar verify'
+run 'binnacle verify'
 sample 'FILE: good: revision'
 head --bytes=2000 plain.backup > ./cut
 refuses 'binnacle: cut: ' binnacle verify cut
@@ -33,13 +33,13 @@ figure() { kubectl get --raw /binnacle/status | jq ".store.$1"; }
 revision=$(figure revision)
 run '/binnacle/compact' 1000="$revision"
 test "$(figure compactedRevision)" -ge "$revision"
-run 'binnacle.jar defragment'
+run 'binnacle defragment'
 printed 'defragmented'
 
 stop
 quietly binnacle verify DATA
 page operations/disaster-recovery
-run 'binnacle.jar restore'
+run 'binnacle restore'
 sample 'NEW: restored revision'
 quietly binnacle dev --data-dir NEW
 # By the kubeconfig of the lost server.

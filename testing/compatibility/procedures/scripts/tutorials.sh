@@ -1,5 +1,5 @@
 page guides/tutorials
-run 'java -jar binnacle.jar'
+run 'binnacle dev'
 run 'export KUBECONFIG'
 
 # The guestbook.
@@ -53,14 +53,14 @@ eventually prints 'FailedMount' kubectl events --for pod/incomplete
 # A restart keeps the defaults, and does not undo what the user has done.
 quietly kubectl delete storageclass standard
 stop
-run 'java -jar binnacle.jar'
+run 'binnacle dev'
 prints 'hollow-0' kubectl top nodes
 quietly kubectl create deployment after-restart --image=nginx
 quietly kubectl rollout status deployment after-restart --timeout=2m
 refuses 'NotFound' kubectl get storageclass standard
 quietly kubectl delete configmap binnacle-default-storage-class --namespace kube-system
 stop
-run 'java -jar binnacle.jar'
+run 'binnacle dev'
 eventually prints '(default)' kubectl get storageclass standard
 stop
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.Optional;
 public final class AotCache {
   /**
    * The options of every JVM that creates or uses a cache. They keep machine code out of it, which
-   * would crash a JVM on a CPU with fewer instructions. The packages' start script and the build of
+   * would crash a JVM on a CPU with fewer instructions. The archive's start script and the build of
    * {@code distribution} repeat them.
    *
    * <p>A Java release that lacks one of them cannot create a cache, so it never gets them at
@@ -42,6 +43,16 @@ public final class AotCache {
   private static final long LARGE_HEAP = 32L << 30;
 
   private AotCache() {}
+
+  /** Returns the options with which a JVM uses a cache. */
+  static List<String> options(File cache) {
+    List<String> options = new ArrayList<>(PORTABLE_OPTIONS);
+    options.add("-XX:AOTCache=" + cache);
+    // The program also works without the cache, so the JVM need not report that it cannot use it.
+    options.add("-Xlog:aot=off");
+    options.add("-Xlog:cds=off");
+    return options;
+  }
 
   /**
    * Returns the cache's file, which need not exist; empty when there is no usable cache folder, or

@@ -27,7 +27,7 @@ public final class ServerJvm {
   /**
    * The options of a server that lives long. They let the optimizing compiler inline less, which
    * halves its work and leaves the compiled code as fast. On two cores it would otherwise take one
-   * of them for the first half minute of load. The packages' script {@code start} repeats them.
+   * of them for the first half minute of load.
    */
   public static final List<String> COMPILER_OPTIONS =
       Collections.unmodifiableList(
@@ -79,6 +79,8 @@ public final class ServerJvm {
    */
   private static final long HEAP_OF_LARGE_MACHINE = 3L << 30;
 
+  private static final int FEW_PROCESSORS = 2;
+
   private final List<String> userOptions;
   private final Map<String, String> environment;
   private final File hugePagesSetting;
@@ -92,7 +94,7 @@ public final class ServerJvm {
 
   ServerJvm(List<String> userOptions, Map<String, String> environment, File hugePagesSetting) {
     this.hugePagesSetting = hugePagesSetting;
-    this.userOptions = new ArrayList<>(userOptions);
+    this.userOptions = Installation.userOptions(userOptions);
     this.environment = environment;
     for (String variable : VARIABLES) {
       String value = environment.get(variable);
@@ -152,13 +154,12 @@ public final class ServerJvm {
         return Optional.empty();
       }
     }
-    return AotCache.of(
-        jar,
-        javaHome,
-        isShortLived(arguments) ? "ephemeral" : "durable",
-        heapBytes,
-        environment,
-        System.getProperty("user.home", ""));
+    String use = isShortLived(arguments) ? "ephemeral" : "durable";
+    Optional<File> installed = Installation.cache(jar, javaHome, use);
+    return installed.isPresent()
+        ? installed
+        : AotCache.of(
+            jar, javaHome, use, heapBytes, environment, System.getProperty("user.home", ""));
   }
 
   /**
@@ -199,14 +200,22 @@ public final class ServerJvm {
     // Another user may have created the file since its path was chosen.
     if (cache.isPresent()
         && cache.get().isFile()
-        && !FileOwnershipCheck.findWeakness(cache.get().toPath()).isPresent()) {
-      options.addAll(AotCache.PORTABLE_OPTIONS);
-      options.add("-XX:AOTCache=" + cache.get());
-      // The server also works without the cache, so the JVM need not report that it cannot use it.
-      options.add("-Xlog:aot=off");
-      options.add("-Xlog:cds=off");
+        && (Installation.provides(cache.get())
+            || !FileOwnershipCheck.findWeakness(cache.get().toPath()).isPresent())) {
+      options.addAll(AotCache.options(cache.get()));
+      if (!compilesAtStartup(Runtime.getRuntime().availableProcessors(), arguments)) {
+        options.add("-XX:-AOTReplayTraining");
+      }
     }
     return options;
+  }
+
+  /**
+   * Returns whether the JVM compiles the methods that its cache records while it starts. That
+   * delays startup unless a CPU core is free for it, which only a production server makes up for.
+   */
+  static boolean compilesAtStartup(int processors, String... arguments) {
+    return processors > FEW_PROCESSORS || (arguments.length > 0 && arguments[0].equals("server"));
   }
 
   /** Returns the option that sets {@link #CACHE_PROPERTY}. */

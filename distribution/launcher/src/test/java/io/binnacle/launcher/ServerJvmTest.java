@@ -66,6 +66,14 @@ class ServerJvmTest {
     assertThat(jvm(List.of(), Map.of("JAVA_TOOL_OPTIONS", options)).mayAddOptions()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"2,dev,false", "2,'',false", "2,server,true", "4,dev,true"})
+  void recordedMethodsAreCompiledAtStartupWhereThatPays(
+      int processors, String arguments, boolean compiles) {
+    assertThat(ServerJvm.compilesAtStartup(processors, words(arguments).toArray(String[]::new)))
+        .isEqualTo(compiles);
+  }
+
   @Test
   void aVariableTurnsItOff() {
     assertThat(jvm(List.of("-Xmx1g"), Map.of()).mayAddOptions()).isTrue();

@@ -95,6 +95,8 @@ class DebianPackageIT {
     assertThat(machine.shell("find /var/lib/binnacle ! -user binnacle")).isEmpty();
     assertThat(machine.shell("binnacle backup - > /tmp/backup && binnacle verify /tmp/backup"))
         .contains("good");
+    assertThat(machine.shell("HOME=/tmp/root binnacle cluster list -o json")).contains("clusters");
+    machine.shell("test \"$(stat -c %U /tmp/root/.local)\" = root");
     assertThat(machine.shell("BINNACLE_CONFIG= binnacle config print")).contains("binnacle-data");
   }
 
@@ -117,7 +119,7 @@ class DebianPackageIT {
                 unit.get("ExecStart"));
     ServerProcess server = new ServerProcess(machine.commandLine(command), folder);
     server.awaitReady();
-    assertThat(server.proc().resolve("maps")).content().contains("binnacle.aot");
+    assertThat(server.proc().resolve("maps")).content().contains("durable.aot");
     return server;
   }
 

@@ -75,7 +75,7 @@ class RunScriptIT {
         shell(
             UNPACK
                 + """
-                $(grep '^mvn ' docs/getting-started/local-cluster.md) -Dmaven.install.skip >&2
+                $(grep '^mvn ' docs/getting-started/install.md) -Dmaven.install.skip >&2
                 find . -name '*-reports' -o -path ./distribution/target/binnacle.jar
                 """,
             Map.of());

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,16 +32,42 @@ public final class Walkthrough implements AutoCloseable {
 
   /// By the variable alone, kubectl would turn to port 8080 when the file is missing.
   private static final String PRELUDE =
-      "kubectl() { command kubectl --kubeconfig \"${KUBECONFIG:?}\" \"$@\"; }\n";
+      """
+      kubectl() { command kubectl --kubeconfig "${KUBECONFIG:?}" "$@"; }
+      binnacle() { java -jar binnacle.jar "$@"; }
+      """;
 
   private record Shell(String commands, Process process, Path output) {}
 
   private final Path folder;
+  private final Function<String, ProcessBuilder> newShell;
   private final List<Shell> shells = new ArrayList<>();
 
   public Walkthrough(Path folder) throws IOException {
-    this.folder = folder;
+    this(folder, commands -> shellWithJar(folder, commands));
     Files.copy(JarServer.jar(), folder.resolve("binnacle.jar"));
+  }
+
+  private Walkthrough(Path folder, Function<String, ProcessBuilder> newShell) {
+    this.folder = folder;
+    this.newShell = newShell;
+  }
+
+  /// Returns a reader who has `binnacle` on the `PATH` instead of the jar.
+  ///
+  /// @param wrapper the words that precede each shell
+  /// @param environment all variables of the shells
+  public static Walkthrough withInstalledCommand(
+      Path folder, List<String> wrapper, Map<String, String> environment) {
+    return new Walkthrough(
+        folder,
+        commands -> {
+          ProcessBuilder builder = bash(commands);
+          builder.command().addAll(0, wrapper);
+          builder.environment().clear();
+          builder.environment().putAll(environment);
+          return builder;
+        });
   }
 
   /// Follows a page from its first block to its last.
@@ -91,10 +118,23 @@ public final class Walkthrough implements AutoCloseable {
   private Shell start(String commands) throws IOException {
     Path output = folder.resolve("shell-" + shells.size() + ".log");
     ProcessBuilder builder =
-        new ProcessBuilder("bash", "-eo", "pipefail", "-c", PRELUDE + commands)
+        newShell
+            .apply(commands)
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
+    Shell shell = new Shell(commands, builder.start(), output);
+    shells.add(shell);
+    shell.process().getOutputStream().close();
+    return shell;
+  }
+
+  private static ProcessBuilder bash(String commands) {
+    return new ProcessBuilder("bash", "-eo", "pipefail", "-c", commands);
+  }
+
+  private static ProcessBuilder shellWithJar(Path folder, String commands) {
+    ProcessBuilder builder = bash(PRELUDE + commands);
     Map<String, String> environment = builder.environment();
     environment.keySet().removeIf(name -> name.matches("BINNACLE_.*|KUBECONFIG"));
     environment.put("BINNACLE_SECURE_PORT", "0");
@@ -109,10 +149,7 @@ public final class Walkthrough implements AutoCloseable {
       environment.merge(
           "PATH", "" + tool.getParent(), (given, ours) -> ours + File.pathSeparator + given);
     }
-    Shell shell = new Shell(commands, builder.start(), output);
-    shells.add(shell);
-    shell.process().getOutputStream().close();
-    return shell;
+    return builder;
   }
 
   private static Pattern pattern(String expected) {

@@ -18,12 +18,17 @@ public final class TextFile {
   ///
   /// @throws SpiException whose message has the file, the line if it is known, and the remedy
   public static String read(Path file) throws SpiException {
-    byte[] content;
     try {
-      content = Files.readAllBytes(file);
+      return decode(file.toString(), Files.readAllBytes(file));
     } catch (IOException e) {
       throw SpiException.misconfigured(file + ": cannot be read: " + FileErrors.reason(e));
     }
+  }
+
+  /// Does the same for content that has been read.
+  ///
+  /// @param file the name for messages
+  public static String decode(String file, byte[] content) throws SpiException {
     Charset encoding = hasUtf16Mark(content) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     CharBuffer decoded = CharBuffer.allocate(content.length + 1);
     CoderResult result = encoding.newDecoder().decode(ByteBuffer.wrap(content), decoded, true);

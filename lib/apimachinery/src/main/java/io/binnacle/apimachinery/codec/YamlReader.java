@@ -62,7 +62,11 @@ public final class YamlReader {
   }
 
   private static MalformedException withHint(YamlSyntaxException error, byte[] yaml) {
-    String hint = CopyPasteArtifacts.findLeftover(yaml).map(found -> "; " + found).orElse("");
+    boolean isOtherEncoding = String.valueOf(error.getMessage()).contains("UTF-8");
+    String hint =
+        isOtherEncoding
+            ? "; the file is not UTF-8 text, so save it as UTF-8"
+            : CopyPasteArtifacts.findLeftover(yaml).map(found -> "; " + found).orElse("");
     return new MalformedException(error.getMessage() + hint);
   }
 

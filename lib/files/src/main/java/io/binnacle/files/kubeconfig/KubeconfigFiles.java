@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import java.util.ArrayList;
 import io.binnacle.apimachinery.codec.MalformedException;
+import java.util.stream.Stream;
 
 /// One kubeconfig, or several merged by client-go's rules: the first file that has a cluster, user
 /// or context defines it, and so does the first `current-context`. Immutable.
@@ -31,9 +32,15 @@ public final class KubeconfigFiles {
   private record File(Path path, ObjectValue content) {}
 
   private final List<File> files;
+  private final Optional<String> selectedContext;
 
   private KubeconfigFiles(List<File> files) {
+    this(files, Optional.empty());
+  }
+
+  private KubeconfigFiles(List<File> files, Optional<String> selectedContext) {
     this.files = List.copyOf(files);
+    this.selectedContext = selectedContext;
   }
 
   public static KubeconfigFiles read(Path file) throws SpiException {
@@ -150,6 +157,11 @@ public final class KubeconfigFiles {
     return files.getFirst().content();
   }
 
+  /// Returns the files with another current context; empty if they have none with this name.
+  public Optional<KubeconfigFiles> selecting(String context) throws SpiException {
+    return find("context", context).map(_ -> new KubeconfigFiles(files, Optional.of(context)));
+  }
+
   public KubeconfigEntry currentContext() throws SpiException {
     String name = currentContextName().orElseThrow(() -> error("no current-context is set"));
     return require("context", name);
@@ -162,8 +174,9 @@ public final class KubeconfigFiles {
   }
 
   private Optional<String> currentContextName() {
-    return files.stream()
-        .flatMap(file -> file.content().text("current-context").stream())
+    Stream<String> written =
+        files.stream().flatMap(file -> file.content().text("current-context").stream());
+    return Stream.concat(selectedContext.stream(), written)
         .filter(name -> !name.isEmpty())
         .findFirst();
   }

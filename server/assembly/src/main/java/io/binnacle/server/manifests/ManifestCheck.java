@@ -90,10 +90,12 @@ final class ManifestCheck {
             .filter(other -> other.group().equals(type.group()))
             .map(GroupVersionKind::kind)
             .toList();
-    String suggestion = Suggestion.of(type.kind(), kinds);
     return object.error(
         "kind",
-        problem + (suggestion.isEmpty() ? "; is its CRD among the manifests?" : suggestion));
+        problem
+            + (kinds.isEmpty()
+                ? "; is its CRD among the manifests?"
+                : Suggestion.of(type.kind(), kinds)));
   }
 
   private void checkBuiltIn(ManifestObject object, ServedResource resource)
@@ -106,9 +108,7 @@ final class ManifestCheck {
     try {
       decoded = resource.decode(asCreated(object, isNamespaced));
     } catch (IllTypedException e) {
-      String message = String.valueOf(e.getMessage());
-      Matcher field = ILL_TYPED_FIELD.matcher(message);
-      throw object.error(field.find() ? field.group(1) : "", message);
+      throw illTyped(object, String.valueOf(e.getMessage()));
     }
     // Another version of Kubernetes may have exported fields that this one lacks.
     if (!object.isExported() && !decoded.unknownFields().isEmpty()) {
@@ -124,6 +124,18 @@ final class ManifestCheck {
             decoded.object());
       }
     }
+  }
+
+  private static ManifestException illTyped(ManifestObject object, String message) {
+    Matcher found = ILL_TYPED_FIELD.matcher(message);
+    String field = found.find() ? found.group(1) : "";
+    Optional<String> unquoted =
+        message.endsWith("of type string") && !field.isEmpty()
+            ? UnquotedValue.find(object.value(), field)
+            : Optional.empty();
+    return unquoted
+        .map(path -> object.error(path, path + " must be a string; put the value in quotes"))
+        .orElseGet(() -> object.error(field, message));
   }
 
   private void checkCustom(ManifestObject object, ObjectValue crd) throws ManifestException {

@@ -10,6 +10,7 @@ import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -84,13 +85,37 @@ final class ManifestClient {
 
   /// Applies an object on the server side, or creates it if it has only a `generateName`.
   ObjectValue apply(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
-    return Metadata.name(object).isEmpty()
-        ? strict.create(resource, Metadata.text(object, "namespace"), object)
-        : strict.apply(resource, "", object);
+    String namespace = Metadata.text(object, "namespace");
+    if (Metadata.name(object).isEmpty()) {
+      return strict.create(resource, namespace, object);
+    }
+    try {
+      return strict.apply(resource, "", object);
+    } catch (ApiFailure e) {
+      rethrowUnlessOnlyApplyFails(e);
+      ObjectKey key = new ObjectKey(namespace, Metadata.name(object));
+      return plain.fetch(resource, key, "").isEmpty()
+          ? strict.create(resource, namespace, object)
+          : strict.patch(resource, key, "", Patch.merge(object));
+    }
   }
 
   void applyStatus(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
-    var _ = strict.apply(resource, "status", object);
+    try {
+      var _ = strict.apply(resource, "status", object);
+    } catch (ApiFailure e) {
+      rethrowUnlessOnlyApplyFails(e);
+      ObjectKey key = new ObjectKey(Metadata.text(object, "namespace"), Metadata.name(object));
+      var _ = strict.patch(resource, key, "status", Patch.merge(object));
+    }
+  }
+
+  /// Server-side apply cannot express some objects that `kubectl apply` accepts, such as one that
+  /// repeats an environment variable.
+  private static void rethrowUnlessOnlyApplyFails(ApiFailure failure) throws ApiFailure {
+    if (!failure.status().message().contains("failed to create typed patch object")) {
+      throw failure;
+    }
   }
 
   /// Creates an object of the core group that has only a name, unless it exists.

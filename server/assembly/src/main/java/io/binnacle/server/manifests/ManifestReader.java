@@ -18,6 +18,13 @@ import java.util.regex.Pattern;
 
 /// Reads the objects in the text of a manifest: YAML documents, JSON values, and Lists of objects.
 public final class ManifestReader {
+  static final String RENDER_WITH_HELM =
+      "render it with \"helm template\", and specify a file with the output";
+
+  /// Files that Windows programs write keep their marks when they are concatenated.
+  private static final Pattern BYTE_ORDER_MARK = Pattern.compile("(?m)^\\uFEFF");
+
+  private static final Pattern TEMPLATE_ACTION = Pattern.compile("\\{\\{-?\\s*+[.$/a-z]");
   private static final Pattern YAML_SEPARATOR = Pattern.compile("(?m)^---(?=\\s|$)");
   private static final Pattern JSON_SEPARATOR = Pattern.compile("(?m)(?<=\\}\\R{1,9})^(?=\\{)");
   private static final Pattern NO_CONTENT = Pattern.compile("(?m)\\A(\\s|#.*$)*+\\z");
@@ -51,7 +58,7 @@ public final class ManifestReader {
 
   private List<ManifestObject> readAll(String text) throws ManifestException {
     int line = 1;
-    for (String part : YAML_SEPARATOR.split(text, -1)) {
+    for (String part : YAML_SEPARATOR.split(BYTE_ORDER_MARK.matcher(text).replaceAll(""), -1)) {
       // jq prints one value after another.
       for (String document : isJson(part) ? JSON_SEPARATOR.split(part, -1) : new String[] {part}) {
         if (!NO_CONTENT.matcher(document).find()) {
@@ -59,7 +66,7 @@ public final class ManifestReader {
           Value value = NumberNormalizer.normalize(parse(document, line));
           add(value, new SourceLocation(file, document, line, ""));
         }
-        line += (int) document.chars().filter(character -> character == '\n').count();
+        line += lineBreaks(document);
       }
     }
     return objects;
@@ -114,7 +121,23 @@ public final class ManifestReader {
       message = String.valueOf(inPlace.getMessage());
     }
     Matcher line = LINE_IN_MESSAGE.matcher(message);
-    return new ManifestException(file + ":" + (line.find() ? line.group(1) : firstLine), message);
+    boolean hasLine = line.find();
+    String place = file + ":" + (hasLine ? line.group(1) : firstLine);
+    Matcher action = TEMPLATE_ACTION.matcher(document);
+    if (!action.find()) {
+      return new ManifestException(place, message);
+    }
+    String hint = "; if this is a Helm template, " + RENDER_WITH_HELM;
+    // YAML reads an action as a map whose key is a map, and that error has no line.
+    return hasLine
+        ? new ManifestException(place, message + hint)
+        : new ManifestException(
+            file + ":" + (firstLine + lineBreaks(document.substring(0, action.start()))),
+            "is not valid YAML" + hint);
+  }
+
+  private static int lineBreaks(String text) {
+    return (int) text.chars().filter(character -> character == '\n').count();
   }
 
   private void add(Value value, SourceLocation location) throws ManifestException {
@@ -129,6 +152,10 @@ public final class ManifestReader {
       addItems(object, location);
     } else if (!object.text("apiVersion").orElse("").startsWith("kustomize.config.k8s.io/")) {
       objects.add(new ManifestObject(object, location));
+    } else if (isStrict) {
+      throw new ManifestException(
+          location.of(""),
+          "a kustomization must be in a file of its own that is named kustomization.yaml");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.server.manifests;
 
+import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,6 +9,9 @@ import java.util.List;
 /// The objects of `--manifests`, checked as far as that is possible without a cluster. Immutable.
 public final class StartupManifests {
   public static final StartupManifests NONE = new StartupManifests(List.of(), List.of());
+
+  /// The path that stands for standard input.
+  public static final String STANDARD_INPUT = "-";
 
   private final List<ManifestObject> objects;
   private final List<String> warnings;
@@ -19,15 +23,19 @@ public final class StartupManifests {
 
   /// Reads and checks files and directories.
   ///
-  /// @throws ManifestException for the first mistake
-  public static StartupManifests read(List<Path> paths) throws ManifestException {
+  /// @throws SpiException for the first mistake
+  public static StartupManifests read(List<Path> paths) throws SpiException {
+    return read(paths, new ManifestFiles(System.in, "kubectl"));
+  }
+
+  static StartupManifests read(List<Path> paths, ManifestFiles files) throws SpiException {
     if (paths.isEmpty()) {
       return NONE;
     }
     List<String> warnings = new ArrayList<>();
     List<ManifestObject> written = new ArrayList<>();
     for (Path path : paths) {
-      List<ManifestObject> found = ManifestFiles.read(path);
+      List<ManifestObject> found = files.read(path, warnings::add);
       if (found.isEmpty()) {
         warnings.add(path + ": contains no objects");
       }
@@ -45,6 +53,10 @@ public final class StartupManifests {
   /// The objects in the order in which they are loaded.
   List<ManifestObject> objects() {
     return objects;
+  }
+
+  public boolean isEmpty() {
+    return objects.isEmpty();
   }
 
   /// What is left out or changed, and why.

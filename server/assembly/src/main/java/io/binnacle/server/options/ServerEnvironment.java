@@ -40,6 +40,12 @@ public record ServerEnvironment(
         time, interceptor, webhooks, storage, listensAtStart, runsNamespaceController);
   }
 
+  /// Returns the same environment for a server that opens no port at startup.
+  public ServerEnvironment withoutListening() {
+    return new ServerEnvironment(
+        time, requests, webhooks, storage, /* listensAtStart= */ false, runsNamespaceController);
+  }
+
   /// Returns the same environment without the namespace controller.
   public ServerEnvironment withoutNamespaceController() {
     return new ServerEnvironment(

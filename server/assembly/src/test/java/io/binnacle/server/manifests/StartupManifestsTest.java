@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.spi.value.ObjectValue;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class StartupManifestsTest {
@@ -45,10 +48,21 @@ class StartupManifestsTest {
         new Mistake(FIRST + "data: {k: v}\n", 5, "is already defined differently at "),
         new Mistake("apiVersion: v1\nkind: Secret\n", 5, "metadata.name is required"),
         new Mistake(FIRST.replace("ConfigMap", "Configmap"), 6, "did you mean"),
+        new Mistake("apiVersion: boats/v1\nkind: Boat\n", 6, "is its CRD among the manifests?"),
         new Mistake(FIRST.replace("ConfigMap", "Deployment"), 5, "did you mean apps/v1?"),
         new Mistake(
             POD + "          imagee: c\n", 15, "unknown field \"spec.containers[0].imagee\""),
         new Mistake(POD + "          imagePullPolicy: X\n", 15, "Unsupported value: \"X\""),
+        new Mistake(FIRST + "data:\n  a: b\n  port: 80\n", 10, "data.port must be a string"),
+        new Mistake(
+            POD + "          env: [{name: A, value: a}, {name: B, value: true}]\n",
+            15,
+            "spec.containers[0].env[1].value must be a string"),
+        new Mistake(FIRST + "data:\n  a: {{ .Values.a }}\n", 9, "render it with \"helm template\""),
+        new Mistake(
+            "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n",
+            5,
+            "named kustomization.yaml"),
         new Mistake(POD + "      hostPID: 3\n", 15, "cannot unmarshal number"),
         new Mistake(
             FIRST.replace("a}", "b, " + EXPORTED + "}\n---")
@@ -86,6 +100,41 @@ class StartupManifestsTest {
         {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "n"}}
         """);
     assertThat(names(StartupManifests.read(List.of(folder)))).containsExactly("n", "a", "b");
+  }
+
+  private static StartupManifests readWithoutKubectl(Path path, String input) throws Exception {
+    InputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+    return StartupManifests.read(List.of(path), new ManifestFiles(in, "no-such-kubectl"));
+  }
+
+  @Test
+  void readsConcatenatedWindowsFilesFromStandardInput() throws Exception {
+    String input = "\uFEFF" + FIRST + "---\r\n\uFEFF" + FIRST.replace("a}", "b}");
+
+    assertThat(names(readWithoutKubectl(Path.of("-"), input))).containsExactly("a", "b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kustomization.yaml, '', kubectl is not on the PATH",
+    "Kustomization, Kustomization, kubectl is not on the PATH",
+    "base/kustomization.yml, '', specify each kustomization",
+    "Chart.yaml, '', is a Helm chart"
+  })
+  void filesThatMustBeRenderedAreNotReadAsTheyAre(String file, String argument, String problem)
+      throws Exception {
+    Files.createDirectory(folder.resolve("base"));
+    Files.writeString(folder.resolve("base/a.yaml"), FIRST);
+    Files.writeString(folder.resolve(file), "resources: []");
+
+    assertThatThrownBy(() -> readWithoutKubectl(folder.resolve(argument), ""))
+        .hasMessageContaining(problem);
+  }
+
+  @Test
+  void aUrlIsNotTakenForAMissingFile() {
+    assertThatThrownBy(() -> readWithoutKubectl(Path.of("https://example.invalid/a.yaml"), ""))
+        .hasMessageContaining("does not download");
   }
 
   @Test

@@ -18,9 +18,9 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// A client of one API server, configured by a kubeconfig. Thread-safe.
 ///
@@ -29,6 +29,8 @@ import java.util.Optional;
 public final class ApiClient implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
+  private static final Pattern LOOPBACK =
+      Pattern.compile("https://(localhost|127\\.[.\\d]+|\\[::1])([:/].*)?");
 
   private final Kubeconfig kubeconfig;
   private final HttpClient http;
@@ -45,11 +47,9 @@ public final class ApiClient implements AutoCloseable {
     return of(Kubeconfig.of(KubeconfigFiles.read(kubeconfig)));
   }
 
-  /// A client for the current context of several merged files, as in `KUBECONFIG`.
-  ///
-  /// @throws SpiException naming the file, when it is no valid kubeconfig
-  public static ApiClient of(List<Path> kubeconfigs) throws SpiException {
-    return of(Kubeconfig.of(KubeconfigFiles.readMerged(kubeconfigs)));
+  /// A client for the current context of files that have been read.
+  public static ApiClient of(KubeconfigFiles files) throws SpiException {
+    return of(Kubeconfig.of(files));
   }
 
   /// As [#of(Path)], for the kubeconfig in a data directory, which may belong to another user.
@@ -68,8 +68,11 @@ public final class ApiClient implements AutoCloseable {
   }
 
   private static ApiClient of(Kubeconfig kubeconfig) {
+    // On loopback, a connection that is not refused at once is to a server that is merely busy.
+    Duration timeout =
+        LOOPBACK.matcher(kubeconfig.server()).matches() ? RESPONSE_TIMEOUT : CONNECT_TIMEOUT;
     HttpClient.Builder http =
-        HttpClient.newBuilder().sslContext(kubeconfig.tls()).connectTimeout(CONNECT_TIMEOUT);
+        HttpClient.newBuilder().sslContext(kubeconfig.tls()).connectTimeout(timeout);
     kubeconfig.proxy().ifPresent(proxy -> http.proxy(ProxySelector.of(proxy)));
     return new ApiClient(kubeconfig, http.build());
   }

@@ -15,6 +15,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
@@ -25,8 +26,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Changes a user's kubeconfig under the lock file that kubectl, kind and other users of client-go
-/// take. The file is replaced atomically and keeps its mode, its owner and all its fields. As with
-/// kubectl, comments are lost.
+/// take. The file is replaced atomically, unless it is a mount point, and keeps its mode, its owner
+/// and all its fields. As with kubectl, comments are lost.
 public final class KubeconfigEditor {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -106,16 +107,26 @@ public final class KubeconfigEditor {
       throw new AccessDeniedException(file.toString());
     }
     Path unfinished = file.resolveSibling(file.getFileName() + ".binnacle.tmp");
-    DurableFile.write(
-        file,
-        unfinished,
-        ReadAccess.OWNER,
-        out -> {
-          out.write(YamlWriter.write(content));
-          if (exists) {
-            copyAccess(file, unfinished);
-          }
-        });
+    byte[] yaml = YamlWriter.write(content);
+    try {
+      DurableFile.write(
+          file,
+          unfinished,
+          ReadAccess.OWNER,
+          out -> {
+            out.write(yaml);
+            if (exists) {
+              copyAccess(file, unfinished);
+            }
+          });
+    } catch (FileSystemException e) {
+      boolean hasRenameFailed = e.getOtherFile() != null;
+      if (!exists || !hasRenameFailed) {
+        throw e;
+      }
+      // A mount point, as in many development containers, cannot be replaced.
+      Files.write(file, yaml, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+    }
   }
 
   private static void copyAccess(Path from, Path to) throws IOException {

@@ -1,10 +1,14 @@
 package io.binnacle.cli.command;
 
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
+import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.Value;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Chooses the server that a command sends its requests to: the one in the file that `--kubeconfig`
-/// names, else the one that owns the data directory, else the one in the files that the variable
-/// `KUBECONFIG` names, as for kubectl.
+/// names, else the one that owns the data directory, else the one that kubectl would use.
 public final class TargetServer {
   /// The file in the data directory to which a server writes the administrator's kubeconfig.
   public static final String ADMIN_KUBECONFIG = "admin.kubeconfig";
@@ -24,51 +27,147 @@ public final class TargetServer {
 
   private TargetServer() {}
 
+  /// Returns a client for the commands of an administrator.
+  ///
+  /// @throws SpiException also if `--name` is not the name of the server
   public static ApiClient client(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
-    Optional<Path> kubeconfig = configuration.path(Setting.KUBECONFIG);
-    if (kubeconfig.isPresent()) {
-      return ApiClient.of(kubeconfig.get());
-    }
-    Path ownKubeconfig = adminKubeconfig(configuration);
-    if (Files.exists(ownKubeconfig)) {
-      return ApiClient.ofGenerated(
-          DirectoryTrust.dataDirectory(configuration).resolve(ADMIN_KUBECONFIG));
-    }
-    List<Path> kubeconfigsFromVariable = kubeconfigsInVariable(environment);
-    if (kubeconfigsFromVariable.isEmpty()) {
-      throw SpiException.misconfigured(
-          ownKubeconfig
-              + ": kubeconfig not found; start a server, or select one with --data-dir,"
-              + " --kubeconfig or KUBECONFIG");
-    }
-    return ApiClient.of(kubeconfigsFromVariable);
+    return checked(
+        ApiClient.of(kubeconfig(configuration, environment)), configuration, environment);
   }
 
   /// Returns a client for commands that act as a user instead of the administrator. They prefer
-  /// `KUBECONFIG` to the default data directory, and last try `~/.kube/config`.
+  /// `KUBECONFIG` to the default data directory.
   public static ApiClient userClient(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
-    if (configuration.isSet(Setting.KUBECONFIG) || configuration.isSet(Setting.DATA_DIR)) {
+    List<Path> inVariable = kubeconfigsInVariable(environment);
+    if (inVariable.isEmpty()
+        || isExplicit(configuration)
+        || configuration.isSet(Setting.DATA_DIR)) {
       return client(configuration, environment);
     }
-    List<Path> kubeconfigsFromVariable = kubeconfigsInVariable(environment);
-    if (!kubeconfigsFromVariable.isEmpty()) {
-      return ApiClient.of(kubeconfigsFromVariable);
-    }
-    Path home = homeKubeconfig(environment);
-    return Files.exists(home) && !Files.exists(adminKubeconfig(configuration))
-        ? ApiClient.of(home)
-        : client(configuration, environment);
+    return checked(
+        ApiClient.of(KubeconfigFiles.readMerged(inVariable)), configuration, environment);
   }
 
-  /// Returns `~/.kube/config`.
-  public static Path homeKubeconfig(CommandEnvironment environment) {
+  /// Whether a setting selects a server regardless of the data directory.
+  public static boolean isExplicit(Configuration configuration) {
+    return configuration.isSet(Setting.KUBECONFIG) || configuration.isSet(Setting.CONTEXT);
+  }
+
+  private static KubeconfigFiles kubeconfig(
+      Configuration configuration, CommandEnvironment environment) throws SpiException {
+    if (configuration.isSet(Setting.CONTEXT)) {
+      return withContext(configuration, environment);
+    }
+    if (configuration.isFlag(Setting.CONTEXT)) {
+      // An unset shell variable must not select the current context.
+      throw new ConfigurationException(Setting.CONTEXT.flag(), "must not be empty");
+    }
+    Optional<Path> file = configuration.path(Setting.KUBECONFIG);
+    if (file.isPresent()) {
+      return KubeconfigFiles.read(file.get());
+    }
+    Path own = adminKubeconfig(configuration);
+    if (Files.exists(own)) {
+      return KubeconfigFiles.readGenerated(
+          DirectoryTrust.dataDirectory(configuration).resolve(ADMIN_KUBECONFIG));
+    }
+    // A misspelled data directory must not select a production cluster.
+    boolean mayUseHome =
+        !configuration.isSet(Setting.DATA_DIR) && Files.exists(homeKubeconfig(environment));
+    if (kubeconfigsInVariable(environment).isEmpty() && !mayUseHome) {
+      throw SpiException.misconfigured(
+          own
+              + ": kubeconfig not found; start a server, or select one with --data-dir,"
+              + " --kubeconfig or KUBECONFIG");
+    }
+    return KubeconfigFiles.readMerged(kubectlKubeconfigs(environment));
+  }
+
+  /// Finds the context as kubectl does, or else a named cluster, which need not have a context.
+  private static KubeconfigFiles withContext(
+      Configuration configuration, CommandEnvironment environment) throws SpiException {
+    String name = configuration.text(Setting.CONTEXT);
+    String source = configuration.sourceOf(Setting.CONTEXT);
+    Optional<Path> file = configuration.path(Setting.KUBECONFIG);
+    if (file.isPresent()) {
+      return KubeconfigFiles.read(file.get())
+          .selecting(name)
+          .orElseThrow(
+              () ->
+                  new ConfigurationException(
+                      source, file.get() + " has no context " + quoted(name)));
+    }
+    List<Path> files = kubectlKubeconfigs(environment);
+    if (files.stream().anyMatch(Files::exists)) {
+      Optional<KubeconfigFiles> selected = KubeconfigFiles.readMerged(files).selecting(name);
+      if (selected.isPresent()) {
+        return selected.get();
+      }
+    }
+    for (String cluster :
+        List.of(name, name.replaceFirst("^" + NamedClusters.CONTEXT_PREFIX, ""))) {
+      Optional<Path> own = NamedClusters.adminKubeconfig(cluster, environment);
+      if (own.isPresent()) {
+        return KubeconfigFiles.readGenerated(own.get());
+      }
+    }
+    throw new ConfigurationException(
+        source,
+        quoted(name)
+            + " is neither a context nor a named cluster; list them with \"kubectl config"
+            + " get-contexts\" and \"binnacle cluster list\"");
+  }
+
+  /// Closes the client if it is for another server than `--name` specifies.
+  private static ApiClient checked(
+      ApiClient client, Configuration configuration, CommandEnvironment environment)
+      throws SpiException {
+    try {
+      if (configuration.isFlag(Setting.NAME)) {
+        requireName(client, configuration.text(Setting.NAME), environment);
+      }
+      return client;
+    } catch (SpiException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  private static void requireName(ApiClient client, String name, CommandEnvironment environment)
+      throws SpiException {
+    Optional<Path> named = NamedClusters.adminKubeconfig(name, environment);
+    if (named.isPresent()
+        && KubeconfigFiles.readGenerated(named.get())
+            .currentCluster()
+            .text("server")
+            .equals(Optional.of(client.server()))) {
+      return;
+    }
+    if (!client.get("/binnacle/status").object().hasTextAt(name, "node")) {
+      throw new ConfigurationException(
+          Setting.NAME.flag(),
+          "the server at %s is not %s; select a cluster with --context%s"
+              .formatted(client.server(), quoted(name), named.isPresent() ? " " + name : ""));
+    }
+  }
+
+  private static String quoted(String name) {
+    return JsonWriter.text(Value.of(name));
+  }
+
+  /// Returns the files that kubectl reads by default. They need not exist.
+  public static List<Path> kubectlKubeconfigs(CommandEnvironment environment) {
+    List<Path> inVariable = kubeconfigsInVariable(environment);
+    return inVariable.isEmpty() ? List.of(homeKubeconfig(environment)) : inVariable;
+  }
+
+  private static Path homeKubeconfig(CommandEnvironment environment) {
     return environment.userHome().resolve(".kube/config");
   }
 
-  /// Returns the files that the variable `KUBECONFIG` lists.
-  public static List<Path> kubeconfigsInVariable(CommandEnvironment environment) {
+  private static List<Path> kubeconfigsInVariable(CommandEnvironment environment) {
     return Stream.of(
             environment
                 .variables()

@@ -134,7 +134,8 @@ final class CommandParser {
         new Invocation(
             definition.command().get(),
             settingFlags(parsed),
-            arguments(parsed, definition.parameters())));
+            arguments(parsed, definition.parameters()),
+            definition.listedSettings().orElse(CommandSettings.NONE)));
   }
 
   private static Arguments arguments(ParseResult parsed, List<Parameter> parameters) {

@@ -26,26 +26,33 @@ record CommandSettings(Set<Setting> listed) {
                   Setting.TOKEN,
                   Setting.CA_HASH,
                   Setting.LEARNER,
-                  Setting.KUBECONFIG)));
+                  Setting.KUBECONFIG,
+                  Setting.CONTEXT)));
 
   /// For a server that is a node of a cluster.
   static final CommandSettings CLUSTER_NODE =
-      new CommandSettings(EnumSet.complementOf(EnumSet.of(Setting.EPHEMERAL, Setting.KUBECONFIG)));
+      new CommandSettings(
+          EnumSet.complementOf(EnumSet.of(Setting.EPHEMERAL, Setting.KUBECONFIG, Setting.CONTEXT)));
 
   /// For commands that send requests to a server.
   static final CommandSettings CLIENT =
-      new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.KUBECONFIG));
+      new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.CONTEXT));
 
   /// For the command that checks a running server or a stopped one's files.
   static final CommandSettings DOCTOR =
       new CommandSettings(
           EnumSet.of(
-              Setting.DATA_DIR, Setting.KUBECONFIG, Setting.PLUGINS_DIR, Setting.BACKUP_DIR));
+              Setting.DATA_DIR,
+              Setting.KUBECONFIG,
+              Setting.CONTEXT,
+              Setting.PLUGINS_DIR,
+              Setting.BACKUP_DIR));
 
   /// For the command that creates tokens.
   static final CommandSettings TOKENS =
       new CommandSettings(
-          EnumSet.of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.TOKEN_AUTH_FILE));
+          EnumSet.of(
+              Setting.DATA_DIR, Setting.KUBECONFIG, Setting.CONTEXT, Setting.TOKEN_AUTH_FILE));
 
   /// For commands that read or write a store while no server uses it.
   static final CommandSettings OFFLINE_STORE =

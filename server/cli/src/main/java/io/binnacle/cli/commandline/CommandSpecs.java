@@ -3,6 +3,7 @@ package io.binnacle.cli.commandline;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.configuration.Setting;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -30,9 +31,10 @@ final class CommandSpecs {
   static void addSettings(CommandSpec spec, CommandSettings listedSettings) {
     spec.addOption(
         OptionSpec.builder(SettingFlags.CONFIG).paramLabel("FILE").type(String.class).build());
+    Set<String> ownFlags = Set.copyOf(spec.optionsMap().keySet());
     for (Setting setting : Setting.values()) {
       // A command can declare the flag itself, to give it another description and default.
-      if (spec.findOption(setting.flag()) == null) {
+      if (!ownFlags.contains(setting.flag())) {
         boolean hidden = !listedSettings.lists(setting);
         spec.addOption(option(setting, hidden));
       }

@@ -4,4 +4,5 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
 
 /// A parsed command line: the command, the flags of settings, and the command's own arguments.
-record Invocation(Command command, SettingFlags settings, Arguments arguments) {}
+record Invocation(
+    Command command, SettingFlags settings, Arguments arguments, CommandSettings listedSettings) {}

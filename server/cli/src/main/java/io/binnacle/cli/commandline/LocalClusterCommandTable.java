@@ -4,6 +4,7 @@ import static io.binnacle.cli.commandline.CommandDefinition.group;
 
 import io.binnacle.cli.command.Command;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.localcluster.ClusterCommand;
 import io.binnacle.cli.localcluster.CreateSettings;
@@ -11,6 +12,7 @@ import io.binnacle.cli.localcluster.InspectionCommands;
 import io.binnacle.cli.localcluster.LifecycleCommands;
 import io.binnacle.cli.localcluster.SnapshotCommands;
 import io.binnacle.cli.localcluster.TerminalSession;
+import java.time.Clock;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,7 +50,8 @@ final class LocalClusterCommandTable {
                     "list",
                     "List the clusters.",
                     CommandSettings.NONE,
-                    ClusterCommand.of(InspectionCommands::list))
+                    ClusterCommand.of(InspectionCommands::list),
+                    FormatFlag.PARAMETER)
                 .withExample("List the clusters", "binnacle cluster list"),
             command("stop", "Stop a cluster and keep its data.", LifecycleCommands::stop)
                 .withExample("Stop a cluster", "binnacle cluster stop --name staging"),
@@ -58,6 +61,7 @@ final class LocalClusterCommandTable {
                     "delete",
                     "Delete a cluster with its data, snapshots and kubeconfig entries.",
                     LifecycleCommands::delete,
+                    LifecycleCommands.ALL,
                     LifecycleCommands.KUBECONFIG)
                 .withExample("Delete a cluster", "binnacle cluster delete --name staging"),
             command(
@@ -89,8 +93,8 @@ final class LocalClusterCommandTable {
         List.of(
             command(
                     "save",
-                    "Save a snapshot of a running cluster.",
-                    SnapshotCommands::save,
+                    "Save a snapshot of a cluster.",
+                    request -> SnapshotCommands.save(request, Clock.systemUTC()),
                     SnapshotCommands.SNAPSHOT)
                 .withExample("Save a snapshot", "binnacle cluster snapshot save baseline"),
             command(
@@ -126,7 +130,7 @@ final class LocalClusterCommandTable {
   static Command withNamedClusters(Command dev) {
     return (configuration, arguments, environment) -> {
       TerminalSession.leaveIfRequested();
-      if (configuration.value(Setting.NAME).origin().equals(Setting.NAME.flag())) {
+      if (configuration.isFlag(Setting.NAME)) {
         environment.warn(
             "--name: does not select a separate cluster; use \"binnacle cluster create --name"
                 + " NAME\"");

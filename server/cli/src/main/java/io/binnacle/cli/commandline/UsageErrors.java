@@ -81,6 +81,11 @@ final class UsageErrors {
           + VersionCommand.KUBERNETES
           + " with its default feature gates and API versions";
     }
+    if (flag.equals("--image")) {
+      return flag
+          + ": is not supported; a cluster needs no node image, and serves Kubernetes "
+          + VersionCommand.KUBERNETES;
+    }
     List<String> knownFlags = new ArrayList<>();
     // The settings come last, in the order of their declaration, which begins with the more common
     // ones.

@@ -97,6 +97,11 @@ public final class Configuration {
     return !value(setting).isDefault() && !text(setting).isEmpty();
   }
 
+  /// Whether the command line has the setting, even with an empty value.
+  public boolean isFlag(Setting setting) {
+    return value(setting).origin().equals(setting.flag());
+  }
+
   /// Whether a setting is set to something other than its usual default. A file made by `config
   /// print` sets every setting, so [#isSet] does not show that the user chose the value.
   public boolean isChanged(Setting setting) {

@@ -87,7 +87,13 @@ public record ConfigurationFile(String name, ObjectValue content) {
     }
     if (!(sections instanceof ObjectValue members)) {
       throw new ConfigurationException(
-          name + ": " + point.key(), "must contain sections keyed by " + point.title() + " name");
+          name + ": " + point.key(),
+          "must contain sections keyed by "
+              + point.title()
+              + " name"
+              + (point.equals(ExtensionPoint.CONTROLLERS)
+                  ? "; to select controllers, set " + Setting.CONTROLLERS.key()
+                  : ""));
     }
     for (int i = 0; i < members.size(); i++) {
       Value section = members.valueAt(i);

@@ -148,8 +148,9 @@ public enum Setting {
       Kind.REPEATED,
       "",
       "PATH",
-      "Apply a YAML or JSON file or directory at startup. Accepts the output of"
-          + " kubectl get -o yaml. A restart applies only the manifests that are new or changed."),
+      "Apply a YAML or JSON file, a directory or a kustomization at startup. Accepts the output of"
+          + " kubectl get -o yaml, and - for standard input. A restart applies only the manifests"
+          + " that are new or changed."),
   PLUGINS_DIR(
       Topic.GENERAL,
       Kind.PATH,
@@ -687,8 +688,14 @@ public enum Setting {
       "",
       "FILE",
       "Kubeconfig for connecting to the server. Defaults to admin.kubeconfig in the data directory"
-          + " if it exists, and otherwise to the files in KUBECONFIG. A server does not write to"
-          + " this file."),
+          + " if it exists, and otherwise to KUBECONFIG or ~/.kube/config. A server does not write"
+          + " to this file."),
+  CONTEXT(
+      Topic.GENERAL,
+      Kind.TEXT,
+      "",
+      "NAME",
+      "Kubeconfig context or named cluster to connect to. Defaults to the current context."),
   STORAGE_QUOTA(
       Topic.GENERAL,
       Kind.BYTES,

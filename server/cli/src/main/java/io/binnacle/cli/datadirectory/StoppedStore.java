@@ -4,7 +4,11 @@ import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cluster.backup.BackupFile;
+import io.binnacle.cluster.backup.BackupHeader;
+import io.binnacle.cluster.backup.BackupOutput;
 import io.binnacle.cluster.maintenance.BackupIdentity;
+import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -24,12 +28,14 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
+import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// The store of a data directory that no server uses, for the commands that replace it by a new
-/// one. Holds the directory's lock. Confined to one thread.
+/// The store of a data directory that no server uses, for the commands that copy it or replace it
+/// by a new one. Holds the directory's lock. Confined to one thread.
 public final class StoppedStore implements AutoCloseable {
   private final DataDirectory directory;
   private final Path data;
@@ -103,6 +109,26 @@ public final class StoppedStore implements AutoCloseable {
     }
   }
 
+  /// Writes an unencrypted backup, which appears only when it is complete.
+  public void writeBackup(Path file, Instant now) throws IOException, SpiException {
+    Path snapshot = file.resolveSibling(file.getFileName() + ".snapshot.tmp");
+    try {
+      long revision = copyTo(snapshot).revision();
+      BackupHeader header = new BackupHeader(now, revision, store.name(), ThisRelease.version());
+      BackupFile.write(
+          file,
+          out -> {
+            BackupOutput backup =
+                new BackupOutput(
+                    out, header, Optional.empty(), Optional.empty(), new SecureRandom());
+            Files.copy(snapshot, backup);
+            backup.finish(revision);
+          });
+    } finally {
+      Files.deleteIfExists(snapshot);
+    }
+  }
+
   /// Raises the revision of a database that has lost writes, and returns the new one.
   public long bumpRevision(long revisionBump) throws SpiException {
     try (OfflineStore files = OfflineStore.of(data, store, plugins)) {
@@ -128,7 +154,7 @@ public final class StoppedStore implements AutoCloseable {
             target,
             staging -> {
               Path snapshot = staging.resolve("snapshot");
-              Salvage state = copyTo(snapshot);
+              Salvage state = copyForReplacement(snapshot);
               precondition.check(state);
               fill(staging, target, snapshot, state, revisionBump);
               if (state.replica().isPresent()) {
@@ -202,6 +228,12 @@ public final class StoppedStore implements AutoCloseable {
     try (OfflineStore files = OfflineStore.of(data, store, plugins);
         OutputStream out = new BufferedOutputStream(Files.newOutputStream(snapshot))) {
       return files.read(out);
+    }
+  }
+
+  private Salvage copyForReplacement(Path snapshot) throws IOException, StartException {
+    try {
+      return copyTo(snapshot);
     } catch (SpiException e) {
       throw notReplaced(String.valueOf(e.getMessage()), e);
     }

@@ -54,7 +54,10 @@ public final class SharedHost implements ControlPlaneHost {
     try {
       ServerOutput.redirectErrors(OutputStream.nullOutputStream());
       ServerPreload.start().await();
-      HostedApiServer.warmUp(jarFolder);
+      // A test that needs no compiling is waiting already, and its own server does the same work.
+      if (!hasRunApiServer) {
+        HostedApiServer.warmUp(jarFolder);
+      }
     } finally {
       preloaded.complete(null);
     }

@@ -20,6 +20,9 @@ final class AotCacheBuilder {
   /// Follows the name of the cache in the name of a work directory.
   static final String WORK_SUFFIX = ".new";
 
+  // A name instead of a class literal: envtest depends on the command line, which uses this class.
+  private static final String SHORT_LIVED_TRAINING = "io.binnacle.cli.envtest.EnvtestTraining";
+
   private static final int FEW_PROCESSORS = 2;
   private static final int STATUS_AFTER_SIGTERM = 143;
   private static final int REPORTED_LINES = 10;
@@ -70,7 +73,8 @@ final class AotCacheBuilder {
     process.environment().keySet().removeIf(name -> name.startsWith("BINNACLE_"));
     List<String> options = options(process.environment());
     options.add("-XX:AOTCacheOutput=" + result);
-    List<String> command = javaCommand(options, TrainingRun.class);
+    List<String> command =
+        javaCommand(options, isShortLived ? SHORT_LIVED_TRAINING : TrainingRun.class.getName());
     command.add(work.resolve("data").toString());
     // The optimizing compiler (C2) uses the execution counts in the cache, which take more rounds.
     // A JVM with C1 alone only needs the classes.
@@ -103,11 +107,11 @@ final class AotCacheBuilder {
   }
 
   /// Returns the modifiable command that runs a class of this jar with this Java.
-  static List<String> javaCommand(List<String> options, Class<?> main) {
+  static List<String> javaCommand(List<String> options, String main) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
     command.addAll(options);
-    command.addAll(List.of("-cp", JarLocation.file().toString(), main.getName()));
+    command.addAll(List.of("-cp", JarLocation.file().toString(), main));
     return command;
   }
 

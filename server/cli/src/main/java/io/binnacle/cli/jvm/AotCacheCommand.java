@@ -79,7 +79,7 @@ public final class AotCacheCommand {
       throw new StartException(
           ErrorKind.CALLER,
           "servers would not use the cache: BINNACLE_FAST_START is false, or the JVM has an agent"
-              + " or its own cache, as in the Debian package and the image");
+              + " or its own cache");
     }
     File javaHome = new File(System.getProperty("java.home", ""));
     return jvm.cache(

@@ -25,7 +25,7 @@ public final class BackgroundAotTraining {
     List<String> command = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
     command.addAll(
         AotCacheBuilder.javaCommand(
-            List.of("-XX:TieredStopAtLevel=1"), BackgroundAotTraining.class));
+            List.of("-XX:TieredStopAtLevel=1"), BackgroundAotTraining.class.getName()));
     command.add(cache.toAbsolutePath().toString());
     command.add(Boolean.toString(isShortLived));
     command.add(Long.toString(Runtime.getRuntime().maxMemory()));

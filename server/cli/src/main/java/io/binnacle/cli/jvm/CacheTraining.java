@@ -1,6 +1,7 @@
 package io.binnacle.cli.jvm;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.binnacle.launcher.Installation;
 import io.binnacle.launcher.ServerJvm;
 import java.io.File;
 import java.io.IOException;
@@ -43,7 +44,10 @@ public final class CacheTraining {
     String cache = System.getProperty(ServerJvm.CACHE_PROPERTY, "");
     ServerJvm jvm = new ServerJvm(List.of(), System.getenv());
     boolean hasShell = File.separatorChar == '/';
-    if (cache.isEmpty() || !hasShell || !jvm.mayAddOptions()) {
+    if (cache.isEmpty()
+        || Installation.provides(new File(cache))
+        || !hasShell
+        || !jvm.mayAddOptions()) {
       return;
     }
     CacheTraining training = new CacheTraining(Path.of(cache), jvm.isShortLived(arguments), clock);

@@ -1,6 +1,7 @@
 package io.binnacle.cli.jvm;
 
 import io.binnacle.cli.process.JarLocation;
+import io.binnacle.launcher.Installation;
 import io.binnacle.launcher.Launcher;
 import io.binnacle.launcher.ServerJvm;
 import java.io.File;
@@ -63,14 +64,25 @@ public final class JvmReplacement {
         System.setProperty(ServerJvm.CACHE_PROPERTY, cache.map(File::getPath).orElse(""));
         return;
       }
-      command.add(1, ServerJvm.cacheProperty(cache).getBytes(StandardCharsets.UTF_8));
+      // Later options win: these override the start script's, and the user's override these.
+      int position = 1 + userOptions.indexOf(Installation.LAST_SCRIPT_OPTION) + 1;
+      command.add(position, ServerJvm.cacheProperty(cache).getBytes(StandardCharsets.UTF_8));
       for (int i = 0; i < chosen.size(); i++) {
-        command.add(1 + i, chosen.get(i).getBytes(StandardCharsets.UTF_8));
+        command.add(position + i, chosen.get(i).getBytes(StandardCharsets.UTF_8));
       }
       execute(new File(javaHome, "bin/java").getPath(), command);
     } catch (IOException | RuntimeException | LinkageError e) {
       // The program runs in this JVM instead; it is only slower at first.
     }
+  }
+
+  /// Runs the code of a replacement without its effect, so that an AOT cache records it.
+  public static void rehearse() throws IOException {
+    ServerJvm jvm = new ServerJvm(List.of(), System.getenv());
+    File javaHome = new File(System.getProperty("java.home", ""));
+    var _ = jvm.options(jvm.cache(JarLocation.file().toFile(), javaHome, 0), 0);
+    String noProgram = "";
+    execute(noProgram, commandLine());
   }
 
   private static boolean isThisJar(byte[] word) throws IOException {

@@ -6,6 +6,8 @@ import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cli.process.JarLocation;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
+import io.binnacle.launcher.Installation;
+import io.binnacle.launcher.ServerJvm;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -99,9 +101,13 @@ record BackgroundServer(LocalCluster cluster) {
 
   private ProcessBuilder builder(ClusterDefinition definition, String token) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
+    Path javaHome = Path.of(System.getProperty("java.home", ""));
+    command.add(javaHome.resolve("bin/java").toString());
     // The token comes first, since Java reads only the start of a long command line.
     command.add(tokenOption(token));
+    if (new ServerJvm(definition.jvmOptions(), System.getenv()).mayAddOptions()) {
+      command.addAll(Installation.scriptOptions(JarLocation.file().toFile(), javaHome.toFile()));
+    }
     command.addAll(definition.jvmOptions());
     command.addAll(List.of("-jar", JarLocation.file().toString()));
     command.addAll(definition.serverArguments(cluster));

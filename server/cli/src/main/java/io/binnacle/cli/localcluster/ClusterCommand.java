@@ -1,6 +1,7 @@
 package io.binnacle.cli.localcluster;
 
 import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.files.FileErrors;
@@ -26,7 +27,7 @@ public interface ClusterCommand {
         throw SpiException.misconfigured(
             "named clusters need Linux or macOS; use WSL, or \"binnacle dev\"");
       }
-      Path location = ClustersDirectory.location(environment);
+      Path location = NamedClusters.location(environment);
       try (ClustersDirectory home = ClustersDirectory.open(location)) {
         action.run(new ClusterCommandContext(home, configuration, arguments, environment));
         return ExitStatus.CLEAN;

@@ -58,7 +58,7 @@ public record ClusterCommandContext(
   /// Rejects server flags, which every command accepts, where they would be silently ignored.
   void rejectServerFlags(Setting... allowed) throws ConfigurationException {
     for (Setting setting : Setting.values()) {
-      if (configuration.value(setting).origin().equals(setting.flag())
+      if (configuration.isFlag(setting)
           && setting != Setting.NAME
           && !List.of(allowed).contains(setting)) {
         throw new ConfigurationException(

@@ -1,12 +1,11 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
-import io.binnacle.files.PathParser;
 import io.binnacle.files.ReadAccess;
-import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -27,8 +26,6 @@ import java.util.Map;
 /// Commands lock bytes of one file, so that a deleted cluster leaves no lock file, and the
 /// operating system releases the locks of a killed command.
 public final class ClustersDirectory implements AutoCloseable {
-  static final String VARIABLE = "BINNACLE_CLUSTERS_DIR";
-
   private static final long PORTS_BYTE = 0;
 
   private final Path directory;
@@ -37,23 +34,6 @@ public final class ClustersDirectory implements AutoCloseable {
   private ClustersDirectory(Path directory, FileChannel locks) {
     this.directory = directory;
     this.locks = locks;
-  }
-
-  static Path location(CommandEnvironment environment) throws ConfigurationException {
-    String chosen = environment.variables().getOrDefault(VARIABLE, "");
-    if (!chosen.isEmpty()) {
-      try {
-        return PathParser.parse(chosen).toAbsolutePath();
-      } catch (IllegalArgumentException e) {
-        throw new ConfigurationException(VARIABLE, String.valueOf(e.getMessage()));
-      }
-    }
-    // The XDG specification ignores a relative path.
-    return environment
-        .pathIn("XDG_DATA_HOME")
-        .filter(Path::isAbsolute)
-        .orElseGet(() -> environment.userHome().resolve(".local/share"))
-        .resolve("binnacle/clusters");
   }
 
   /// Creates the directory if necessary.
@@ -79,7 +59,7 @@ public final class ClustersDirectory implements AutoCloseable {
   List<LocalCluster> clusters() throws IOException {
     return DurableDirectory.list(directory).stream()
         .map(path -> String.valueOf(path.getFileName()))
-        .filter(LocalCluster::isValidName)
+        .filter(NamedClusters::isValidName)
         .map(this::cluster)
         .filter(LocalCluster::exists)
         .toList();

@@ -1,8 +1,11 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.launcher.Installation;
+import io.binnacle.server.manifests.StartupManifests;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -33,7 +36,7 @@ public final class CreateSettings {
 
   /// The settings that the command itself uses or sets.
   private static final Set<Setting> OWN =
-      EnumSet.of(Setting.NAME, Setting.KUBECONFIG, Setting.DATA_DIR);
+      EnumSet.of(Setting.NAME, Setting.KUBECONFIG, Setting.CONTEXT, Setting.DATA_DIR);
 
   private CreateSettings() {}
 
@@ -72,12 +75,17 @@ public final class CreateSettings {
             "is not supported for a named cluster; use \"binnacle dev\" or \"binnacle server\"");
       }
     }
-    if (configuration.value(Setting.DATA_DIR).origin().equals(Setting.DATA_DIR.flag())) {
+    if (configuration.isFlag(Setting.DATA_DIR)) {
       throw new ConfigurationException(
           Setting.DATA_DIR.flag(),
           "is not supported for a named cluster; set "
-              + ClustersDirectory.VARIABLE
+              + NamedClusters.VARIABLE
               + " to keep clusters in another directory");
+    }
+    if (configuration.list(Setting.MANIFESTS).contains(StartupManifests.STANDARD_INPUT)) {
+      throw new ConfigurationException(
+          configuration.sourceOf(Setting.MANIFESTS),
+          "a named cluster cannot read standard input; save the manifests to a file");
     }
     if (configuration.text(Setting.STORE).equals("memory")) {
       throw new ConfigurationException(
@@ -89,7 +97,8 @@ public final class CreateSettings {
   /// Returns the options of this JVM that suit a server, such as `-Xmx`. An agent's port would be
   /// in use, and the launcher's process ID would make the server exit with this command.
   private static List<String> jvmOptions() {
-    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+    return Installation.userOptions(ManagementFactory.getRuntimeMXBean().getInputArguments())
+        .stream()
         .filter(option -> option.startsWith("-X") || option.startsWith("-D"))
         .filter(option -> !option.startsWith("-Dbinnacle.launcher."))
         .toList();

@@ -1,5 +1,6 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
@@ -7,7 +8,9 @@ import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.Channels;
@@ -16,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The commands that show named clusters. They do not wait for commands that change one.
@@ -31,34 +35,60 @@ public final class InspectionCommands {
 
   public static void list(ClusterCommandContext request) throws IOException, SpiException {
     request.rejectServerFlags();
-    List<LocalCluster> clusters = request.home().clusters();
-    if (clusters.isEmpty()) {
+    boolean isJson = FormatFlag.isJson(request.arguments());
+    List<ObjectValue> clusters = new ArrayList<>();
+    for (LocalCluster cluster : request.home().clusters()) {
+      try {
+        clusters.add(describe(request, cluster));
+      } catch (NoSuchFileException deletedMeanwhile) {
+        // It is no longer a cluster.
+      }
+    }
+    if (isJson) {
+      Value items = new ListValue(List.<Value>copyOf(clusters));
+      FormatFlag.printJson(ObjectValue.of("clusters", items), request.environment().out());
+    } else if (clusters.isEmpty()) {
       request
           .environment()
           .err()
           .println("no clusters; create one with \"binnacle cluster create\"");
-      return;
+    } else {
+      printTable(clusters, request.environment().out());
     }
+  }
+
+  /// Omits the fields that a damaged definition does not yield.
+  private static ObjectValue describe(ClusterCommandContext request, LocalCluster cluster)
+      throws IOException {
+    ObjectValue.Builder fields =
+        ObjectValue.builder().put("name", cluster.name()).put("status", status(cluster));
+    try {
+      DirectoryTrust.requireNoForeignLinks(cluster.directory());
+      ClusterDefinition definition = request.definition(cluster);
+      Integer port = definition.ports().get(Setting.SECURE_PORT);
+      if (port != null) {
+        fields.put("port", port);
+      }
+      definition.kubeconfig().ifPresent(_ -> fields.put("context", cluster.context().name()));
+      fields.put("nodes", HollowNodeCount.of(definition.configuration(cluster)));
+    } catch (SpiException e) {
+      request.environment().warn(String.valueOf(e.getMessage()));
+    }
+    return fields.build();
+  }
+
+  private static void printTable(List<ObjectValue> clusters, PrintStream out) {
     TextTable table = new TextTable();
     table.add("NAME", "STATUS", "NODES", "PORT", "CONTEXT");
-    for (LocalCluster cluster : clusters) {
-      String nodes = UNKNOWN;
-      String port = UNKNOWN;
-      String context = UNKNOWN;
-      try {
-        DirectoryTrust.requireNoForeignLinks(cluster.directory());
-        ClusterDefinition definition = request.definition(cluster);
-        port = definition.settings().getOrDefault(Setting.SECURE_PORT, UNKNOWN);
-        context = definition.kubeconfig().isPresent() ? cluster.context().name() : UNKNOWN;
-        nodes = Long.toString(HollowNodeCount.of(definition.configuration(cluster)));
-      } catch (NoSuchFileException deletedMeanwhile) {
-        continue;
-      } catch (SpiException e) {
-        request.environment().warn(String.valueOf(e.getMessage()));
-      }
-      table.add(cluster.name(), status(cluster), nodes, port, context);
+    for (ObjectValue cluster : clusters) {
+      table.add(
+          cluster.text("name").orElseThrow(),
+          cluster.text("status").orElseThrow(),
+          cluster.integer("nodes").map(String::valueOf).orElse(UNKNOWN),
+          cluster.integer("port").map(String::valueOf).orElse(UNKNOWN),
+          cluster.text("context").orElse(UNKNOWN));
     }
-    table.print(request.environment().out());
+    table.print(out);
   }
 
   private static String status(LocalCluster cluster) throws IOException {

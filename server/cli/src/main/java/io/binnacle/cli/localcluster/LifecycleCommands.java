@@ -10,6 +10,8 @@ import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// The commands that create, start, stop, scale and delete a named cluster.
@@ -26,6 +28,7 @@ public final class LifecycleCommands {
   public static final Parameter NODES =
       Parameter.flag(
           Setting.NODES.flag(), "N", "Number of hollow nodes; required.", Parameter.NO_DEFAULT);
+  public static final Parameter ALL = Parameter.toggle("--all", "Delete all clusters.");
 
   private LifecycleCommands() {}
 
@@ -75,10 +78,33 @@ public final class LifecycleCommands {
     if (new BackgroundServer(cluster).isRunning()) {
       awaitNodes(request, cluster, definition);
     } else {
-      startServer(request, cluster, definition);
+      startServer(request, cluster, withoutMissingManifests(request, cluster, definition));
     }
     refreshKubeconfig(request, cluster, definition);
     printReady(request, cluster);
+  }
+
+  /// The cluster has loaded them before, so it does not need them to start.
+  private static ClusterDefinition withoutMissingManifests(
+      ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition)
+      throws ConfigurationException {
+    List<Path> paths = definition.configuration(cluster).paths(Setting.MANIFESTS);
+    List<String> found = new ArrayList<>();
+    for (Path path : paths) {
+      Path absolute = definition.workingDirectory().resolve(path);
+      if (Files.exists(absolute)) {
+        found.add(path.toString());
+      } else {
+        request
+            .environment()
+            .warn(
+                "skipping the manifests in %s, which no longer exists; to change the path, edit %s"
+                    .formatted(absolute, cluster.definitionFile()));
+      }
+    }
+    return found.size() == paths.size()
+        ? definition
+        : definition.with(Setting.MANIFESTS, Setting.MANIFESTS.join(found));
   }
 
   public static void stop(ClusterCommandContext request)
@@ -123,11 +149,17 @@ public final class LifecycleCommands {
   public static void delete(ClusterCommandContext request)
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags(Setting.KUBECONFIG);
-    LocalCluster cluster = request.cluster();
-    request.home().lock(cluster, request.environment());
-    boolean existed = cluster.exists();
-    remove(request, cluster);
-    request.print(existed ? "deleted " + cluster : cluster + " does not exist");
+    boolean deletesAll = request.arguments().isTrue(ALL.name());
+    if (deletesAll && request.arguments().explicitFlags().contains(ClusterCommand.NAME.name())) {
+      throw new ConfigurationException(ALL.name(), "cannot be combined with --name");
+    }
+    for (LocalCluster cluster :
+        deletesAll ? request.home().clusters() : List.of(request.cluster())) {
+      request.home().lock(cluster, request.environment());
+      boolean existed = cluster.exists();
+      remove(request, cluster);
+      request.print(existed ? "deleted " + cluster : cluster + " does not exist");
+    }
   }
 
   /// The files go last, so that the command can be repeated after a failure.

@@ -2,12 +2,12 @@ package io.binnacle.cli.localcluster;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
+import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 
 /// The name and the files of a cluster, which need not exist.
 ///
@@ -15,17 +15,11 @@ import java.util.regex.Pattern;
 record LocalCluster(String name, Path directory) {
   static final String DEFAULT_NAME = "default";
 
-  private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9_.]{0,61}[a-z0-9])?");
-
-  static boolean isValidName(String name) {
-    return NAME.matcher(name).matches();
-  }
-
   /// Checks the name of a cluster or snapshot, which becomes a part of paths and commands.
   ///
   /// @param source the flag or argument, for the message
   static String requireValidName(String source, String name) throws SpiException {
-    if (!isValidName(name)) {
+    if (!NamedClusters.isValidName(name)) {
       throw SpiException.misconfigured(
           source
               + ": "
@@ -50,7 +44,7 @@ record LocalCluster(String name, Path directory) {
   }
 
   Path data() {
-    return directory.resolve("data");
+    return directory.resolve(NamedClusters.DATA);
   }
 
   Path adminKubeconfig() {
@@ -70,7 +64,7 @@ record LocalCluster(String name, Path directory) {
   }
 
   ManagedKubeconfigContext context() {
-    return new ManagedKubeconfigContext("binnacle-" + name, directory.toString());
+    return new ManagedKubeconfigContext(NamedClusters.CONTEXT_PREFIX + name, directory.toString());
   }
 
   /// Returns a command line for this cluster, in quotes for a message.

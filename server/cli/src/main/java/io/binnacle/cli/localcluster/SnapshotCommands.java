@@ -1,6 +1,7 @@
 package io.binnacle.cli.localcluster;
 
 import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.command.data.BackupCommand;
@@ -16,11 +17,11 @@ import io.binnacle.files.ReadAccess;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.plugin.Suggestion;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,8 @@ public final class SnapshotCommands {
 
   private SnapshotCommands() {}
 
-  public static void save(ClusterCommandContext request) throws IOException, SpiException {
+  public static void save(ClusterCommandContext request, Clock clock)
+      throws IOException, SpiException {
     request.rejectServerFlags();
     String name = name(request);
     LocalCluster cluster = request.lockedCluster();
@@ -44,13 +46,17 @@ public final class SnapshotCommands {
           "%s already has a snapshot \"%s\"; choose another name, or run %s"
               .formatted(cluster, name, cluster.command("snapshot delete " + name)));
     }
-    if (!new BackgroundServer(cluster).isRunning()) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE, cluster + " is stopped; run " + cluster.command("start"));
-    }
     DurableDirectory.make(cluster.snapshots(), ReadAccess.OWNER);
-    try (ApiClient client = ApiClient.ofGenerated(cluster.adminKubeconfig())) {
-      BackupCommand.download(client, file);
+    if (new BackgroundServer(cluster).isRunning()) {
+      try (ApiClient client = ApiClient.ofGenerated(cluster.adminKubeconfig())) {
+        BackupCommand.download(client, file);
+      }
+    } else {
+      Configuration configuration = request.definition(cluster).configuration(cluster);
+      try (PluginRegistry plugins = PluginFolder.load(configuration, request.environment());
+          StoppedStore store = StoppedStore.open(configuration, plugins)) {
+        store.writeBackup(file, clock.instant());
+      }
     }
     request.print("saved snapshot \"" + name + "\" of " + cluster);
   }
@@ -149,7 +155,7 @@ public final class SnapshotCommands {
         .map(file -> String.valueOf(file.getFileName()))
         .filter(name -> name.endsWith(SUFFIX))
         .map(name -> name.substring(0, name.length() - SUFFIX.length()))
-        .filter(LocalCluster::isValidName)
+        .filter(NamedClusters::isValidName)
         .toList();
   }
 }

@@ -36,11 +36,8 @@ record UserKubeconfigs(List<Path> files) {
     List<Path> files =
         arguments.explicitFlags().contains(flag)
             ? List.of(arguments.path(flag))
-            : TargetServer.kubeconfigsInVariable(environment);
-    return new UserKubeconfigs(
-        files.isEmpty()
-            ? List.of(TargetServer.homeKubeconfig(environment))
-            : files.stream().map(Path::toAbsolutePath).distinct().toList());
+            : TargetServer.kubectlKubeconfigs(environment);
+    return new UserKubeconfigs(files.stream().map(Path::toAbsolutePath).distinct().toList());
   }
 
   /// Returns the file to which kubectl would add an entry: the first that exists, else the last.

@@ -1,5 +1,6 @@
 package io.binnacle.cli.process;
 
+import io.binnacle.launcher.Installation;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
@@ -152,8 +153,9 @@ public final class HeapMonitor {
         + heap
         + " MiB is full"
         + data
-        + "; restart with a larger heap: java -Xmx"
-        + 2 * heap
-        + "m -jar binnacle.jar ...";
+        + "; restart with a larger heap: "
+        + (Installation.hasStartedThisJvm()
+            ? "BINNACLE_JAVA_OPTIONS=-Xmx" + 2 * heap + "m binnacle ..."
+            : "java -Xmx" + 2 * heap + "m -jar binnacle.jar ...");
   }
 }

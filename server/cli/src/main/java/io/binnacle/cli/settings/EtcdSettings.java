@@ -62,6 +62,7 @@ public final class EtcdSettings {
           Setting.EPHEMERAL,
           Setting.PLUGINS_DIR,
           Setting.KUBECONFIG,
+          Setting.CONTEXT,
           Setting.BACKUP_DIR,
           Setting.BACKUP_INTERVAL,
           Setting.BACKUP_KEEP,

@@ -33,6 +33,7 @@ public final class SettingsRecorder {
           Setting.DATA_DIR,
           Setting.EPHEMERAL,
           Setting.KUBECONFIG,
+          Setting.CONTEXT,
           Setting.INIT,
           Setting.JOIN,
           Setting.CA_HASH,

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.SpiException;
@@ -328,7 +329,7 @@ class KubeconfigTest {
     try (ApiClient client =
         kubeconfigs.length == 1
             ? ApiClient.of(kubeconfigs[0])
-            : ApiClient.of(Arrays.asList(kubeconfigs))) {
+            : ApiClient.of(KubeconfigFiles.readMerged(Arrays.asList(kubeconfigs)))) {
       return client.get("/").text();
     } catch (SpiException e) {
       return String.valueOf(e.getMessage());
@@ -355,7 +356,9 @@ class KubeconfigTest {
         .isEqualTo("nobody Bearer first null null");
     assertThat(asked(second, first)).isEqualTo("nobody Bearer second jane null");
     Path none = directory.resolve("none");
-    assertThat(catchThrowableOfType(SpiException.class, () -> ApiClient.of(List.of(none, none))))
+    assertThat(
+            catchThrowableOfType(
+                SpiException.class, () -> KubeconfigFiles.readMerged(List.of(none, none))))
         .hasMessage(none + ", " + none + ": kubeconfig not found");
   }
 

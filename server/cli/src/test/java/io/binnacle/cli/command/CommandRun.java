@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 
 /// What became of a command that was to start no server.
@@ -19,6 +20,9 @@ public record CommandRun(int status, String out, String err) {
 
   /// @param environment what the process would have for one
   public static CommandRun of(Path folder, Map<String, String> environment, String... arguments) {
+    // Commands must not find the developer's own kubeconfig.
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.putIfAbsent("HOME", folder.toString());
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     int status =
@@ -26,7 +30,7 @@ public record CommandRun(int status, String out, String err) {
                 new CommandEnvironment(
                     new PrintStream(out, true, StandardCharsets.UTF_8),
                     new PrintStream(err, true, StandardCharsets.UTF_8),
-                    environment,
+                    variables,
                     folder),
                 (options, plugins) -> {
                   throw new AssertionError("a server was started");

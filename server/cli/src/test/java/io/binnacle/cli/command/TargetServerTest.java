@@ -2,8 +2,11 @@ package io.binnacle.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.cli.ServerHere;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,5 +36,58 @@ class TargetServerTest {
             .formatted(field, value));
     CommandRun run = CommandRun.of(folder, "history", "pod/a", "--data-dir=" + folder);
     assertThat(run.err()).contains(field + " is set, which a server never writes");
+  }
+
+  /// Each server's URL is invalid, so that the error tells which one was selected.
+  private void writeKubeconfig(String file, String... contexts) throws Exception {
+    StringBuilder entries = new StringBuilder();
+    for (String name : contexts) {
+      entries.append(
+          "{name: %1$s, context: {cluster: %1$s}, cluster: {server: to-%1$s}},".formatted(name));
+    }
+    Files.createDirectories(folder.resolve(file).getParent());
+    Files.writeString(
+        folder.resolve(file),
+        "{current-context: %s, contexts: [%s], clusters: [%<s]}".formatted(contexts[0], entries));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          status | "to-current"
+          doctor | "to-current"
+          status --data-dir misspelled | kubeconfig not found
+          status --context other | "to-other"
+          history pod/a --context other | "to-other"
+          doctor --context staging | "to-named"
+          ui --context binnacle-staging | "to-named"
+          status --context ../clusters/staging | is neither a context nor a named cluster
+          status --context= | --context: must not be empty
+          kubeconfig --context staging | --context: has no effect here
+          cluster stop --context staging | select the cluster with --name
+          kubeconfig --name staging | --name: does not select a cluster here
+          """)
+  void commandsFindTheSelectedClusterOrFail(String command, String message) throws Exception {
+    writeKubeconfig(".kube/config", "current", "other");
+    writeKubeconfig(".local/share/binnacle/clusters/staging/data/admin.kubeconfig", "named");
+
+    CommandRun run = CommandRun.of(folder, Map.of("HOME", "" + folder), command.split(" ", -1));
+
+    assertThat(run.err()).contains(message);
+  }
+
+  @Test
+  void aNameThatIsNotTheServersIsRejected() throws Exception {
+    Path data = folder.resolve("data");
+    try (ServerHere server = ServerHere.start(data, "--ephemeral")) {
+      String name = server.admin().get("/binnacle/status").object().text("node").orElseThrow();
+
+      assertThat(ServerHere.run("status", "--data-dir=" + data, "--name=" + name))
+          .contains("serving");
+      assertThat(ServerHere.run(2, "status", "--data-dir=" + data, "--name=other"))
+          .contains("is not \"other\"; select a cluster with --context");
+    }
   }
 }

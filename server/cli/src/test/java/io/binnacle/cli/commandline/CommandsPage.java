@@ -11,7 +11,7 @@ final class CommandsPage {
       <!-- Tested by HelpTest. -->
 
       Look up a command's usage, flags and examples here, or run `binnacle COMMAND --help` (or `binnacle help COMMAND`).
-      `binnacle` stands for `java -jar binnacle.jar` unless you [installed a package](../operations/install.md).
+      If you [use the jar](../getting-started/install.md#use-the-jar), type `java -jar binnacle.jar` instead of `binnacle`.
       [Command-line behavior](command-line.md) describes output, exit codes and how commands find their server.
       """;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.CommandRun;
+import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.process.ExitStatus;
@@ -49,8 +50,7 @@ class ClusterCommandsTest {
   }
 
   private LocalCluster stoppedCluster(String name, int port) throws Exception {
-    try (ClustersDirectory home =
-        ClustersDirectory.open(ClustersDirectory.location(environment()))) {
+    try (ClustersDirectory home = ClustersDirectory.open(NamedClusters.location(environment()))) {
       LocalCluster cluster = home.cluster(name);
       var _ = home.add(cluster, definition(Map.of(Setting.SECURE_PORT, Integer.toString(port))));
       Files.delete(cluster.incompleteMarker());
@@ -61,13 +61,12 @@ class ClusterCommandsTest {
   @Test
   void theHomeFollowsXdgUnlessItIsOverridden() throws Exception {
     variables.put("XDG_DATA_HOME", "relative");
-    assertThat(ClustersDirectory.location(environment()))
+    assertThat(NamedClusters.location(environment()))
         .isEqualTo(folder.resolve(".local/share/binnacle/clusters"));
     variables.put("XDG_DATA_HOME", "/data");
-    assertThat(ClustersDirectory.location(environment()))
-        .isEqualTo(Path.of("/data/binnacle/clusters"));
-    variables.put(ClustersDirectory.VARIABLE, "/clusters");
-    assertThat(ClustersDirectory.location(environment())).isEqualTo(Path.of("/clusters"));
+    assertThat(NamedClusters.location(environment())).isEqualTo(Path.of("/data/binnacle/clusters"));
+    variables.put(NamedClusters.VARIABLE, "/clusters");
+    assertThat(NamedClusters.location(environment())).isEqualTo(Path.of("/clusters"));
   }
 
   @ParameterizedTest
@@ -109,7 +108,7 @@ class ClusterCommandsTest {
     assertThat(run("scale --name a --nodes 5").out()).contains("will start with 5 hollow nodes");
     assertThat(run("list").out()).containsPattern("a +Stopped +5 +20000");
     assertThat(run("delete --name a").status()).isZero();
-    assertThat(DurableDirectory.list(ClustersDirectory.location(environment())))
+    assertThat(DurableDirectory.list(NamedClusters.location(environment())))
         .singleElement()
         .satisfies(file -> assertThat(file).hasFileName(".lock"));
     assertThat(cluster.exists()).isFalse();
@@ -118,7 +117,7 @@ class ClusterCommandsTest {
 
   @Test
   void aDirectoryThatIsNoClusterIsLeftAlone() throws Exception {
-    variables.put(ClustersDirectory.VARIABLE, folder.toString());
+    variables.put(NamedClusters.VARIABLE, folder.toString());
     Path photo = Files.createFile(Files.createDirectory(folder.resolve("photos")).resolve("cat"));
     assertThat(run("create --name photos").err()).contains("exists, but is not a cluster");
     assertThat(run("delete --name photos").out()).contains("does not exist");
@@ -197,5 +196,17 @@ class ClusterCommandsTest {
     Files.createDirectory(folder.resolve("pki"));
     variables.put("KUBECONFIG", Files.createFile(folder.resolve("admin.kubeconfig")).toString());
     assertThat(run("create").err()).contains("belongs to another server");
+  }
+
+  @Test
+  void allClustersAreListedAsJsonAndDeletedAtOnce() throws Exception {
+    stoppedCluster("a", 20_001);
+    stoppedCluster("b", 20_002);
+
+    assertThat(run("list -o json").out())
+        .containsIgnoringWhitespaces("{\"name\":\"b\",\"status\":\"Stopped\",\"port\":20002,");
+    assertThat(run("delete --all --name a").status()).isEqualTo(2);
+    assertThat(run("delete --all").out().lines()).hasSize(2);
+    assertThat(run("list -o json").out()).isEqualToIgnoringWhitespace("{\"clusters\":[]}");
   }
 }

@@ -89,19 +89,31 @@ public final class CompareBenchmark {
   private void measureStarts() throws Exception {
     Starts theirs = new Starts();
     Starts ours = new Starts();
+    Starts installed = new Starts();
     for (int i = 0; i < options.starts(); i++) {
       if (options.upstream().isPresent()) {
         theirs.measure(() -> UpstreamCluster.apiServer(options.upstream().get(), threads));
+      }
+      if (options.archive().isPresent()) {
+        installed.measure(
+            () -> ServerProcess.startFromArchive(options.archive().get(), options.store()));
       }
       ours.measure(
           () ->
               ServerProcess.startWithoutAotCache(
                   options.jar(), options.store(), options.jvmFlags(), List.of()));
     }
-    if (options.upstream().isPresent()) {
-      theirs.addTo(table.upstream());
+    if (options.archive().isPresent()) {
+      addStarts("First start from the archive", theirs, installed);
     }
-    ours.addTo(table.binnacle());
+    addStarts("First start", theirs, ours);
+  }
+
+  private void addStarts(String row, Starts theirs, Starts ours) {
+    if (options.upstream().isPresent()) {
+      theirs.addTo(table.upstream(), row);
+    }
+    ours.addTo(table.binnacle(), row);
   }
 
   private static final class Starts {
@@ -115,9 +127,9 @@ public final class CompareBenchmark {
       }
     }
 
-    void addTo(Column column) {
-      column.add("First start, s", new Samples(seconds));
-      column.add("First start, CPU s", new Samples(cpuSeconds));
+    void addTo(Column column, String row) {
+      column.add(row + ", s", new Samples(seconds));
+      column.add(row + ", CPU s", new Samples(cpuSeconds));
     }
   }
 

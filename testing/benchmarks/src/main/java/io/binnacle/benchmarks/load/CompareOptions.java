@@ -11,6 +11,7 @@ import java.util.Set;
 /// The options of `compare`.
 ///
 /// @param jar the server's jar
+/// @param archive the unpacked archive, whose first start is measured too
 /// @param store the server's store
 /// @param upstream the directory of upstream's programs; empty to measure only Binnacle
 /// @param only the parts to run; `anti-affinity` and `delete` also run `pods`
@@ -22,6 +23,7 @@ import java.util.Set;
 /// @param jvmFlags flags for the server's JVM
 record CompareOptions(
     Path jar,
+    Optional<Path> archive,
     String store,
     Optional<Path> upstream,
     Set<String> only,
@@ -34,7 +36,7 @@ record CompareOptions(
 
   static final String USAGE =
       """
-      compare [--upstream DIR] [--jar FILE] [--store NAME]
+      compare [--upstream DIR] [--jar FILE] [--archive DIR] [--store NAME]
               [--only start,requests,pods,anti-affinity,delete] [--starts N]
               [--warm-up SECONDS] [--slice SECONDS] [--slices N]
               [--nodes N] [--pods N] [--limit SECONDS] [--server-flag JVM-FLAG]...
@@ -55,6 +57,7 @@ record CompareOptions(
         flags ->
             new CompareOptions(
                 flags.jar(),
+                flags.programs("--archive", List.of("bin/binnacle")),
                 flags.store(),
                 flags.programs("--upstream", UpstreamCluster.PROGRAMS),
                 flags.only("start", "requests", "pods", "anti-affinity", "delete"),

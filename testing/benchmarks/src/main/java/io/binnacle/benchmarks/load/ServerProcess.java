@@ -29,6 +29,8 @@ final class ServerProcess implements ControlPlane {
   static final List<String> API_SERVER_ONLY =
       List.of("--controllers=-*", "--scheduler=false", "--nodes=0");
 
+  private static final Map<String, String> WITHOUT_USER_CACHE =
+      Map.of("XDG_CACHE_HOME", "/dev/null");
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
   private static final long TRAINING_MINUTES = 3;
@@ -53,7 +55,7 @@ final class ServerProcess implements ControlPlane {
   static ServerProcess start(
       Path jar, String store, List<String> jvmFlags, List<String> serverArguments)
       throws IOException {
-    return start(jar, store, jvmFlags, serverArguments, Map.of());
+    return start(java(jar, jvmFlags), store, serverArguments, Map.of());
   }
 
   /// Starts the server as on its first start, but without the process that would create an AOT
@@ -61,21 +63,31 @@ final class ServerProcess implements ControlPlane {
   static ServerProcess startWithoutAotCache(
       Path jar, String store, List<String> jvmFlags, List<String> serverArguments)
       throws IOException {
-    return start(jar, store, jvmFlags, serverArguments, Map.of("XDG_CACHE_HOME", "/dev/null"));
+    return start(java(jar, jvmFlags), store, serverArguments, WITHOUT_USER_CACHE);
+  }
+
+  /// Starts the server as on its first start from an unpacked archive.
+  static ServerProcess startFromArchive(Path archive, String store) throws IOException {
+    List<String> program = List.of(archive.resolve("bin/binnacle").toString());
+    return start(program, store, List.of(), WITHOUT_USER_CACHE);
+  }
+
+  private static List<String> java(Path jar, List<String> jvmFlags) {
+    List<String> command = new ArrayList<>(List.of(tool("java")));
+    command.addAll(jvmFlags);
+    command.addAll(List.of("-jar", jar.toString()));
+    return command;
   }
 
   private static ServerProcess start(
-      Path jar,
+      List<String> program,
       String store,
-      List<String> jvmFlags,
       List<String> serverArguments,
       Map<String, String> environment)
       throws IOException {
     Path directory = Files.createTempDirectory("binnacle-load-");
-    List<String> command = new ArrayList<>();
-    command.add(tool("java"));
-    command.addAll(jvmFlags);
-    command.addAll(List.of("-jar", jar.toString(), "dev", "--store", store));
+    List<String> command = new ArrayList<>(program);
+    command.addAll(List.of("dev", "--store", store));
     command.addAll(
         List.of("--secure-port", "0", "--data-dir", directory.resolve("data").toString()));
     command.addAll(serverArguments);

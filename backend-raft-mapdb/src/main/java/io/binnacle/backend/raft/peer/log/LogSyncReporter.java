@@ -2,6 +2,7 @@ package io.binnacle.backend.raft.peer.log;
 
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.impl.RatisMetricRegistryImpl;
@@ -15,6 +16,11 @@ import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
 /// Reports each time that Ratis forces the log to the disk. Ratis itself keeps only a sample of the
 /// durations.
 public final class LogSyncReporter {
+  static {
+    // Without any reporter, Ratis starts the JVM's MBean server and registers each metric there.
+    MetricRegistries.global().addReporterRegistration(_ -> {}, _ -> {});
+  }
+
   private LogSyncReporter() {}
 
   /// To be called before the member's log is opened, which then finds this timer.

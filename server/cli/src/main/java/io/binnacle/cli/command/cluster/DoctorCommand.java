@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.cluster;
 
+import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
@@ -15,6 +16,7 @@ import io.binnacle.cluster.doctor.Diagnosis;
 import io.binnacle.cluster.doctor.Doctor;
 import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.cluster.doctor.Severity;
+import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -41,20 +43,21 @@ public final class DoctorCommand {
       throws SpiException {
     boolean isJson = FormatFlag.isJson(arguments);
     Path data =
-        configuration.isSet(Setting.KUBECONFIG)
+        TargetServer.isExplicit(configuration)
             ? Path.of(configuration.text(Setting.DATA_DIR))
             : DirectoryTrust.dataDirectory(configuration);
-    boolean isLocal = !configuration.isSet(Setting.KUBECONFIG) && DirectoryChecks.hasData(data);
+    boolean isLocal = !TargetServer.isExplicit(configuration) && DirectoryChecks.hasData(data);
     boolean isStopped = isLocal && !DataDirectory.isLocked(data);
     DirectoryChecks directory = new DirectoryChecks(configuration, environment, clock.instant());
     Diagnosis diagnosis;
     if (isStopped) {
+      NamedClusters.rejectNameFlag(configuration, environment);
       diagnosis = new Diagnosis(List.of(), directory.ofStoppedServer());
     } else {
       try {
         diagnosis = request(configuration, environment);
       } catch (SpiException e) {
-        if (!isLocal) {
+        if (!isLocal || e instanceof ConfigurationException) {
           throw e;
         }
         diagnosis = noResponse(e);

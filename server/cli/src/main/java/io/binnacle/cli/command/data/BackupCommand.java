@@ -113,7 +113,10 @@ public final class BackupCommand {
     Path data = Path.of(configuration.text(Setting.DATA_DIR));
     try {
       Path used = configuration.path(Setting.KUBECONFIG).orElse(own);
-      return Files.exists(own) && Files.exists(used) && Files.isSameFile(own, used)
+      return !configuration.isSet(Setting.CONTEXT)
+              && Files.exists(own)
+              && Files.exists(used)
+              && Files.isSameFile(own, used)
           ? Optional.of(
               RecoveryFileCollector.collect(SettingsRecorder.recoveryFiles(configuration, data)))
           : Optional.empty();

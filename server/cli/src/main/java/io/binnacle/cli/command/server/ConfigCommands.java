@@ -103,8 +103,28 @@ public final class ConfigCommands {
               plugins);
       options.manifests().warnings().forEach(environment::warn);
       StartCheck.run(options, plugins).forEach(note -> environment.out().println("note: " + note));
+      if (!options.manifests().isEmpty()) {
+        checkManifests(configuration, options, plugins, environment);
+      }
       environment.out().println("the configuration is valid");
       return ExitStatus.CLEAN;
+    }
+  }
+
+  private static void checkManifests(
+      Configuration configuration,
+      ServerOptions options,
+      PluginRegistry plugins,
+      CommandEnvironment environment)
+      throws SpiException {
+    if (ManifestTrial.startsEmpty(configuration, options)) {
+      ManifestTrial.run(configuration, options, plugins);
+    } else {
+      environment
+          .out()
+          .println(
+              "note: the cluster may already have objects, so the manifests were not checked for"
+                  + " missing Namespaces or CRDs, or against admission");
     }
   }
 }

@@ -6,6 +6,7 @@ import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.envtest.flags.KnownFlags;
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.launcher.AotCache;
+import io.binnacle.launcher.Installation;
 import io.binnacle.launcher.ServerJvm;
 import java.io.File;
 import java.io.IOException;
@@ -111,11 +112,13 @@ public final class AssetsFolder {
 
   private static String javaScript(String program, Path java, Path jar) {
     boolean isEtcd = program.equals("etcd");
+    Path cache = isEtcd ? cache(java, jar) : Path.of("");
     return JarResource.text(AssetsFolder.class, "start-java.sh")
+        .replace("@CACHE_IS_INSTALLED@", Boolean.toString(Installation.provides(cache.toFile())))
         .replace("@PROGRAM@", program)
         .replace("@CLASS@", isEtcd ? ETCD_CLASS : API_SERVER_CLASS)
         .replace("@CACHE_OPTIONS@", String.join(" ", AotCache.PORTABLE_OPTIONS))
-        .replace("@CACHE@", isEtcd ? ShellWords.quoted(cache(java, jar)) : "''")
+        .replace("@CACHE@", ShellWords.quoted(cache))
         .replace("@JAR@", ShellWords.quoted(jar))
         .replace("@JAVA@", ShellWords.quoted(java));
   }

@@ -36,6 +36,7 @@ public final class ApiServerFlags {
           Setting.IMAGE_REPOSITORY,
           Setting.BACKUP_DIR,
           Setting.KUBECONFIG,
+          Setting.CONTEXT,
           Setting.SECURE_PORT,
           Setting.ETCD_SERVERS,
           Setting.ETCD_CAFILE,

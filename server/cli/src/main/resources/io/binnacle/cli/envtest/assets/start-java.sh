@@ -11,10 +11,15 @@ for file in "$jar" "$java"; do
     exit 1
   fi
 done
-# Java starts sooner with a cache, which the first server makes. Another user's file is not used.
+# In an ASCII locale, Java cannot open a file whose path has other characters.
+case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}}:$jar$java in
+  C:*[!\ -~]* | POSIX:*[!\ -~]*) export LC_ALL=C.UTF-8 ;;
+esac
+# Java starts sooner with a cache, which the first server makes. Another user's file is not used, unless it
+# came with the jar.
 cache=@CACHE@
 # shellcheck disable=SC3067
-if [ "$BINNACLE_FAST_START" = false ] || [ ! -f "$cache" ] || [ ! -O "$cache" ]; then
+if [ "$BINNACLE_FAST_START" = false ] || [ ! -f "$cache" ] || ! { [ -O "$cache" ] || @CACHE_IS_INSTALLED@; }; then
   found=
 else
   found=$cache

@@ -213,4 +213,41 @@ class ManifestsTest {
     assertThat(ServerHere.run(2, "config", "check", flags[0], flags[1])).contains(file + ":1: ");
     assertThat(data).doesNotExist();
   }
+
+  @Test
+  void aRepeatedEnvironmentVariableIsAcceptedAsByKubectlApply() throws Exception {
+    for (String image : List.of("first", "changed")) {
+      String manifest =
+          """
+          apiVersion: v1
+          kind: PodTemplate
+          metadata: {name: twice}
+          template:
+            spec: {containers: [{name: c, image: %s, env: [{name: A, value: x}, {name: A, value: z}]}]}
+          """
+              .formatted(image);
+      Path file = Files.writeString(folder.resolve("m.yaml"), manifest);
+      try (ServerHere server = start(file)) {
+        ObjectValue container =
+            get(server, "/api/v1/namespaces/default/podtemplates/twice")
+                .objects("template", "spec", "containers")
+                .getFirst();
+        assertThat(container.text("image")).contains(image);
+        assertThat(container.items("env")).hasSize(2);
+      }
+    }
+  }
+
+  @Test
+  void configCheckRejectsWhatANewClusterWouldReject() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("m.yaml"),
+            "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: missing}}");
+    Path data = folder.resolve("data");
+
+    assertThat(ServerHere.run(2, "config", "check", "--data-dir=" + data, "--manifests=" + file))
+        .contains("m.yaml:1: ", "namespaces \"missing\" not found");
+    assertThat(data).doesNotExist();
+  }
 }
