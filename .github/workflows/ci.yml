@@ -40,6 +40,41 @@ jobs:
           retention-days: 14
           overwrite: true
 
+  macos:
+    name: Install and run on macOS
+    runs-on: macos-15
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '25'
+          cache: maven
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.26'
+          check-latest: true
+          cache-dependency-path: testing/compatibility/go/newest/go.sum
+      - name: Install
+        run: |
+          brew install kubernetes-cli
+          ./install
+          echo "$HOME/.local/bin" >> "$GITHUB_PATH"
+      - name: Run a local cluster
+        run: |
+          binnacle cluster create
+          kubectl create deployment web --image=nginx --replicas=3
+          kubectl rollout status deployment web --timeout=2m
+          binnacle cluster snapshot save baseline
+          binnacle cluster snapshot restore baseline
+          binnacle status
+          binnacle cluster delete
+      - name: Run envtest
+        run: binnacle envtest -- go -C testing/compatibility/go/newest run ./envtest 3
+
   full:
     name: Full tests and linters
     runs-on: ubuntu-24.04

@@ -67,9 +67,44 @@ jobs:
           retention-days: 7
           overwrite: true
 
+  archive:
+    name: Build the archive
+    needs: build
+    strategy:
+      matrix:
+        # The runtime and the AOT caches are for the machine that builds them.
+        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15-intel, macos-15]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '25'
+      - uses: actions/download-artifact@v7
+        with:
+          name: release
+      - name: Build the archive from the released jar
+        run: |
+          name=assets/binnacle-${GITHUB_REF_NAME#v}
+          distribution/archive/build "$JAVA_HOME" "$name.jar" target/archive "$name-THIRD-PARTY.txt" "$name.cdx.json"
+          mkdir -p target/release/assets
+          mv target/archive/binnacle-*.tar.gz target/release/assets
+      - uses: actions/upload-artifact@v6
+        with:
+          name: release-${{ matrix.runner }}
+          path: target/release
+          if-no-files-found: error
+          compression-level: 0
+          retention-days: 7
+          overwrite: true
+
   publish:
     name: Publish the release
-    needs: [test, suites, build]
+    needs: [test, suites, archive]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
@@ -77,10 +112,13 @@ jobs:
     steps:
       - uses: actions/download-artifact@v7
         with:
-          name: release
-      - name: Verify the checksums
+          pattern: release*
+          merge-multiple: true
+      - name: Compute the checksums
         working-directory: assets
-        run: sha256sum --check SHA256SUMS
+        run: |
+          checksums=$(sha256sum -- *)
+          tee SHA256SUMS <<< "$checksums"
       - name: Create the release
         env:
           GH_TOKEN: ${{ github.token }}
