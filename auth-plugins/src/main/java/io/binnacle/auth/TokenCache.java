@@ -1,7 +1,7 @@
 package io.binnacle.auth;
 
 import io.binnacle.apimachinery.cache.LruMap;
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

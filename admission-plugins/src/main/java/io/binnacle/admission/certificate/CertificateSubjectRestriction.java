@@ -1,7 +1,6 @@
 package io.binnacle.admission.certificate;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
@@ -9,6 +8,7 @@ import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.CertificateRequest;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.binnacle.admission.declaredfeature;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;

@@ -1,6 +1,6 @@
 package io.binnacle.admission.limitrange;
 
-import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

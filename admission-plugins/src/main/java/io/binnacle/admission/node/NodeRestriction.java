@@ -1,6 +1,5 @@
 package io.binnacle.admission.node;
 
-import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -11,6 +10,7 @@ import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.CertificateRequest;
 import java.security.cert.CertificateParsingException;
 import java.util.Optional;
 import java.util.Set;

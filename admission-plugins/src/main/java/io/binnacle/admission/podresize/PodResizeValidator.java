@@ -1,8 +1,8 @@
 package io.binnacle.admission.podresize;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.apimachinery.pod.PodResources;
-import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;

@@ -1,7 +1,7 @@
 package io.binnacle.admission.quota;
 
-import io.binnacle.apimachinery.pod.ResourceList;
-import io.binnacle.apimachinery.quota.Evaluator;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.spi.value.ObjectValue;
 
 /// A ResourceQuota and its usage. The limits are those in its status, which the quota controller

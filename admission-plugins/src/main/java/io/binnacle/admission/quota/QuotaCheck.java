@@ -1,8 +1,8 @@
 package io.binnacle.admission.quota;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.apimachinery.pod.ResourceList;
-import io.binnacle.apimachinery.quota.Evaluator;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.Status;

@@ -1,6 +1,6 @@
 package io.binnacle.admission.quota;
 
-import io.binnacle.apimachinery.quota.Evaluator;
+import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;

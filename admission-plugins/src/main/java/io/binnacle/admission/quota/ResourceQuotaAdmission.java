@@ -1,7 +1,7 @@
 package io.binnacle.admission.quota;
 
-import io.binnacle.apimachinery.quota.Evaluator;
-import io.binnacle.apimachinery.quota.EvaluatorRegistry;
+import io.binnacle.kinds.quota.Evaluator;
+import io.binnacle.kinds.quota.EvaluatorRegistry;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;

@@ -1,8 +1,8 @@
 package io.binnacle.admission.quota;
 
 import io.binnacle.admission.SimpleAdmissionFactory;
-import io.binnacle.apimachinery.quota.EvaluatorRegistry;
-import io.binnacle.apimachinery.quota.QuotaUsageLookup;
+import io.binnacle.kinds.quota.EvaluatorRegistry;
+import io.binnacle.kinds.quota.QuotaUsageLookup;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.admission.AdmissionFactory;
 import java.util.List;

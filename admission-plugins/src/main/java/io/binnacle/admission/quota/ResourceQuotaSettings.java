@@ -1,6 +1,6 @@
 package io.binnacle.admission.quota;
 
-import io.binnacle.apimachinery.quota.QuotaScope;
+import io.binnacle.kinds.quota.QuotaScope;
 import io.binnacle.spi.Default;
 import java.util.List;
 

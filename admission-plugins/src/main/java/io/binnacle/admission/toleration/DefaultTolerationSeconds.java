@@ -1,7 +1,7 @@
 package io.binnacle.admission.toleration;
 
-import io.binnacle.apimachinery.pod.Taint;
-import io.binnacle.apimachinery.pod.Toleration;
+import io.binnacle.kinds.pod.Taint;
+import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;

@@ -1,6 +1,6 @@
 package io.binnacle.admission.tolerationrestriction;
 
-import io.binnacle.apimachinery.pod.Toleration;
+import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.Default;
 import java.util.Optional;
 import java.util.Set;

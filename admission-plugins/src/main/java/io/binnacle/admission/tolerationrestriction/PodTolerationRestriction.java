@@ -1,8 +1,8 @@
 package io.binnacle.admission.tolerationrestriction;
 
-import io.binnacle.apimachinery.pod.PodResources;
-import io.binnacle.apimachinery.pod.Taint;
-import io.binnacle.apimachinery.pod.Toleration;
+import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.kinds.pod.Taint;
+import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;

@@ -1,6 +1,6 @@
 package io.binnacle.admission.webhook;
 
-import io.binnacle.apimachinery.admission.MatchRule;
+import io.binnacle.kinds.admission.MatchRule;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.EquivalentResource;
 import io.binnacle.spi.admission.Operation;

@@ -1,7 +1,7 @@
 package io.binnacle.admission.webhook;
 
-import io.binnacle.apimachinery.admission.MatchRule;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.kinds.admission.MatchRule;
 import io.binnacle.spi.admission.MatchConditions;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.binnacle.admission.webhook;
 
-import io.binnacle.apimachinery.token.BootstrapTokenSecret;
+import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;

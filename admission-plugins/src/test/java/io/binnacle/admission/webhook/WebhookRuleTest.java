@@ -3,7 +3,7 @@ package io.binnacle.admission.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.Notation;
-import io.binnacle.apimachinery.admission.MatchRule;
+import io.binnacle.kinds.admission.MatchRule;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;

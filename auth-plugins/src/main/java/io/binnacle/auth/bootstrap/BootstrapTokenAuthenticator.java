@@ -1,7 +1,7 @@
 package io.binnacle.auth.bootstrap;
 
-import io.binnacle.apimachinery.token.BootstrapToken;
-import io.binnacle.apimachinery.token.BootstrapTokenSecret;
+import io.binnacle.kinds.token.BootstrapToken;
+import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;

@@ -1,7 +1,7 @@
 package io.binnacle.auth.oidc;
 
-import io.binnacle.apimachinery.crypto.CertificatePool;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
+import io.binnacle.x509.CertificatePool;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.cert.CertificateException;

@@ -1,6 +1,6 @@
 package io.binnacle.auth.oidc;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.PluginContext;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package io.binnacle.auth.requestheader;
 
-import io.binnacle.apimachinery.crypto.DistinguishedName;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -10,6 +9,7 @@ import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.ClientCertificateVerifier;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.x509.DistinguishedName;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;

@@ -1,6 +1,6 @@
 package io.binnacle.auth.token;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 
 /// Hashes tokens and passwords, so that neither heap dumps nor the time of comparisons reveal them.
 final class SecretHash {

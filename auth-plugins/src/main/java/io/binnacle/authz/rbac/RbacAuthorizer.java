@@ -1,8 +1,8 @@
 package io.binnacle.authz.rbac;
 
 import io.binnacle.apimachinery.error.AggregateError;
-import io.binnacle.apimachinery.rbac.PolicyRule;
 import io.binnacle.authz.cache.AuthorizerWatches;
+import io.binnacle.kinds.rbac.PolicyRule;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.ObjectReader;

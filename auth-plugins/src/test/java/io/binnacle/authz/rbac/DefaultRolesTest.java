@@ -2,7 +2,7 @@ package io.binnacle.authz.rbac;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.rbac.PolicyRule;
+import io.binnacle.kinds.rbac.PolicyRule;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.bootstraptoken;
 
-import io.binnacle.apimachinery.token.BootstrapTokenSecret;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Controller;

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -12,6 +11,7 @@ import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.CertificateRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

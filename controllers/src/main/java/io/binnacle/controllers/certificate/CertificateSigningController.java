@@ -1,6 +1,5 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.controllers.certificate.crypto.SigningAuthority;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.spi.ErrorKind;
@@ -14,6 +13,7 @@ import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.x509.CertificateRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,21 +1,21 @@
 package io.binnacle.controllers.certificate;
 
-import java.util.stream.Stream;
-import java.time.Instant;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
-import io.binnacle.apimachinery.crypto.CertificateRequest;
-import io.binnacle.apimachinery.crypto.DistinguishedName;
-import io.binnacle.apimachinery.crypto.SubjectAltName;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.CertificateRequest;
+import io.binnacle.x509.DistinguishedName;
+import io.binnacle.x509.SubjectAltName;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Decides whether a kubelet may have the serving certificate that it requests.
 ///

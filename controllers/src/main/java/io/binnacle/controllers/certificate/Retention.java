@@ -1,9 +1,9 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.apimachinery.crypto.Certificates;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.Certificates;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;

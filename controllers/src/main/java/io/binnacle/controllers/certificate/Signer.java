@@ -1,8 +1,8 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.apimachinery.crypto.CertificateRequest;
-import io.binnacle.apimachinery.crypto.SubjectAltName;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.x509.CertificateRequest;
+import io.binnacle.x509.SubjectAltName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

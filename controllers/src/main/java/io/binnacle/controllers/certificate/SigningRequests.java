@@ -1,11 +1,11 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.x509.CertificateRequest;
 import java.security.cert.CertificateParsingException;
 import java.util.ArrayList;
 import java.util.List;

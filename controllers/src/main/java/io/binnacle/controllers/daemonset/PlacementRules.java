@@ -1,10 +1,10 @@
 package io.binnacle.controllers.daemonset;
 
-import io.binnacle.apimachinery.pod.Taint;
-import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.RequiredNodes;
+import io.binnacle.kinds.pod.Taint;
+import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 

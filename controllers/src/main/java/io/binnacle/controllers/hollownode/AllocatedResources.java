@@ -1,10 +1,10 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.apimachinery.pod.PodResources;
-import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.Conditions.Condition;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.controllers.pod.Resources;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.controllers.meta.FieldValues;

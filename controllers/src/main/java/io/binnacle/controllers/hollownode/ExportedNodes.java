@@ -1,6 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.apimachinery.node.HollowNodes;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.apimachinery.crypto.Sha256;
-import io.binnacle.apimachinery.node.HollowNodes;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.kubelet.HollowKubelet;
 import io.binnacle.controllers.hollownode.kubelet.KubeletAccess;
@@ -11,6 +10,7 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.RealNodes;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;

@@ -1,11 +1,11 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.apimachinery.node.HollowNodes;
-import java.nio.file.Path;
-import java.util.Optional;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.Default;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The settings of the controller `hollow-nodes`.
 ///

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.controllers.hollownode.kubelet.HollowCluster;
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.PodsByNode;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.controllers.hollownode.https.HttpsServer;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.tls.ServingTls;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.SpiException;
 import java.time.Clock;
 import java.util.Collections;

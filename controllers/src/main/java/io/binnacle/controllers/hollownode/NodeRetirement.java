@@ -1,9 +1,9 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.nodelifecycle;
 
-import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.apimachinery.pod.ResourceList;
-import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
 import java.util.List;

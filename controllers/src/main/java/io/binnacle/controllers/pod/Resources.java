@@ -1,7 +1,7 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.apimachinery.pod.PodResources;
-import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.value.ObjectValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

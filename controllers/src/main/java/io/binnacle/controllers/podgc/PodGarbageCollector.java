@@ -1,12 +1,12 @@
 package io.binnacle.controllers.podgc;
 
-import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Disruption;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.PodsByNode;
+import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

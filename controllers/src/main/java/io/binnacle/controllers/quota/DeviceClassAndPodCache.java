@@ -1,6 +1,6 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.apimachinery.quota.QuotaUsageLookup;
+import io.binnacle.kinds.quota.QuotaUsageLookup;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.GroupVersionResource;

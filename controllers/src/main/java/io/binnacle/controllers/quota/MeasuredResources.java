@@ -1,9 +1,9 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.apimachinery.pod.ResourceList;
-import io.binnacle.apimachinery.quota.Evaluator;
-import io.binnacle.apimachinery.quota.EvaluatorRegistry;
-import io.binnacle.apimachinery.quota.QuotaScope;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.kinds.quota.Evaluator;
+import io.binnacle.kinds.quota.EvaluatorRegistry;
+import io.binnacle.kinds.quota.QuotaScope;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.apimachinery.pod.ResourceList;
-import io.binnacle.apimachinery.quota.Evaluator;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Set;
 

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.apimachinery.pod.ResourceList;
-import io.binnacle.apimachinery.quota.Evaluator;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.quota.MeasuredResources.Measured;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.tainteviction;
 
-import io.binnacle.apimachinery.pod.Taint;
-import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.controllers.meta.ResourceClaims;
 import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.kinds.pod.Taint;
+import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.controllers.meta.CsiVolume;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -4,8 +4,8 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.token.BootstrapTokenSecret;
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -3,10 +3,10 @@ package io.binnacle.controllers.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.controllers.certificate.crypto.TestRequest;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.CertificateRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.binnacle.controllers.nodelifecycle;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.access;
 
-import io.binnacle.apimachinery.crypto.DistinguishedName;
+import io.binnacle.x509.DistinguishedName;
 import java.security.cert.X509Certificate;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.binnacle.files;
 
-import io.binnacle.apimachinery.crypto.PemBundle;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.PemBundle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.binnacle.files;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.FileLoader;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;

@@ -1,7 +1,7 @@
 package io.binnacle.admissionpolicy;
 
-import io.binnacle.apimachinery.admission.MatchRule;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.kinds.admission.MatchRule;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.EquivalentResource;

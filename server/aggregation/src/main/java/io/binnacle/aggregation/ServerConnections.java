@@ -1,7 +1,6 @@
 package io.binnacle.aggregation;
 
 import io.binnacle.aggregation.RemoteApiService.ServicePort;
-import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.outbound.CertificateObserver;
 import io.binnacle.transport.outbound.PersistentProxy;
@@ -11,6 +10,7 @@ import io.binnacle.transport.tls.FrontProxyTls;
 import io.binnacle.transport.tls.TlsClient;
 import io.binnacle.transport.webhook.ServiceResolver;
 import io.binnacle.transport.webhook.WebhookException;
+import io.binnacle.x509.CaBundleCheck;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.Map;

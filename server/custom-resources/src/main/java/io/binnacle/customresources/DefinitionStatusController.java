@@ -1,10 +1,8 @@
 package io.binnacle.customresources;
 
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.controllermanager.client.LoopbackClient;
-import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.apis.apiextensions.DefinitionAssessment;
 import io.binnacle.controllermanager.ServerController;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.customresources.DefinitionConditions.Condition;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.registry.ListVersion;
@@ -13,11 +11,13 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.CaBundleCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

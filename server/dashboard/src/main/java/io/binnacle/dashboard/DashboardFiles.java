@@ -1,7 +1,7 @@
 package io.binnacle.dashboard;
 
-import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.kernel.exchange.Header;

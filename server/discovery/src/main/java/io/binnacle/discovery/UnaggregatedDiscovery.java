@@ -1,6 +1,6 @@
 package io.binnacle.discovery;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.discovery.DiscoveredGroups.DiscoveredVersion;
 import io.binnacle.kernel.catalog.ServedResource;

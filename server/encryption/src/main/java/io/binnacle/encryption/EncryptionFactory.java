@@ -1,7 +1,7 @@
 package io.binnacle.encryption;
 
-import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.encryption.EncryptionConfiguration.Rule;
 import io.binnacle.encryption.EncryptionProvider.NamedKey;
 import io.binnacle.spi.SpiException;

@@ -1,6 +1,6 @@
 package io.binnacle.encryption;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.encryption.EncryptionMetrics.Direction;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.prometheus.metrics.core.metrics.Counter;

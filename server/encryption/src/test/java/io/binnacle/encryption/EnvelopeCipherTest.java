@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.registry.UnreadableValue;
 import io.binnacle.spi.SpiException;

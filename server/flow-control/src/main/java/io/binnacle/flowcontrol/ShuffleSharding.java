@@ -1,6 +1,6 @@
 package io.binnacle.flowcontrol;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;

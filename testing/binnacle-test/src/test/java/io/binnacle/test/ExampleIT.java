@@ -18,7 +18,7 @@ class ExampleIT {
             ExampleBuild.jar(
                 "website-operator-java",
                 work,
-                "testing/embedded",
+                "lib/embedded",
                 "distribution/launcher",
                 "testing/binnacle-test"))
         .isNotEmptyFile();

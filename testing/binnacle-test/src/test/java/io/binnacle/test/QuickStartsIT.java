@@ -28,7 +28,7 @@ class QuickStartsIT {
     Files.write(
         Files.createDirectory(work.resolve(".mvn")).resolve("maven.config"),
         ExampleBuild.options(
-            work, "testing/embedded", "distribution/launcher", "testing/binnacle-test"));
+            work, "lib/embedded", "distribution/launcher", "testing/binnacle-test"));
 
     follow("docs/getting-started/java-tests.md");
   }

@@ -28,7 +28,7 @@ class PluginPagesIT {
   private static final String[] MODULES = {
     "spi",
     "lib/apimachinery",
-    "testing/embedded",
+    "lib/embedded",
     "distribution/launcher",
     "testing/binnacle-test",
     "testing/plugin-test"

@@ -1,7 +1,5 @@
 package io.binnacle.servertests;
 
-import io.binnacle.kernel.request.RequestPipeline;
-import io.binnacle.kernel.operation.OperationRequest;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -17,6 +15,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.request.RequestPipeline;
 import java.util.stream.Stream;
 
 /// Which packages may depend on which. Also runs the other rules, so that the classes are imported
@@ -142,10 +142,8 @@ class ArchitectureTest {
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
               "java..",
-              "javax.security..",
               "com.fasterxml.jackson..",
               "org.jspecify..",
-              "org.bouncycastle..",
               "io.binnacle.spi..",
               "io.binnacle.apimachinery..")
           .because("the server and the plugins share it");
@@ -167,6 +165,7 @@ class ArchitectureTest {
               "io.binnacle.spi..",
               "io.binnacle.apimachinery..",
               "io.binnacle.files..",
+              "io.binnacle.x509..",
               "io.binnacle.kernel..")
           .because("the kernel knows no store, identity source, policy, kind or web server");
 
@@ -232,7 +231,7 @@ class ArchitectureTest {
               "io.binnacle.auth..",
               "io.binnacle.authz..",
               "io.binnacle.backend..")
-          .because("code that plugins share belongs in apimachinery");
+          .because("code that plugins share belongs in lib");
 
   @ArchTest
   static final ArchRule controllersAreIndependent =
@@ -263,6 +262,7 @@ class ArchitectureTest {
                           resideInAnyPackage(
                               "io.binnacle.spi..",
                               "io.binnacle.apimachinery..",
+                              "io.binnacle.x509..",
                               "io.binnacle.etcd.."))))
           .because("it serves every store, with an API server or without");
 

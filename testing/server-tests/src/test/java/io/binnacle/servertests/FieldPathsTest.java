@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
-import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.apimachinery.schema.AnySchema;
 import io.binnacle.apimachinery.schema.Field;
 import io.binnacle.apimachinery.schema.ListSchema;
@@ -13,6 +12,7 @@ import io.binnacle.apimachinery.schema.ScalarSchema;
 import io.binnacle.apimachinery.schema.Schema;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.servertests.LiteralPaths.LiteralPath;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;

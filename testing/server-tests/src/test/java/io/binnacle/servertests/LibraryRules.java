@@ -142,7 +142,7 @@ final class LibraryRules {
   static final ArchRule bouncyCastleStaysInTlsAndCrypto =
       noClasses()
           .that()
-          .resideOutsideOfPackages("..tls..", "..crypto..")
+          .resideOutsideOfPackages("..tls..", "..crypto..", "io.binnacle.x509..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.bouncycastle..")
@@ -152,7 +152,7 @@ final class LibraryRules {
   static final ArchRule certificatesHaveOneParser =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.binnacle.apimachinery.crypto..")
+          .resideOutsideOfPackage("io.binnacle.x509..")
           .should()
           .dependOnClassesThat(
               resideInAnyPackage(

@@ -1,13 +1,13 @@
 package io.binnacle.controllers.certificate.crypto;
 
-import io.binnacle.apimachinery.crypto.CertificateRequest;
-import io.binnacle.apimachinery.crypto.Certificates;
-import io.binnacle.apimachinery.crypto.DistinguishedName;
-import io.binnacle.apimachinery.crypto.PemBlock;
-import io.binnacle.apimachinery.crypto.SubjectAltName;
 import io.binnacle.files.PemFile;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.CertificateRequest;
+import io.binnacle.x509.Certificates;
+import io.binnacle.x509.DistinguishedName;
+import io.binnacle.x509.PemBlock;
+import io.binnacle.x509.SubjectAltName;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

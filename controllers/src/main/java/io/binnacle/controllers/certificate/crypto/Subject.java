@@ -1,6 +1,6 @@
 package io.binnacle.controllers.certificate.crypto;
 
-import io.binnacle.apimachinery.crypto.DistinguishedName;
+import io.binnacle.x509.DistinguishedName;
 import java.util.ArrayList;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1Encodable;

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.apimachinery.pod.SimulatedUsage;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.kinds.pod.SimulatedUsage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.hollownode.tls;
 
-import java.nio.file.Path;
-import io.binnacle.spi.SpiException;
 import io.binnacle.files.PemFile;
-import io.binnacle.apimachinery.crypto.DistinguishedName;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.x509.DistinguishedName;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;

@@ -1,15 +1,15 @@
 package io.binnacle.controllers.scheduler.cluster;
 
-import io.binnacle.apimachinery.pod.PodResources;
-import io.binnacle.apimachinery.pod.ResourceList;
-import io.binnacle.apimachinery.pod.Taint;
-import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.HostPort;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.Resources;
+import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.kinds.pod.Taint;
+import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.apimachinery.name.RandomUuids;
-import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.apimachinery.pod.ResourceList;
-import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.NodeSelector;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.HashMap;

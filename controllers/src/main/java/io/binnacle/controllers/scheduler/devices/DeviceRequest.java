@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.apimachinery.pod.ResourceList;
-import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;

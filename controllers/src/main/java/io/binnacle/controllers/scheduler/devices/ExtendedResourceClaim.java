@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

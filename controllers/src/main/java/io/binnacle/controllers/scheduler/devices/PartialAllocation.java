@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.HashMap;

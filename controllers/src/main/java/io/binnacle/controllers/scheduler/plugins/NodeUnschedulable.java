@@ -1,12 +1,12 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.kinds.pod.Taint;
 import java.util.Optional;
 
 /// Excludes cordoned nodes.

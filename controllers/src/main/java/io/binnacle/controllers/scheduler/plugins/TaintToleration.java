@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -10,6 +9,7 @@ import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.kinds.pod.Taint;
 import java.util.List;
 import java.util.Optional;
 

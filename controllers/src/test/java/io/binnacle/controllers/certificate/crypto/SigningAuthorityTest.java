@@ -3,8 +3,8 @@ package io.binnacle.controllers.certificate.crypto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.CertificateRequest;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.binnacle.apimachinery.metrics;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.Meters;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;

@@ -1,7 +1,7 @@
 package io.binnacle.aggregation.hollowmetrics;
 
-import io.binnacle.apimachinery.node.HollowNodes;
-import io.binnacle.apimachinery.pod.SimulatedUsage;
+import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.kinds.pod.SimulatedUsage;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -1,10 +1,10 @@
 package io.binnacle.apis.apiextensions;
 
-import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.apis.admissionregistration.ReviewVersionRules;
 import io.binnacle.apis.admissionregistration.WebhookClientRules;
 import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.CaBundleCheck;
 import java.util.List;
 import java.util.Optional;
 

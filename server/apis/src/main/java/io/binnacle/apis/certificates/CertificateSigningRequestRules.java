@@ -1,12 +1,12 @@
 package io.binnacle.apis.certificates;
 
-import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apis.certificates.CertificateSigningRequestStatusRules.Subresource;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.CertificateRequest;
 import java.security.cert.CertificateParsingException;
 import java.util.HashSet;
 import java.util.List;

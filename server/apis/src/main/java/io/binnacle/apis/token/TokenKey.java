@@ -1,6 +1,6 @@
 package io.binnacle.apis.token;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.value.ObjectValue;
 import java.math.BigInteger;
 import java.security.PublicKey;

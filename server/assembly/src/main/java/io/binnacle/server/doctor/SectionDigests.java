@@ -1,7 +1,7 @@
 package io.binnacle.server.doctor;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;

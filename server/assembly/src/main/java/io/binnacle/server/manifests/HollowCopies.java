@@ -1,8 +1,8 @@
 package io.binnacle.server.manifests;
 
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
-import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

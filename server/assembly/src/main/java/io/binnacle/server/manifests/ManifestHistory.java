@@ -1,7 +1,7 @@
 package io.binnacle.server.manifests;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.server.lifecycle.StoreRetries;
 import io.binnacle.spi.storage.Change;

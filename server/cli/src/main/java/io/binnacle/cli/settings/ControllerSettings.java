@@ -1,6 +1,5 @@
 package io.binnacle.cli.settings;
 
-import io.binnacle.apimachinery.node.HollowNodes;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
@@ -10,6 +9,7 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginException;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.value.ObjectValue;

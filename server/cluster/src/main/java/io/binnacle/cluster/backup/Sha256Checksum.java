@@ -1,6 +1,6 @@
 package io.binnacle.cluster.backup;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.value.Bytes;
 import java.security.MessageDigest;
 

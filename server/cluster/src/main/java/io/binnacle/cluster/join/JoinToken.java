@@ -1,8 +1,8 @@
 package io.binnacle.cluster.join;
 
-import io.binnacle.apimachinery.crypto.Sha256;
-import io.binnacle.apimachinery.token.BootstrapToken;
-import io.binnacle.apimachinery.token.BootstrapTokenSecret;
+import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.kinds.token.BootstrapToken;
+import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

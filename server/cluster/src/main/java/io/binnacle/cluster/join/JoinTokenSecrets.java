@@ -1,6 +1,6 @@
 package io.binnacle.cluster.join;
 
-import io.binnacle.apimachinery.token.BootstrapTokenSecret;
+import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -1,6 +1,6 @@
 package io.binnacle.cluster.presence;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,8 +1,8 @@
 package io.binnacle.etcd.keyspace;
 
-import io.binnacle.apimachinery.crypto.DistinguishedName;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.x509.DistinguishedName;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.security.auth.x500.X500Principal;

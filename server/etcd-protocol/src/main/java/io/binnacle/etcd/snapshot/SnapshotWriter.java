@@ -3,7 +3,7 @@ package io.binnacle.etcd.snapshot;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.etcd.snapshot.BoltWriter.Row;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;

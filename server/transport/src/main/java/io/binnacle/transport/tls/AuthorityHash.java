@@ -1,9 +1,9 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.Certificates;
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.Certificates;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;

@@ -1,9 +1,9 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.KeyDecoder;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.KeyDecoder;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;

@@ -1,6 +1,6 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.ServerCertificateChain;
+import io.binnacle.x509.ServerCertificateChain;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

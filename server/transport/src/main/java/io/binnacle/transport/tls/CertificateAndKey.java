@@ -1,6 +1,6 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.KeyDecoder;
+import io.binnacle.x509.KeyDecoder;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;

@@ -1,7 +1,7 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.ParsedCertificate;
-import io.binnacle.apimachinery.crypto.ServerCertificateChain;
+import io.binnacle.x509.ParsedCertificate;
+import io.binnacle.x509.ServerCertificateChain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

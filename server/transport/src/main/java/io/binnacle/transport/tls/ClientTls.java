@@ -1,10 +1,10 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.CertificatePool;
-import io.binnacle.apimachinery.crypto.Certificates;
-import io.binnacle.apimachinery.crypto.KeyDecoder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.CertificatePool;
+import io.binnacle.x509.Certificates;
+import io.binnacle.x509.KeyDecoder;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;

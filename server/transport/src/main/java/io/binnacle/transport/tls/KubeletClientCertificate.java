@@ -1,9 +1,9 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.DistinguishedName;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.x509.DistinguishedName;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.DistinguishedName;
+import io.binnacle.x509.DistinguishedName;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;

@@ -1,7 +1,5 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.Certificates;
-import io.binnacle.apimachinery.crypto.PemBlock;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
@@ -9,6 +7,8 @@ import io.binnacle.files.PemFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.files.TextDecoder;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.Certificates;
+import io.binnacle.x509.PemBlock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.CertificatePool;
-import io.binnacle.apimachinery.crypto.ParsedCertificate;
-import io.binnacle.apimachinery.crypto.PemBlock;
 import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.x509.CertificatePool;
+import io.binnacle.x509.ParsedCertificate;
+import io.binnacle.x509.PemBlock;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.CertificatePool;
-import io.binnacle.apimachinery.crypto.ServerCertificateChain;
+import io.binnacle.x509.CertificatePool;
+import io.binnacle.x509.ServerCertificateChain;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;

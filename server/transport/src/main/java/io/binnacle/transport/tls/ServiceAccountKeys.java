@@ -1,8 +1,8 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.KeyDecoder;
 import io.binnacle.files.PemFile;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.KeyDecoder;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

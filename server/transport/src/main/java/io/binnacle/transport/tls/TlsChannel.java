@@ -1,6 +1,6 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.ServerCertificateChain;
+import io.binnacle.x509.ServerCertificateChain;
 import java.io.InputStream;
 import java.io.OutputStream;
 

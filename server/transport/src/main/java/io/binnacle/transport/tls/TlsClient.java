@@ -2,9 +2,9 @@ package io.binnacle.transport.tls;
 
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.cache.LruMap;
-import io.binnacle.apimachinery.crypto.ServerCertificateChain;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.ClientTls.Credentials;
+import io.binnacle.x509.ServerCertificateChain;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

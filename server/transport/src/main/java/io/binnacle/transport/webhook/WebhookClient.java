@@ -2,7 +2,6 @@ package io.binnacle.transport.webhook;
 
 import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
@@ -16,6 +15,7 @@ import io.binnacle.transport.outbound.TlsParameters;
 import io.binnacle.transport.tls.TlsClient;
 import io.binnacle.transport.webhook.WebhookClientConfig.Server;
 import io.binnacle.transport.webhook.WebhookClientConfig.Service;
+import io.binnacle.x509.CaBundleCheck;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

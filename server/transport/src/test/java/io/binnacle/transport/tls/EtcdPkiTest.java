@@ -3,7 +3,7 @@ package io.binnacle.transport.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.apimachinery.crypto.DistinguishedName;
+import io.binnacle.x509.DistinguishedName;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.binnacle.transport.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.binnacle.apimachinery.crypto.PemBundle;
 import io.binnacle.files.PemFile;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.PemBundle;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.binnacle.transport.tls;
 
-import io.binnacle.apimachinery.crypto.ParsedCertificate;
+import io.binnacle.x509.ParsedCertificate;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.Principal;

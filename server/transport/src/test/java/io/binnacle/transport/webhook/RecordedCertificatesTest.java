@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.crypto.PemBlock;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -14,6 +13,7 @@ import io.binnacle.transport.tls.FrontProxyTls;
 import io.binnacle.transport.tls.RawServerCertificate;
 import io.binnacle.transport.tls.TestServerTls;
 import io.binnacle.transport.tls.TlsClient;
+import io.binnacle.x509.PemBlock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

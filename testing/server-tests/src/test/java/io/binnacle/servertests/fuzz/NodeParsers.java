@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.apimachinery.token.BootstrapTokenSecret;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.extender.HttpExtender;
 import io.binnacle.controllers.scheduler.framework.Extender;
+import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;

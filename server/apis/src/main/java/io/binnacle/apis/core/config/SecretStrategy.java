@@ -1,12 +1,12 @@
 package io.binnacle.apis.core.config;
 
-import io.binnacle.apimachinery.crypto.KeyPairCheck;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.x509.KeyPairCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

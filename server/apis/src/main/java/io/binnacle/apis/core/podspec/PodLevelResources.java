@@ -1,7 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
-import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.apis.defaults.MissingFields;
+import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.function.Predicate;
 

@@ -2,10 +2,10 @@ package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apimachinery.pod.PodResources;
-import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.Quantity;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.binnacle.cli.command.cluster;
 
-import io.binnacle.apimachinery.token.BootstrapTokenSecret;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.Arguments;
@@ -13,6 +12,7 @@ import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cluster.join.JoinToken;
 import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

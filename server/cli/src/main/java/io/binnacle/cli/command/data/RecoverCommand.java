@@ -1,6 +1,6 @@
 package io.binnacle.cli.command.data;
 
-import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;

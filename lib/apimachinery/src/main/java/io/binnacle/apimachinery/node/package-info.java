@@ -1,5 +1,0 @@
-/// The parts of a Node that several components must interpret alike.
-@NullMarked
-package io.binnacle.apimachinery.node;
-
-import org.jspecify.annotations.NullMarked;

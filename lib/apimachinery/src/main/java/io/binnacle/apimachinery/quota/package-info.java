@@ -1,5 +1,0 @@
-/// Computes how much of a ResourceQuota an object uses, for admission and for the controller.
-@NullMarked
-package io.binnacle.apimachinery.quota;
-
-import org.jspecify.annotations.NullMarked;

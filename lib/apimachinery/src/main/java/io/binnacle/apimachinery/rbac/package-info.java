@@ -1,5 +1,0 @@
-/// The rules of RBAC roles, which the authorizer and the escalation check must interpret alike.
-@NullMarked
-package io.binnacle.apimachinery.rbac;
-
-import org.jspecify.annotations.NullMarked;

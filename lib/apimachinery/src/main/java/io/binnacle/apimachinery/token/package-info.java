@@ -1,5 +1,0 @@
-/// Bootstrap tokens and the Secrets that store them. Pure.
-@NullMarked
-package io.binnacle.apimachinery.token;
-
-import org.jspecify.annotations.NullMarked;

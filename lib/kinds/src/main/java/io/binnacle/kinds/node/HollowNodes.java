@@ -1,0 +1,44 @@
+package io.binnacle.kinds.node;
+
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The annotations and names that identify simulated Nodes.
+public final class HollowNodes {
+  /// `true` on a Node whose kubelet is simulated.
+  public static final String HOLLOW_ANNOTATION = "binnacle.io/hollow";
+
+  /// `true` on a Node that was loaded from the dump of another cluster.
+  public static final String EXPORTED_ANNOTATION = "binnacle.io/exported";
+
+  /// The default IPv4 range for the pods on Nodes without a `podCIDR`.
+  public static final String IPV4_POD_CIDR = "10.128.0.0/9";
+
+  /// The default IPv6 range for those pods, in a cluster with IPv6 Services.
+  public static final String IPV6_POD_CIDR = "fd00:10:128::/64";
+
+  private static final Pattern NUMBERED_NAME = Pattern.compile("hollow-(0|[1-9]\\d{0,8})");
+
+  private HollowNodes() {}
+
+  public static boolean isHollow(ObjectValue node) {
+    return node.hasTextAt("true", "metadata", "annotations", HOLLOW_ANNOTATION);
+  }
+
+  public static boolean isExported(ObjectValue node) {
+    return node.hasTextAt("true", "metadata", "annotations", EXPORTED_ANNOTATION);
+  }
+
+  /// Returns the name of one of the Nodes that `--nodes` creates.
+  public static String name(int index) {
+    return "hollow-" + index;
+  }
+
+  /// The inverse of [#name]; empty for any other name.
+  public static Optional<Integer> index(String name) {
+    Matcher matcher = NUMBERED_NAME.matcher(name);
+    return matcher.matches() ? Optional.of(Integer.parseInt(matcher.group(1))) : Optional.empty();
+  }
+}
