@@ -35,10 +35,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>apis</artifactId>
     </dependency>
     <dependency>
@@ -54,6 +50,14 @@
       <artifactId>kinds</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>tls</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>clients</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
@@ -63,12 +67,17 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
+      <artifactId>test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>tls</artifactId>
       <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>test-support</artifactId>
+      <artifactId>clients</artifactId>
+      <type>test-jar</type>
     </dependency>
   </dependencies>
 </project>

@@ -35,10 +35,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>apis</artifactId>
     </dependency>
     <dependency>
@@ -90,6 +86,22 @@
       <artifactId>kinds</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>tls</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>http-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>clients</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>grpc-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
@@ -100,12 +112,17 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
+      <artifactId>test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>clients</artifactId>
       <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>test-support</artifactId>
+      <artifactId>grpc-client</artifactId>
+      <type>test-jar</type>
     </dependency>
   </dependencies>
 </project>

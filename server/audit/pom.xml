@@ -35,7 +35,7 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
+      <artifactId>clients</artifactId>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>

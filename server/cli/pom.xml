@@ -43,10 +43,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>apis</artifactId>
     </dependency>
     <dependency>
@@ -101,6 +97,18 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>kinds</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>tls</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>http-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>clients</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.jimfs</groupId>

@@ -35,10 +35,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>apis</artifactId>
     </dependency>
     <dependency>
@@ -48,6 +44,14 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>kinds</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>tls</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>http-server</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -65,12 +69,12 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
-      <type>test-jar</type>
+      <artifactId>test-support</artifactId>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>test-support</artifactId>
+      <artifactId>tls</artifactId>
+      <type>test-jar</type>
     </dependency>
   </dependencies>
 </project>

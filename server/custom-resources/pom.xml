@@ -39,15 +39,15 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>apis</artifactId>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>x509</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>clients</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -65,11 +65,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>apis</artifactId>
       <type>test-jar</type>
     </dependency>
@@ -81,6 +76,16 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>tls</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>clients</artifactId>
+      <type>test-jar</type>
     </dependency>
   </dependencies>
 </project>

@@ -37,11 +37,11 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
+      <artifactId>controller-manager</artifactId>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>controller-manager</artifactId>
+      <artifactId>http-server</artifactId>
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>

@@ -47,11 +47,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>spi-tck</artifactId>
       <scope>test</scope>
     </dependency>
@@ -63,6 +58,11 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>tls</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

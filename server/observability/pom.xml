@@ -35,7 +35,11 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
+      <artifactId>clients</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>grpc-client</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -20,11 +20,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>transport</artifactId>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>cli</artifactId>
       <type>test-jar</type>
     </dependency>
@@ -42,6 +37,11 @@
       <artifactId>jazzer-junit</artifactId>
       <version>${jazzer.version}</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>tls</artifactId>
+      <type>test-jar</type>
     </dependency>
   </dependencies>
 

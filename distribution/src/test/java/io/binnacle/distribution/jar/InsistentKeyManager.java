@@ -1,6 +1,6 @@
 package io.binnacle.distribution.jar;
 
-import io.binnacle.transport.tls.ServingIdentity;
+import io.binnacle.tls.ServingIdentity;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;

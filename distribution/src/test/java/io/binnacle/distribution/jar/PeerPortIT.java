@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
-import io.binnacle.transport.tls.Signer;
+import io.binnacle.tls.Signer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -18,7 +18,7 @@ import io.binnacle.server.options.EncryptionOptions;
 import io.binnacle.server.options.FlowControlOptions;
 import io.binnacle.server.options.KubeletOptions;
 import io.binnacle.server.options.ServerOptions;
-import io.binnacle.transport.tls.ClientTls;
+import io.binnacle.tls.ClientTls;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,9 @@
 package io.binnacle.aggregation;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.clients.http.OutboundException;
+import io.binnacle.clients.http.PersistentProxy;
+import io.binnacle.clients.webhook.WebhookException;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -9,9 +12,6 @@ import io.binnacle.kernel.request.AggregatedApiFinder;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.transport.outbound.OutboundException;
-import io.binnacle.transport.outbound.PersistentProxy;
-import io.binnacle.transport.webhook.WebhookException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,9 +1,11 @@
 package io.binnacle.aggregation;
 
-import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.aggregation.hollowmetrics.HollowMetricsApi;
 import io.binnacle.apis.core.namespace.RemoteObjectDeleter;
+import io.binnacle.clients.http.CertificateObserver;
+import io.binnacle.clients.webhook.ServiceResolver;
 import io.binnacle.controllermanager.ServerController;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.discovery.RemoteApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.request.AggregatedApiFinder;
@@ -12,9 +14,7 @@ import io.binnacle.kernel.time.TaskScope;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.outbound.CertificateObserver;
-import io.binnacle.transport.tls.FrontProxyTls;
-import io.binnacle.transport.webhook.ServiceResolver;
+import io.binnacle.tls.FrontProxyTls;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

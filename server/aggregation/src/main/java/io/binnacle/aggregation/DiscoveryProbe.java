@@ -1,12 +1,12 @@
 package io.binnacle.aggregation;
 
 import io.binnacle.apimachinery.address.HostAndPort;
+import io.binnacle.clients.http.CompleteResponse;
+import io.binnacle.clients.http.OutboundException;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.time.TaskScope;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.transport.outbound.CompleteResponse;
-import io.binnacle.transport.outbound.OutboundException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.binnacle.aggregation;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.clients.http.CompleteResponse;
 import io.binnacle.discovery.RemoteVersion.OpenApi2;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.outbound.CompleteResponse;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;

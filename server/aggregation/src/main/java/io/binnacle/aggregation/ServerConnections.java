@@ -1,15 +1,15 @@
 package io.binnacle.aggregation;
 
 import io.binnacle.aggregation.RemoteApiService.ServicePort;
+import io.binnacle.clients.http.CertificateObserver;
+import io.binnacle.clients.http.PersistentProxy;
+import io.binnacle.clients.http.TlsParameters;
+import io.binnacle.clients.webhook.ServiceResolver;
+import io.binnacle.clients.webhook.WebhookException;
 import io.binnacle.spi.SpiException;
-import io.binnacle.transport.outbound.CertificateObserver;
-import io.binnacle.transport.outbound.PersistentProxy;
-import io.binnacle.transport.outbound.TlsParameters;
-import io.binnacle.transport.tls.ClientTls.Credentials;
-import io.binnacle.transport.tls.FrontProxyTls;
-import io.binnacle.transport.tls.TlsClient;
-import io.binnacle.transport.webhook.ServiceResolver;
-import io.binnacle.transport.webhook.WebhookException;
+import io.binnacle.tls.ClientTls.Credentials;
+import io.binnacle.tls.FrontProxyTls;
+import io.binnacle.tls.TlsClient;
 import io.binnacle.x509.CaBundleCheck;
 import java.net.InetSocketAddress;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package io.binnacle.server;
 
+import io.binnacle.httpserver.HttpServer;
+import io.binnacle.httpserver.HttpSettings;
+import io.binnacle.httpserver.RequestHandler;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.options.ServerNames;
 import io.binnacle.spi.SpiException;
-import io.binnacle.transport.http.HttpServer;
-import io.binnacle.transport.http.HttpSettings;
-import io.binnacle.transport.http.RequestHandler;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import io.binnacle.server.pki.ServerRotation;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
-import io.binnacle.transport.tls.PeerTls;
+import io.binnacle.tls.PeerTls;
 import java.util.Optional;
 
 /// Where a server gets its keys and its store, and the steps of startup that depend on this.

@@ -4,12 +4,12 @@ import static io.binnacle.server.SharedStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.clients.http.TestApiServer;
+import io.binnacle.clients.http.TestApiServer.Connection;
+import io.binnacle.clients.http.TestApiServer.Received;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.testing.Tier;
-import io.binnacle.transport.outbound.TestApiServer;
-import io.binnacle.transport.outbound.TestApiServer.Connection;
-import io.binnacle.transport.outbound.TestApiServer.Received;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;

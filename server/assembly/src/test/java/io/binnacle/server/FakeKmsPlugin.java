@@ -2,9 +2,9 @@ package io.binnacle.server;
 
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ProtobufMessage;
+import io.binnacle.grpcclient.FakeGrpcService;
 import io.binnacle.spi.encryption.WrappedKey;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.transport.grpc.FakeGrpcService;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

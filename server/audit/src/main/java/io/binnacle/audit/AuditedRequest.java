@@ -1,10 +1,10 @@
 package io.binnacle.audit;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.clients.http.UrlPath;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.spi.authorization.AccessRequest;
-import io.binnacle.transport.outbound.UrlPath;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.binnacle.audit;
 
-import io.binnacle.transport.webhook.KubeconfigReviewClient;
-import io.binnacle.transport.webhook.WebhookException;
+import io.binnacle.clients.webhook.KubeconfigReviewClient;
+import io.binnacle.clients.webhook.WebhookException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

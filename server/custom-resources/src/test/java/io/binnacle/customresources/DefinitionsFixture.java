@@ -3,6 +3,8 @@ package io.binnacle.customresources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apis.engine.EngineFixture;
+import io.binnacle.clients.webhook.EndpointServiceResolver;
+import io.binnacle.clients.webhook.WebhookClient;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.controllermanager.ServerControllerRunner;
 import io.binnacle.controllermanager.WorkQueueMetrics;
@@ -16,8 +18,6 @@ import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.webhook.EndpointServiceResolver;
-import io.binnacle.transport.webhook.WebhookClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

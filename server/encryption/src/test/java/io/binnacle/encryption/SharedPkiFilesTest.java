@@ -2,11 +2,11 @@ package io.binnacle.encryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.transport.tls.FrontProxyTls;
-import io.binnacle.transport.tls.KeyPairFiles;
-import io.binnacle.transport.tls.PeerTls;
-import io.binnacle.transport.tls.Pki;
-import io.binnacle.transport.tls.SharedPkiFiles;
+import io.binnacle.tls.FrontProxyTls;
+import io.binnacle.tls.KeyPairFiles;
+import io.binnacle.tls.PeerTls;
+import io.binnacle.tls.Pki;
+import io.binnacle.tls.SharedPkiFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

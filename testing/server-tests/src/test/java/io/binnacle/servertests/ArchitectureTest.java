@@ -29,7 +29,10 @@ class ArchitectureTest {
   /// The packages of the modules below `server/`, except the etcd protocol.
   static final String[] SERVER_MODULES =
       Stream.of(
-              "transport",
+              "tls",
+              "httpserver",
+              "clients",
+              "grpcclient",
               "apis",
               "discovery",
               "customresources",
@@ -78,7 +81,7 @@ class ArchitectureTest {
                       slice
                           .getNamePart(1)
                           .matches(
-                              "(backend.raft|kernel|apimachinery|server|transport|apis|cluster|customresources|controllermanager|observability|dashboard|cli)\\b.*")))
+                              "(backend.raft|kernel|apimachinery|server|clients|kinds|apis|cluster|customresources|controllermanager|observability|dashboard|cli)\\b.*")))
           .should()
           .beFreeOfCycles()
           .because("each package can be understood with those below it");

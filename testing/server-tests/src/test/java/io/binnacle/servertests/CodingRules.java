@@ -122,8 +122,8 @@ final class CodingRules {
                       DescribedPredicate.not(
                           resideInAnyPackage(
                               "io.binnacle.server..",
-                              "io.binnacle.transport.http..",
-                              "io.binnacle.transport.grpc..",
+                              "io.binnacle.httpserver..",
+                              "io.binnacle.grpcclient..",
                               "io.binnacle.kernel.registry..",
                               "io.binnacle.controllermanager..",
                               "io.binnacle.audit..",

@@ -18,7 +18,7 @@ final class LibraryRules {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "io.binnacle.transport.http..", "io.binnacle.controllers.hollownode.https..")
+              "io.binnacle.httpserver..", "io.binnacle.controllers.hollownode.https..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.javalin..", "org.eclipse.jetty..", "jakarta..")
@@ -67,9 +67,7 @@ final class LibraryRules {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "io.binnacle.etcd..",
-              "io.binnacle.backend.etcd.client..",
-              "io.binnacle.transport.grpc..")
+              "io.binnacle.etcd..", "io.binnacle.backend.etcd.client..", "io.binnacle.grpcclient..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.grpc..")
@@ -82,7 +80,7 @@ final class LibraryRules {
           .resideOutsideOfPackages(
               "io.binnacle.etcd.rpc..",
               "io.binnacle.backend.etcd.client..",
-              "io.binnacle.transport.grpc..")
+              "io.binnacle.grpcclient..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.grpc.netty..")

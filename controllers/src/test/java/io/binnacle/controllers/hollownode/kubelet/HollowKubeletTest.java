@@ -1,22 +1,22 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.spi.value.Value;
-import io.binnacle.spi.controller.Patch;
-import io.binnacle.spi.value.ObjectValue;
-import java.time.Clock;
-import java.util.List;
-import io.binnacle.transport.tls.Pki;
-import java.nio.file.Files;
-import io.binnacle.spi.model.ObjectKey;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.hollownode.tls.ClientCertificates;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.tls.Pki;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

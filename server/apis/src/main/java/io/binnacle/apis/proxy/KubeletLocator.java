@@ -2,13 +2,13 @@ package io.binnacle.apis.proxy;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.clients.http.Destination;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.outbound.Destination;
-import io.binnacle.transport.tls.OutboundTls;
+import io.binnacle.tls.OutboundTls;
 import java.util.List;
 import java.util.StringJoiner;
 

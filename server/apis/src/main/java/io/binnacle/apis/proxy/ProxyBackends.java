@@ -1,9 +1,10 @@
 package io.binnacle.apis.proxy;
 
-import io.binnacle.kernel.exchange.Header;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.clients.http.Destination;
+import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -11,8 +12,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.outbound.Destination;
-import io.binnacle.transport.tls.OutboundTls;
+import io.binnacle.tls.OutboundTls;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

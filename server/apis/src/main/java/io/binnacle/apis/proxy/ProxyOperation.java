@@ -1,13 +1,13 @@
 package io.binnacle.apis.proxy;
 
+import io.binnacle.clients.http.Destination;
+import io.binnacle.clients.http.Proxy;
+import io.binnacle.clients.http.UrlPath;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.RequestTarget;
-import io.binnacle.transport.outbound.Destination;
-import io.binnacle.transport.outbound.Proxy;
-import io.binnacle.transport.outbound.UrlPath;
 import java.util.List;
 
 /// Proxies requests to a node, a pod or a service. Thread-safe.

@@ -1,7 +1,7 @@
 package io.binnacle.apis.proxy;
 
+import io.binnacle.clients.http.Proxy;
 import io.binnacle.spi.controller.KubeletHost;
-import io.binnacle.transport.outbound.Proxy;
 import java.util.List;
 
 /// The settings for proxying to nodes, pods and services.

@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.tls.ServiceAccountKeys;
+import io.binnacle.tls.ServiceAccountKeys;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.Signature;

@@ -8,7 +8,7 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.tls.ServiceAccountKeys;
+import io.binnacle.tls.ServiceAccountKeys;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.security.KeyPair;

@@ -1,6 +1,11 @@
 package io.binnacle.server.extension;
 
 import io.binnacle.admissionpolicy.CompiledMatchConditions;
+import io.binnacle.clients.webhook.AdmissionWebhookClient;
+import io.binnacle.clients.webhook.CertificateDefectReporter;
+import io.binnacle.clients.webhook.EndpointServiceResolver;
+import io.binnacle.clients.webhook.WebhookClient;
+import io.binnacle.clients.webhook.WebhookUsers;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.files.FileWatcher;
@@ -32,13 +37,8 @@ import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
-import io.binnacle.transport.tls.PeerSettings;
-import io.binnacle.transport.tls.PeerTls;
-import io.binnacle.transport.webhook.AdmissionWebhookClient;
-import io.binnacle.transport.webhook.CertificateDefectReporter;
-import io.binnacle.transport.webhook.EndpointServiceResolver;
-import io.binnacle.transport.webhook.WebhookClient;
-import io.binnacle.transport.webhook.WebhookUsers;
+import io.binnacle.tls.PeerSettings;
+import io.binnacle.tls.PeerTls;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package io.binnacle.server.extension;
 
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.PeerNetwork;
-import io.binnacle.transport.tls.PeerSettings;
+import io.binnacle.tls.PeerSettings;
 import java.net.InetSocketAddress;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;

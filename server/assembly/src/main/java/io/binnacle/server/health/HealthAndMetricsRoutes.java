@@ -1,5 +1,7 @@
 package io.binnacle.server.health;
 
+import io.binnacle.httpserver.Route;
+import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthCheck;
 import io.binnacle.kernel.health.HealthEndpoint;
@@ -7,8 +9,6 @@ import io.binnacle.kernel.health.HealthReporter;
 import io.binnacle.kernel.metrics.HealthcheckMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.request.PathHandler;
-import io.binnacle.transport.http.Route;
-import io.binnacle.transport.http.Router;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.binnacle.server.options;
 
 import io.binnacle.apis.proxy.ProxySettings;
 import io.binnacle.spi.SpiException;
-import io.binnacle.transport.tls.OutboundTls;
-import io.binnacle.transport.tls.Pki;
+import io.binnacle.tls.OutboundTls;
+import io.binnacle.tls.Pki;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.binnacle.files.HostName;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.server.lifecycle.BackgroundTasks;
 import io.binnacle.spi.storage.StorageBackend;
-import io.binnacle.transport.tls.PkiRotation;
+import io.binnacle.tls.PkiRotation;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;

@@ -14,7 +14,7 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.transport.tls.AuthorityHash;
+import io.binnacle.tls.AuthorityHash;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

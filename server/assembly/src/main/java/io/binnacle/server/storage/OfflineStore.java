@@ -26,7 +26,7 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.transport.tls.PeerSettings;
+import io.binnacle.tls.PeerSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

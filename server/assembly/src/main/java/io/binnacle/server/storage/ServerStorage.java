@@ -1,6 +1,10 @@
 package io.binnacle.server.storage;
 
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.clients.webhook.CertificateDefectReporter;
+import io.binnacle.clients.webhook.EndpointServiceResolver;
+import io.binnacle.clients.webhook.WebhookClient;
+import io.binnacle.clients.webhook.WebhookUsers;
 import io.binnacle.cluster.maintenance.EtcdQuota;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ClusterFeatures;
@@ -27,10 +31,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
-import io.binnacle.transport.webhook.CertificateDefectReporter;
-import io.binnacle.transport.webhook.EndpointServiceResolver;
-import io.binnacle.transport.webhook.WebhookClient;
-import io.binnacle.transport.webhook.WebhookUsers;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

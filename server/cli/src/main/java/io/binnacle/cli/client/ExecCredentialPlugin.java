@@ -1,13 +1,13 @@
 package io.binnacle.cli.client;
 
-import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.tls.ClientTls;
+import io.binnacle.tls.ClientTls;
 import java.io.Console;
 import java.io.File;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import io.binnacle.embedded.WebhookCertificate;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.options.ServerEnvironment;
 import io.binnacle.spi.SpiException;
-import io.binnacle.transport.tls.LoopbackCertificate;
+import io.binnacle.tls.LoopbackCertificate;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.binnacle.cli.jvm;
 
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.bootstrap.FlowControlObjects;
+import io.binnacle.httpserver.HttpPreload;
 import io.binnacle.kernel.metrics.Metrics;
-import io.binnacle.transport.http.HttpPreload;
-import io.binnacle.transport.tls.TlsPreload;
+import io.binnacle.tls.TlsPreload;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 

@@ -8,7 +8,7 @@ import io.binnacle.server.manifests.StartupManifests;
 import io.binnacle.server.options.AdvertisedAddress;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.SpiException;
-import io.binnacle.transport.tls.PeerSettings;
+import io.binnacle.tls.PeerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

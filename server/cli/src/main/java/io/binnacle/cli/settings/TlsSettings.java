@@ -2,8 +2,8 @@ package io.binnacle.cli.settings;
 
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
+import io.binnacle.httpserver.TlsPolicy;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.transport.http.TlsPolicy;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,23 +1,20 @@
 package io.binnacle.cli.localcluster;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.nio.file.attribute.PosixFilePermissions;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.time.Clock;
-import io.binnacle.cli.command.CommandEnvironment;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.binnacle.transport.tls.Pki;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.configuration.Setting;
+import io.binnacle.tls.Pki;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +22,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Users keep named clusters across upgrades, so the samples and file names here never change.
 class StoredClusterTest {

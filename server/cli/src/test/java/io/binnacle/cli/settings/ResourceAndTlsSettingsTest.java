@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.httpserver.TlsPolicy;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.server.options.ResourceOptions;
-import io.binnacle.transport.http.TlsPolicy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

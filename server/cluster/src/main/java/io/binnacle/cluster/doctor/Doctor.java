@@ -1,12 +1,12 @@
 package io.binnacle.cluster.doctor;
 
+import io.binnacle.httpserver.Route;
+import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
-import io.binnacle.transport.http.Route;
-import io.binnacle.transport.http.Router;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

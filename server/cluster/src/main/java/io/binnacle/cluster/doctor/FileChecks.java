@@ -5,7 +5,7 @@ import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.PemFile;
 import io.binnacle.spi.SpiException;
-import io.binnacle.transport.tls.CertificateFiles;
+import io.binnacle.tls.CertificateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.tls.SharedPkiFiles;
+import io.binnacle.tls.SharedPkiFiles;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

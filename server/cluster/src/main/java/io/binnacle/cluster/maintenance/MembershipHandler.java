@@ -1,14 +1,14 @@
 package io.binnacle.cluster.maintenance;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.httpserver.Route;
+import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.transport.http.Route;
-import io.binnacle.transport.http.Router;
 
 /// Handles `/binnacle/members`, which lists the members, and the paths below it, which promote a
 /// member, transfer leadership to it or remove it. Thread-safe.

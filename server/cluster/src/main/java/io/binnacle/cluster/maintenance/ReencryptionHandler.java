@@ -3,14 +3,14 @@ package io.binnacle.cluster.maintenance;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.encryption.Reencryption;
+import io.binnacle.httpserver.Route;
+import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.http.Route;
-import io.binnacle.transport.http.Router;
 
 /// Handles `/binnacle/reencrypt`. A POST writes objects again with the current key for some
 /// seconds, and is repeated until the response has `purge`: the number of the request by which all

@@ -1,7 +1,7 @@
 package io.binnacle.cluster.rotation;
 
-import io.binnacle.transport.tls.AuthorityRotation;
-import io.binnacle.transport.tls.RotationPhase;
+import io.binnacle.tls.AuthorityRotation;
+import io.binnacle.tls.RotationPhase;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;

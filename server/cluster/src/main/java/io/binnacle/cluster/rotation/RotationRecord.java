@@ -2,10 +2,10 @@ package io.binnacle.cluster.rotation;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.tls.AuthorityRotation;
-import io.binnacle.transport.tls.KeyPairFiles;
-import io.binnacle.transport.tls.PkiRotation;
-import io.binnacle.transport.tls.RotationPhase;
+import io.binnacle.tls.AuthorityRotation;
+import io.binnacle.tls.KeyPairFiles;
+import io.binnacle.tls.PkiRotation;
+import io.binnacle.tls.RotationPhase;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.binnacle.cluster.rotation;
 
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.tls.RotationPhase;
+import io.binnacle.tls.RotationPhase;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

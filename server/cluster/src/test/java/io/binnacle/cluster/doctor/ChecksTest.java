@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.cluster.doctor.ClockOffsets.Bounds;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageHealth;
-import io.binnacle.transport.tls.Pki;
+import io.binnacle.tls.Pki;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

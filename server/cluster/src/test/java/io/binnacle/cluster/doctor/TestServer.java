@@ -8,7 +8,7 @@ import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.storage.Store;
-import io.binnacle.transport.tls.HandClock;
+import io.binnacle.tls.HandClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tck.storage.ReferenceStore;
-import io.binnacle.transport.tls.RotationPhase;
+import io.binnacle.tls.RotationPhase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

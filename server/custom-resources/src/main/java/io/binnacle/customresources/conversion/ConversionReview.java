@@ -2,13 +2,13 @@ package io.binnacle.customresources.conversion;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.JsonTypeName;
+import io.binnacle.clients.webhook.WebhookException;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.webhook.WebhookException;
 import java.util.List;
 import java.util.Optional;
 

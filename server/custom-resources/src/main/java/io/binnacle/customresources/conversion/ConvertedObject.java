@@ -5,11 +5,11 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.schema.JsonTypeName;
+import io.binnacle.clients.webhook.WebhookException;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.webhook.WebhookException;
 import java.util.List;
 import java.util.Optional;
 

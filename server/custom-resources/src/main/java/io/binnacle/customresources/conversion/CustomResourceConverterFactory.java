@@ -1,11 +1,11 @@
 package io.binnacle.customresources.conversion;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.clients.webhook.WebhookClient;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.webhook.WebhookClient;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,14 +1,14 @@
 package io.binnacle.customresources.conversion;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.clients.webhook.WebhookClient;
+import io.binnacle.clients.webhook.WebhookException;
 import io.binnacle.customresources.conversion.ConvertedObject.ErrorPrefixes;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.webhook.WebhookClient;
-import io.binnacle.transport.webhook.WebhookException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

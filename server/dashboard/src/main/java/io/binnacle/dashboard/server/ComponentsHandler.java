@@ -2,6 +2,8 @@ package io.binnacle.dashboard.server;
 
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.controllermanager.WorkQueueMetrics;
+import io.binnacle.httpserver.Route;
+import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.LoadedPlugin;
 import io.binnacle.kernel.plugin.PluginProblem;
@@ -11,8 +13,6 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.http.Route;
-import io.binnacle.transport.http.Router;
 
 /// Handles `/binnacle/controllers` and `/binnacle/plugins`. Thread-safe.
 public final class ComponentsHandler {

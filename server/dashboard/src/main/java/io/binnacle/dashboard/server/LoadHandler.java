@@ -1,5 +1,7 @@
 package io.binnacle.dashboard.server;
 
+import io.binnacle.httpserver.Route;
+import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.metrics.OutcomeCounts;
 import io.binnacle.kernel.metrics.RecentRequests;
@@ -13,8 +15,6 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.http.Route;
-import io.binnacle.transport.http.Router;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.binnacle.observability.tracing;
 
+import io.binnacle.clients.http.OutboundException;
+import io.binnacle.clients.http.PersistentClient;
+import io.binnacle.grpcclient.GrpcClient;
+import io.binnacle.grpcclient.GrpcException;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.transport.grpc.GrpcClient;
-import io.binnacle.transport.grpc.GrpcException;
-import io.binnacle.transport.outbound.OutboundException;
-import io.binnacle.transport.outbound.PersistentClient;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;

@@ -17,7 +17,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.server.options.CertificateOptions;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.tls.Pki;
+import io.binnacle.tls.Pki;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -18,7 +18,7 @@ import io.binnacle.server.options.FlowControlOptions;
 import io.binnacle.server.options.KubeletOptions;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.tls.ClientTls;
+import io.binnacle.tls.ClientTls;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -2,7 +2,7 @@ package io.binnacle.servertests.audit;
 
 import io.binnacle.cli.embedded.EmbeddedSettings;
 import io.binnacle.server.BinnacleServer;
-import io.binnacle.transport.tls.ClientTls;
+import io.binnacle.tls.ClientTls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

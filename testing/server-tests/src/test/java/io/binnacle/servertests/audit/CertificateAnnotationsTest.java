@@ -2,8 +2,8 @@ package io.binnacle.servertests.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.transport.outbound.TestListener;
-import io.binnacle.transport.tls.Signer;
+import io.binnacle.tls.Signer;
+import io.binnacle.tls.TestListener;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

@@ -24,7 +24,7 @@ import io.binnacle.server.options.KubeletOptions;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.transport.tls.Pki;
+import io.binnacle.tls.Pki;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

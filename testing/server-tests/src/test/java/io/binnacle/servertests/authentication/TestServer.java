@@ -1,12 +1,12 @@
 package io.binnacle.servertests.authentication;
 
+import io.binnacle.httpserver.HttpServer;
+import io.binnacle.httpserver.HttpSettings;
+import io.binnacle.httpserver.HttpTimeouts;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.transport.http.HttpServer;
-import io.binnacle.transport.http.HttpSettings;
-import io.binnacle.transport.http.HttpTimeouts;
-import io.binnacle.transport.tls.Pki;
-import io.binnacle.transport.tls.ServingCertificates;
+import io.binnacle.tls.Pki;
+import io.binnacle.tls.ServingCertificates;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -171,8 +171,8 @@ final class TextParsers {
 
   private static Object url(String text) throws Throwable {
     JoinTarget.parse(text);
-    Object rewriter = call("transport.outbound.LinkRewriter.new", "/proxy", "pod:80", "server");
-    call("transport.outbound.LinkRewriter.rewrite", rewriter, text);
+    Object rewriter = call("clients.http.LinkRewriter.new", "/proxy", "pod:80", "server");
+    call("clients.http.LinkRewriter.rewrite", rewriter, text);
     GoUrl url = GoUrl.parse(text);
     return List.of(url.hostname(), url.port(), url.escapedPath(), url.parameters(), "" + url);
   }
@@ -297,11 +297,9 @@ final class TextParsers {
 
   private static Object response(byte[] input) throws Throwable {
     InputStream in = new ByteArrayInputStream(input);
-    Object lines = call("transport.outbound.LineReader.new", in, 1 << 20);
-    call(
-        "transport.outbound.HttpExchange.parseStatus",
-        call("transport.outbound.LineReader.readLine", lines));
-    call("transport.outbound.HttpExchange.readHeaders", lines);
-    return ((InputStream) call("transport.outbound.ChunkedBody.new", in)).readAllBytes();
+    Object lines = call("clients.http.LineReader.new", in, 1 << 20);
+    call("clients.http.HttpExchange.parseStatus", call("clients.http.LineReader.readLine", lines));
+    call("clients.http.HttpExchange.readHeaders", lines);
+    return ((InputStream) call("clients.http.ChunkedBody.new", in)).readAllBytes();
   }
 }

@@ -11,7 +11,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
-import io.binnacle.transport.outbound.TestListener;
+import io.binnacle.tls.TestListener;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,14 @@
 package io.binnacle.cli.command.cluster;
 
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
-import java.util.function.Consumer;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
-import java.nio.file.Path;
-import java.util.Optional;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.tls.AuthorityHash;
+import io.binnacle.tls.AuthorityHash;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// The ConfigMap `kube-public/cluster-info`, from which `kubeadm join` learns the cluster's CAs.

@@ -17,7 +17,7 @@ import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.tls.AuthorityHash;
+import io.binnacle.tls.AuthorityHash;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.random.RandomGenerator;

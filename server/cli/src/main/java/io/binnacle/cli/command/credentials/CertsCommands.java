@@ -1,15 +1,15 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import io.binnacle.transport.tls.CertificateFiles;
+import io.binnacle.tls.CertificateFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

@@ -23,7 +23,7 @@ import io.binnacle.server.encryption.OfflineEncryption;
 import io.binnacle.server.options.EncryptionOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
-import io.binnacle.transport.tls.ImportedPki;
+import io.binnacle.tls.ImportedPki;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

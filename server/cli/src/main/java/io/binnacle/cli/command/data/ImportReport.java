@@ -7,7 +7,7 @@ import io.binnacle.cli.settings.EtcdStoreSettings;
 import io.binnacle.cluster.migration.ClusterSettings;
 import io.binnacle.cluster.migration.ObjectImport;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
-import io.binnacle.transport.tls.ImportedPki;
+import io.binnacle.tls.ImportedPki;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;

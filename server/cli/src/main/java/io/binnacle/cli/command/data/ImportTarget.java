@@ -17,7 +17,7 @@ import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.server.storage.StoreOnlyData;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.transport.tls.ImportedPki;
+import io.binnacle.tls.ImportedPki;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

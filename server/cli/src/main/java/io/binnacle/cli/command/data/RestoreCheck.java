@@ -13,7 +13,7 @@ import io.binnacle.server.encryption.OfflineEncryption;
 import io.binnacle.server.options.ObjectFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.transport.tls.AuthorityHash;
+import io.binnacle.tls.AuthorityHash;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.transport.tls.AuthorityHash;
+import io.binnacle.tls.AuthorityHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

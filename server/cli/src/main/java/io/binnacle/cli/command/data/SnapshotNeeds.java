@@ -13,7 +13,7 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.tls.AuthorityHash;
+import io.binnacle.tls.AuthorityHash;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

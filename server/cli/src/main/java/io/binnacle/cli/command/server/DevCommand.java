@@ -11,7 +11,7 @@ import io.binnacle.cli.settings.EnabledExtensions;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.spi.SpiException;
-import io.binnacle.transport.tls.PeerSettings;
+import io.binnacle.tls.PeerSettings;
 import java.nio.file.Path;
 import java.util.Optional;
 

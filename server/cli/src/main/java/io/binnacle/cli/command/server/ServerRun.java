@@ -26,7 +26,7 @@ import io.binnacle.server.manifests.StartupManifests;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import io.binnacle.transport.tls.PeerSettings;
+import io.binnacle.tls.PeerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

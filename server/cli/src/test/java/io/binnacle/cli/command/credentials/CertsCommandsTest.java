@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.spi.Entrance;
-import io.binnacle.transport.tls.PeerSettings;
-import io.binnacle.transport.tls.PeerTls;
-import io.binnacle.transport.tls.Pki;
+import io.binnacle.tls.PeerSettings;
+import io.binnacle.tls.PeerTls;
+import io.binnacle.tls.Pki;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.transport.tls.Pki;
+import io.binnacle.tls.Pki;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -1,0 +1,94 @@
+package io.binnacle.clients.http;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Connections to a server that are open and wait for the next request. Each is closed after a
+/// while, so that the collection need not be closed. Thread-safe.
+final class IdleConnections {
+  /// As in Go's `http.DefaultTransport`.
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(90);
+
+  /// As in client-go.
+  private static final int MAX_IDLE = 25;
+
+  /// The connection that was used last is the first.
+  private final Deque<IdleConnection> idle = new ArrayDeque<>();
+
+  /// Whether the timer runs. There is one for all connections: a timer for each request would cost
+  /// more than the rest of keeping its connection.
+  private boolean timerRuns;
+
+  /// @param since when it became idle, as `System.nanoTime` counts
+  private record IdleConnection(OutboundConnection connection, long since) {
+    Duration remaining() {
+      return IDLE_TIMEOUT.minusNanos(System.nanoTime() - since);
+    }
+  }
+
+  /// Takes a connection that can be used again, the one that was used last.
+  ///
+  /// @param filter selects the connections that suit the request
+  Optional<OutboundConnection> take(Predicate<OutboundConnection> filter) {
+    for (Optional<IdleConnection> next = remove(filter); next.isPresent(); next = remove(filter)) {
+      OutboundConnection connection = next.get().connection();
+      if (next.get().remaining().isPositive() && !connection.isStale()) {
+        return Optional.of(connection);
+      }
+      connection.close();
+    }
+    return Optional.empty();
+  }
+
+  private synchronized Optional<IdleConnection> remove(Predicate<OutboundConnection> filter) {
+    for (Iterator<IdleConnection> iterator = idle.iterator(); iterator.hasNext(); ) {
+      IdleConnection next = iterator.next();
+      if (filter.test(next.connection())) {
+        iterator.remove();
+        return Optional.of(next);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Keeps a connection whose last response has been read.
+  void keep(OutboundConnection connection) {
+    if (!add(connection)) {
+      connection.close();
+    }
+  }
+
+  private synchronized boolean add(OutboundConnection connection) {
+    if (idle.size() >= MAX_IDLE) {
+      return false;
+    }
+    idle.addFirst(new IdleConnection(connection, System.nanoTime()));
+    if (!timerRuns) {
+      timerRuns = true;
+      Timeout.after(IDLE_TIMEOUT).thenRun(this::closeExpired);
+    }
+    return true;
+  }
+
+  private void closeExpired() {
+    removeExpired().forEach(expired -> expired.connection().close());
+  }
+
+  private synchronized List<IdleConnection> removeExpired() {
+    List<IdleConnection> expired = new ArrayList<>();
+    while (!idle.isEmpty() && !idle.getLast().remaining().isPositive()) {
+      expired.add(idle.removeLast());
+    }
+    timerRuns = !idle.isEmpty();
+    if (timerRuns) {
+      Timeout.after(idle.getLast().remaining()).thenRun(this::closeExpired);
+    }
+    return expired;
+  }
+}

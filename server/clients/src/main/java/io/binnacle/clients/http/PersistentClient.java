@@ -1,0 +1,170 @@
+package io.binnacle.clients.http;
+
+import io.binnacle.kernel.exchange.Header;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Sends requests to one server over connections that stay open for later requests. Idle
+/// connections are closed after a while, so that a client need not be closed. Thread-safe; blocks.
+public final class PersistentClient {
+  private final String authority;
+  private final Optional<TlsParameters> tls;
+  private final AddressResolver addresses;
+  private final Optional<ProxyRoute> route;
+  private final IdleConnections idle = new IdleConnections();
+
+  /// Finds the address for a new connection.
+  @FunctionalInterface
+  public interface AddressResolver {
+    /// Returns a host, unresolved, and a port.
+    ///
+    /// @throws SpiException with the message for the client
+    InetSocketAddress resolve() throws SpiException;
+  }
+
+  /// Creates a client that uses no HTTP proxy.
+  public PersistentClient(
+      String authority, Optional<TlsParameters> tls, AddressResolver addresses) {
+    this(authority, tls, addresses, Optional.empty());
+  }
+
+  /// @param authority host and port as they stand in URLs
+  /// @param tls how the connections are secured; empty for a server without TLS
+  /// @param route the HTTP proxy, which finds the server's address itself; empty for none
+  public PersistentClient(
+      String authority,
+      Optional<TlsParameters> tls,
+      AddressResolver addresses,
+      Optional<ProxyRoute> route) {
+    this.route = route;
+    this.authority = authority;
+    this.tls = tls;
+    this.addresses = addresses;
+  }
+
+  /// Sends a POST and reads the whole response. If the server closes a connection that was kept
+  /// open, sends the request again: it may then arrive twice.
+  ///
+  /// @param target path and query, escaped
+  /// @param headers all headers but `Host` and those about the body's length
+  /// @param maxResponseBytes the maximum length of the response's body
+  /// @throws OutboundException with the message of client-go, which names the URL
+  public CompleteResponse post(
+      String target, List<Header> headers, byte[] body, long maxResponseBytes, Deadline deadline)
+      throws OutboundException {
+    return exchange("Post", target, headers, body, maxResponseBytes, deadline);
+  }
+
+  /// Sends a GET and reads the whole response. See [#post].
+  public CompleteResponse get(
+      String target, List<Header> headers, long maxResponseBytes, Deadline deadline)
+      throws OutboundException {
+    return exchange("Get", target, headers, new byte[0], maxResponseBytes, deadline);
+  }
+
+  /// @param method as Go's errors write it
+  private CompleteResponse exchange(
+      String method,
+      String target,
+      List<Header> headers,
+      byte[] body,
+      long maxResponseBytes,
+      Deadline deadline)
+      throws OutboundException {
+    List<Header> headersWithHost = new ArrayList<>(headers);
+    headersWithHost.addFirst(new Header("Host", authority));
+    Supplier<RequestMessage> message =
+        () ->
+            new RequestMessage(
+                method.toUpperCase(Locale.ROOT),
+                target,
+                headersWithHost,
+                new ByteArrayInputStream(body),
+                body.length);
+    try (Timeout timeout = Timeout.after(deadline.remaining())) {
+      OutboundResponse response;
+      try {
+        response = send(message, timeout, deadline);
+      } catch (OutboundException e) {
+        String scheme = tls.isPresent() ? "https://" : "http://";
+        throw failure(method + " \"" + scheme + authority + target + "\": ", e, deadline);
+      }
+      try {
+        return readComplete(response, maxResponseBytes, timeout);
+      } catch (OutboundException e) {
+        throw failure(
+            "unexpected error when reading response body. Please retry. Original error: ",
+            e,
+            deadline);
+      }
+    }
+  }
+
+  private static OutboundException failure(
+      String prefix, OutboundException cause, Deadline deadline) {
+    String message = deadline.passed() ? "context deadline exceeded" : cause.message();
+    return new OutboundException(prefix + message, cause, cause.failedToConnect());
+  }
+
+  private OutboundResponse send(
+      Supplier<RequestMessage> message, Timeout timeout, Deadline deadline)
+      throws OutboundException {
+    Optional<OutboundConnection> idleConnection = idle.take(_ -> true);
+    if (idleConnection.isPresent()) {
+      timeout.thenRun(idleConnection.get()::close);
+      try {
+        return HttpExchange.sendWithoutReadTimeout(message.get(), idleConnection.get());
+      } catch (OutboundException e) {
+        if (deadline.passed() || e.getCause() instanceof ProtocolException) {
+          throw e;
+        }
+      }
+    }
+    return HttpExchange.sendWithoutReadTimeout(message.get(), open(timeout, deadline));
+  }
+
+  private OutboundConnection open(Timeout timeout, Deadline deadline) throws OutboundException {
+    InetSocketAddress address;
+    try {
+      address = route.isPresent() ? route.get().server() : addresses.resolve();
+    } catch (SpiException e) {
+      throw OutboundException.whileConnecting(String.valueOf(e.getMessage()), e);
+    }
+    Duration remaining = deadline.remaining();
+    return OutboundConnection.open(
+        address,
+        route,
+        tls,
+        remaining.compareTo(OutboundConnection.DIAL_TIMEOUT) < 0
+            ? remaining
+            : OutboundConnection.DIAL_TIMEOUT,
+        timeout::thenRun);
+  }
+
+  private CompleteResponse readComplete(OutboundResponse response, long maxBytes, Timeout timeout)
+      throws OutboundException {
+    try {
+      CompleteResponse complete = CompleteResponse.read(response, maxBytes);
+      // The timeout must not close a connection that another request may already use.
+      if (response.isConnectionReusable() && timeout.cancel()) {
+        idle.keep(response.connection());
+      } else {
+        response.close();
+      }
+      return complete;
+    } catch (IOException e) {
+      response.close();
+      throw GoNetworkErrors.bodyError(e);
+    }
+  }
+}

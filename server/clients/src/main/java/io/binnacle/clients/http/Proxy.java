@@ -1,0 +1,155 @@
+package io.binnacle.clients.http;
+
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.exchange.Header;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.model.Status;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Proxies requests to kubelets, pods and services as kube-apiserver does. Thread-safe.
+public final class Proxy {
+  private static final Duration UPGRADE_TIMEOUT = Duration.ofSeconds(60);
+
+  private final OutboundClient outbound;
+
+  public Proxy(OutboundClient outbound) {
+    this.outbound = outbound;
+  }
+
+  /// Proxies a request to upgrade the connection, and then the bytes of the upgraded connection.
+  ///
+  /// @param path the path at the backend, decoded
+  public Response tunnel(RawRequest request, Destination destination, String path, String query) {
+    OutboundRequest outboundRequest =
+        new OutboundRequest(
+            request.method(),
+            destination,
+            UrlPath.escape(path),
+            query,
+            ProxyHeaders.replace(ProxyHeaders.forUpgrade(request), destination.headers()),
+            UPGRADE_TIMEOUT);
+    OutboundResponse response;
+    try {
+      response = outbound.send(outboundRequest, request.client());
+    } catch (OutboundException e) {
+      throw internalError(
+          e.failedToConnect() ? "error dialing backend: " + e.message() : e.message());
+    }
+    if (response.status() == 101) {
+      return new Response.Upgrade(response.headers(), response.tunnel());
+    }
+    if (response.status() < 400) {
+      response.close();
+      throw internalError("invalid upgrade response: status code " + response.status());
+    }
+    return proxied(response, ProxyHeaders.forResponse(response.headers()));
+  }
+
+  private static ApiException internalError(String message) {
+    return new ApiException(Status.failure(500, "", message));
+  }
+
+  /// Proxies a request that does not upgrade the connection.
+  ///
+  /// @param path the path at the backend, decoded; not empty for GET and HEAD, which the caller
+  ///   redirects to add a `/`
+  public Response forward(RawRequest request, Destination destination, String path) {
+    String prefix = prefix(request.path(), path);
+    String escaped = UrlPath.escape(path);
+    Header forwardedUri = new Header("X-Forwarded-Uri", UrlPath.clean(prefix + "/" + escaped));
+    OutboundRequest outboundRequest =
+        new OutboundRequest(
+            request.method(),
+            destination,
+            escaped,
+            request.query().text(),
+            ProxyHeaders.replace(
+                ProxyHeaders.forRequest(request),
+                Stream.concat(Stream.of(forwardedUri), destination.headers().stream()).toList()),
+            request.body().stream(),
+            length(request),
+            OutboundClient.IDLE_TIMEOUT);
+    OutboundResponse response;
+    try {
+      response = outbound.send(outboundRequest, request.client());
+    } catch (OutboundException e) {
+      throw new ApiException(
+          Status.failure(
+              503, "ServiceUnavailable", "error trying to reach service: " + e.message()));
+    }
+    LinkRewriter links =
+        new LinkRewriter(UrlPath.escape(prefix), destination.authority(), request.client().host());
+    List<Header> responseHeaders =
+        ProxyHeaders.forResponse(response.headers()).stream()
+            .map(
+                header ->
+                    header.name().equalsIgnoreCase("Location")
+                        ? new Header(header.name(), links.rewrite(header.value()))
+                        : header)
+            .toList();
+    return HtmlBody.isRewritable(response)
+        ? rewritten(response, responseHeaders, links)
+        : proxied(response, responseHeaders);
+  }
+
+  private static Response rewritten(
+      OutboundResponse response, List<Header> headers, LinkRewriter links) {
+    return new Response.Proxied(
+        response.status(),
+        response.header("Content-Type").orElse(""),
+        headers.stream()
+            .filter(header -> !header.name().equalsIgnoreCase("Content-Length"))
+            .toList(),
+        new HtmlBody(response, links));
+  }
+
+  /// The path under which the proxy serves the backend's root.
+  private static String prefix(String requestPath, String backendPath) {
+    return requestPath.endsWith(backendPath)
+        ? requestPath.substring(0, requestPath.length() - backendPath.length())
+        : requestPath;
+  }
+
+  /// The length of a request's body; -1 when it is unknown.
+  static long length(RawRequest request) {
+    if (request.headers().first("Transfer-Encoding").isPresent()) {
+      return OutboundRequest.UNKNOWN_LENGTH;
+    }
+    Optional<String> length = request.headers().first("Content-Length");
+    return length
+        .filter(text -> text.matches("\\d{1,18}"))
+        .map(Long::parseLong)
+        .orElse(OutboundRequest.UNKNOWN_LENGTH);
+  }
+
+  private static Response proxied(OutboundResponse response, List<Header> headers) {
+    return new Response.Proxied(
+        response.status(),
+        response.header("Content-Type").orElse(""),
+        headers,
+        response.proxiedBody());
+  }
+
+  /// Sends a GET of the server itself to a kubelet, for example for a pod's logs.
+  ///
+  /// @param timeout how long the headers of the response may take
+  public OutboundResponse get(
+      RawRequest request, Destination destination, String path, String query, Duration timeout)
+      throws OutboundException {
+    return outbound.send(
+        new OutboundRequest(
+            "GET",
+            destination,
+            UrlPath.escape(path),
+            query,
+            List.of(
+                new Header("Host", destination.authority()),
+                new Header("User-Agent", "Go-http-client/1.1")),
+            timeout),
+        request.client());
+  }
+}

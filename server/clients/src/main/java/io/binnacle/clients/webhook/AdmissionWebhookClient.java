@@ -1,0 +1,34 @@
+package io.binnacle.clients.webhook;
+
+import io.binnacle.clients.webhook.WebhookClient.Endpoint;
+import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+
+/// Calls webhooks for admission plugins. Thread-safe; blocks.
+public final class AdmissionWebhookClient implements io.binnacle.spi.webhook.WebhookClient {
+  private static final int INTERNAL_ERROR = 500;
+
+  private final WebhookClient client;
+
+  public AdmissionWebhookClient(WebhookClient client) {
+    this.client = client;
+  }
+
+  @Override
+  public ObjectValue call(ObjectValue clientConfig, ObjectValue review, Duration timeout)
+      throws CallFailure {
+    Endpoint webhook;
+    try {
+      webhook = client.endpoint(clientConfig);
+    } catch (WebhookException e) {
+      throw new CallFailure("could not get REST client: " + e.message(), INTERNAL_ERROR, e);
+    }
+    try {
+      return client.call(webhook, review, RequestTrace.outgoingHeaders(), Deadline.after(timeout));
+    } catch (WebhookException e) {
+      throw new CallFailure("failed to call webhook: " + e.message(), e.statusCode(), e);
+    }
+  }
+}

@@ -1,0 +1,398 @@
+package io.binnacle.httpserver;
+
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.javalin.Javalin;
+import io.javalin.compression.CompressionStrategy;
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.HandlerType;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.net.InetSocketAddress;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
+import org.eclipse.jetty.http.HttpCompliance;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.http.UriCompliance.Violation;
+import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
+import org.eclipse.jetty.io.WindowRateControl;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.component.Graceful;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.ThreadPool;
+import org.eclipse.jetty.util.thread.VirtualThreadPool;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The HTTPS server of the API. Thread-safe.
+public final class HttpServer implements AutoCloseable {
+  /// An HTTP/2 connection is closed with all its streams when headers exceed the decoder's limit,
+  /// so this limit is far above the one that [ServletAdapter] checks.
+  private static final int DECODABLE_HEADER_BYTES = 4 * ServletAdapter.LARGEST_HEADERS;
+
+  /// Ambiguous paths are allowed: the handler decodes a path once, then authorizes and routes the
+  /// decoded path.
+  private static final UriCompliance ANY_PATH =
+      UriCompliance.RFC3986.with(
+          "ANY_PATH",
+          Violation.AMBIGUOUS_EMPTY_SEGMENT,
+          Violation.AMBIGUOUS_PATH_ENCODING,
+          Violation.AMBIGUOUS_PATH_PARAMETER,
+          Violation.AMBIGUOUS_PATH_SEGMENT,
+          Violation.AMBIGUOUS_PATH_SEPARATOR,
+          Violation.SUSPICIOUS_PATH_CHARACTERS,
+          Violation.ILLEGAL_PATH_CHARACTERS,
+          Violation.BAD_UTF8_ENCODING,
+          Violation.TRUNCATED_UTF8_ENCODING);
+
+  /// Violations of HTTP that Go accepts too: folded headers, a repeated Content-Length, a
+  /// Content-Length with chunks, which is ignored, and a request target whose host differs from the
+  /// Host header.
+  private static final HttpCompliance GO_COMPLIANCE =
+      HttpCompliance.RFC9110.with(
+          "AS_GO",
+          HttpCompliance.Violation.MULTILINE_FIELD_VALUE,
+          HttpCompliance.Violation.MULTIPLE_CONTENT_LENGTHS,
+          HttpCompliance.Violation.TRANSFER_ENCODING_WITH_CONTENT_LENGTH,
+          HttpCompliance.Violation.MISMATCHED_AUTHORITY);
+
+  private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
+
+  /// How often client timeouts are checked.
+  private static final int TIMEOUT_CHECK_MILLIS = 500;
+
+  /// How long a stopping server leaves idle connections open, so that clients can read the last
+  /// responses: HTTP/2 clients drop what they have not read when a connection closes.
+  private static final Duration CONNECTION_LINGER = Duration.ofMillis(250);
+
+  private static final Duration GRACEFUL_CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final int UNLIMITED = 0;
+  private static final String CONNECT = "CONNECT";
+  private static final int STREAMS_PER_CONNECTION = 1000;
+
+  /// The flow-control window of an HTTP/2 stream, as in kube-apiserver: how much a client may send
+  /// before the server reads it.
+  private static final int STREAM_WINDOW = 256 << 10;
+
+  /// The flow-control window of an HTTP/2 connection, which its streams share. When unread request
+  /// bodies fill it, the other requests of the connection wait too.
+  private static final int CONNECTION_WINDOW = 64 * STREAM_WINDOW;
+
+  private static final List<HandlerType> METHODS =
+      List.of(
+          HandlerType.GET,
+          HandlerType.POST,
+          HandlerType.PUT,
+          HandlerType.PATCH,
+          HandlerType.DELETE,
+          HandlerType.HEAD,
+          HandlerType.OPTIONS,
+          HandlerType.TRACE);
+
+  private final Javalin javalin;
+  private final GracefulShutdown shutdown;
+  private final ScheduledExecutorService timeoutChecks;
+  private final InetSocketAddress address;
+
+  private HttpServer(
+      Javalin javalin,
+      GracefulShutdown shutdown,
+      ScheduledExecutorService timeoutChecks,
+      InetSocketAddress address) {
+    this.javalin = javalin;
+    this.shutdown = shutdown;
+    this.timeoutChecks = timeoutChecks;
+    this.address = address;
+  }
+
+  /// Starts a server that listens for requests.
+  ///
+  /// @throws SpiException when the address cannot be bound; the message names it
+  public static HttpServer start(HttpSettings settings, RequestHandler handler)
+      throws SpiException {
+    ClientTimeouts timeouts = new ClientTimeouts();
+    GracefulShutdown shutdown = new GracefulShutdown();
+    ServletAdapter adapter =
+        new ServletAdapter(
+            handler,
+            new RequestReader(settings.largestBody(), settings.timeouts().request(), timeouts),
+            new ResponseWriter(settings.timeouts(), timeouts, shutdown),
+            shutdown,
+            settings.timeouts().request());
+    ScheduledExecutorService timeoutChecks =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("http-timeouts").factory());
+    schedule(timeoutChecks, timeouts::check);
+    SslContextFactory.Server tls = tls(settings);
+    Javalin javalin =
+        Javalin.create(
+            config -> {
+              disableJavalinFeatures(config);
+              config.jetty.threadPool = threadPool();
+              config.jetty.addConnector(
+                  (server, http) -> {
+                    ServerConnector connector = connector(server, http, tls, settings);
+                    schedule(
+                        timeoutChecks,
+                        new HandshakeTimeouts(connector, settings.timeouts().headers())::check);
+                    return connector;
+                  });
+              config.jetty.modifyServer(
+                  server -> server.setErrorHandler(new ProtocolErrorHandler()));
+              config.jetty.modifyServletContextHandler(
+                  context -> {
+                    context.setErrorHandler(new ProtocolErrorHandler());
+                    context.addFilter(
+                        bypassJavalin(adapter), "/*", EnumSet.of(DispatcherType.REQUEST));
+                  });
+              METHODS.forEach(
+                  method ->
+                      config.routes.addHttpHandler(
+                          method, "*", context -> adapter.serve(context.req(), context.res())));
+            });
+    try {
+      javalin.start();
+    } catch (RuntimeException e) {
+      timeoutChecks.shutdownNow();
+      throw new SpiException(
+          ErrorKind.UNAVAILABLE,
+          "LISTEN",
+          "--secure-port: cannot listen on "
+              + settings.address()
+              + ": "
+              + rootCause(e).getMessage(),
+          e);
+    }
+    return new HttpServer(
+        javalin,
+        shutdown,
+        timeoutChecks,
+        new InetSocketAddress(settings.bindAddress(), javalin.port()));
+  }
+
+  /// Logs an exception that ended a request's thread. The server keeps running, whatever the
+  /// exception is.
+  private static void logFailure(Thread request, Throwable failure) {
+    LOG.atError()
+        .setCause(failure)
+        .addKeyValue("thread", request.getName())
+        .log("request aborted by an internal error");
+  }
+
+  static ThreadPool threadPool() {
+    VirtualThreadPool threads = new VirtualThreadPool();
+    threads.setMaxConcurrentTasks(UNLIMITED);
+    threads.setVirtualThreadsExecutor(
+        Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual()
+                .name("request-", 0)
+                .uncaughtExceptionHandler(HttpServer::logFailure)
+                .factory()));
+    return threads;
+  }
+
+  private static void schedule(ScheduledExecutorService timeoutChecks, Runnable check) {
+    var _ =
+        timeoutChecks.scheduleWithFixedDelay(
+            () -> {
+              try {
+                check.run();
+              } catch (RuntimeException | Error e) {
+                // If this were thrown, the executor would silently stop all checks.
+                LOG.atError().setCause(e).log("client timeout check failed");
+              }
+            },
+            TIMEOUT_CHECK_MILLIS,
+            TIMEOUT_CHECK_MILLIS,
+            TimeUnit.MILLISECONDS);
+  }
+
+  /// Serves WebSocket requests and unknown methods without Javalin, which would answer 404 because
+  /// it has no handler for them. For the API they are requests like any other.
+  private static Filter bypassJavalin(ServletAdapter adapter) {
+    return (request, response, chain) -> {
+      if (request instanceof HttpServletRequest httpRequest
+          && response instanceof HttpServletResponse httpResponse
+          && (httpRequest.getHeader("Sec-WebSocket-Version") != null
+              || isUnknown(httpRequest.getMethod()))) {
+        adapter.serve(httpRequest, httpResponse);
+      } else if (request instanceof HttpServletRequest httpRequest
+          && response instanceof HttpServletResponse httpResponse
+          && httpRequest.getMethod().equals(CONNECT)) {
+        // CONNECT asks for a tunnel to a host, which this server does not offer.
+        httpResponse.sendError(HttpServletResponse.SC_NOT_FOUND);
+      } else {
+        chain.doFilter(request, response);
+      }
+    };
+  }
+
+  private static boolean isUnknown(String method) {
+    return !method.equals(CONNECT)
+        && METHODS.stream().noneMatch(known -> known.name().equals(method));
+  }
+
+  private static Throwable rootCause(Throwable failure) {
+    Throwable cause = failure;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return cause;
+  }
+
+  /// Turns off everything that Javalin would do to requests and responses.
+  static void disableJavalinFeatures(JavalinConfig config) {
+    config.startup.showJavalinBanner = false;
+    config.startup.showOldJavalinVersionWarning = false;
+    config.startup.startupWatcherEnabled = false;
+    config.http.compressionStrategy = CompressionStrategy.NONE;
+    config.http.generateEtags = false;
+    config.router.ignoreTrailingSlashes = false;
+    config.router.treatMultipleSlashesAsSingleSlash = false;
+  }
+
+  private static SslContextFactory.Server tls(HttpSettings settings) throws SpiException {
+    SslContextFactory.Server tls = new SslContextFactory.Server();
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(
+          new KeyManager[] {settings.servingCertificates()},
+          new TrustManager[] {new AnyClientTrustManager(settings.clientAuthorities())},
+          null);
+      tls.setSslContext(context);
+    } catch (GeneralSecurityException e) {
+      throw new SpiException(ErrorKind.INTERNAL, "TLS", "cannot set up TLS", e);
+    }
+    tls.setWantClientAuth(true);
+    tls.setEndpointIdentificationAlgorithm(null);
+    tls.setSniRequired(false);
+    settings.tls().applyTo(tls);
+    tls.setCipherComparator(CipherSuiteOrder.of(System.getProperty("java.vm.info", "")));
+    return tls;
+  }
+
+  private static ServerConnector connector(
+      Server server, HttpConfiguration http, SslContextFactory.Server tls, HttpSettings settings) {
+    SecureRequestCustomizer customizer = new SecureRequestCustomizer();
+    customizer.setSniHostCheck(false);
+    http.addCustomizer(customizer);
+    http.setSendServerVersion(false);
+    http.setSendDateHeader(true);
+    http.setRequestHeaderSize(ServletAdapter.LARGEST_HEADERS);
+    int defaultHeaderSize = http.getMaxResponseHeaderSize();
+    http.setMaxResponseHeaderSize(LargeHeaderCustomizer.LARGEST);
+    http.setUriCompliance(ANY_PATH);
+    http.setHttpCompliance(GO_COMPLIANCE);
+    HttpConfiguration http2 = new HttpConfiguration(http);
+    http.setIdleTimeout(settings.timeouts().stalled().toMillis());
+    http2.setRequestHeaderSize(DECODABLE_HEADER_BYTES);
+    http2.setMaxResponseHeaderSize(defaultHeaderSize);
+    http2.addCustomizer(new EarlyResponseCustomizer());
+    http2.addCustomizer(new LargeHeaderCustomizer());
+    HTTP2ServerConnectionFactory http2Factory = new HTTP2ServerConnectionFactory(http2);
+    http2Factory.setMaxConcurrentStreams(STREAMS_PER_CONNECTION);
+    // Jetty would fail watches that are silent; [ClientTimeouts] fails only those with slow
+    // clients.
+    http2Factory.setStreamIdleTimeout(-1);
+    http2Factory.setInitialStreamRecvWindow(STREAM_WINDOW);
+    http2Factory.setInitialSessionRecvWindow(CONNECTION_WINDOW);
+    http2Factory.setRateControlFactory(new WindowRateControl.Factory(STREAMS_PER_CONNECTION));
+    ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
+    alpn.setDefaultProtocol("http/1.1");
+    ServerConnector connector =
+        new VirtualThreadConnector(
+            server,
+            new TlsConnectionFactory(tls, alpn.getProtocol()),
+            alpn,
+            http2Factory,
+            new Http1ConnectionFactory(http));
+    connector.setHost(settings.bindAddress());
+    connector.setPort(settings.port());
+    connector.setIdleTimeout(settings.timeouts().idle().toMillis());
+    connector.setShutdownIdleTimeout(CONNECTION_LINGER.toMillis());
+    return connector;
+  }
+
+  /// The address and port that the server listens on.
+  public InetSocketAddress address() {
+    return address;
+  }
+
+  /// Sets the socket send buffer of connections that are accepted from now on. Tests use it so that
+  /// writes to a client that does not read block early; by default the OS buffers megabytes.
+  void setSendBufferSize(int bytes) {
+    for (Connector connector : javalin.jettyServer().server().getConnectors()) {
+      if (connector instanceof VirtualThreadConnector own) {
+        own.setAcceptedSendBufferSize(bytes);
+      }
+    }
+  }
+
+  /// Refuses new connections and requests, ends watches and other long-running ones, waits a few
+  /// seconds for the rest, and stops.
+  @Override
+  public void close() {
+    // First, or a client that is told to leave could come back through a load balancer, and lose
+    // its new connection with a write on it.
+    stopListening();
+    shutdown.refuseRequests();
+    endHttp2Connections();
+    shutdown.drain();
+    closeConnections();
+    javalin.stop();
+    timeoutChecks.shutdownNow();
+  }
+
+  private void stopListening() {
+    for (Connector connector : javalin.jettyServer().server().getConnectors()) {
+      if (connector instanceof VirtualThreadConnector own) {
+        own.close();
+      }
+    }
+  }
+
+  /// Tells HTTP/2 clients to send no further requests on their connections, by a GOAWAY frame.
+  private void endHttp2Connections() {
+    for (Connector connector : javalin.jettyServer().server().getConnectors()) {
+      for (Graceful connections :
+          connector
+              .getConnectionFactory(HTTP2ServerConnectionFactory.class)
+              .getBeans(Graceful.class)) {
+        var _ = connections.shutdown();
+      }
+    }
+  }
+
+  /// Waits until clients have closed their connections. Those that are still open after the timeout
+  /// are closed by the stop.
+  private void closeConnections() {
+    try {
+      Graceful.shutdown(javalin.jettyServer().server())
+          .get(GRACEFUL_CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException | ExecutionException stillOpen) {
+      LOG.atDebug()
+          .addKeyValue("cause", stillOpen)
+          .log("closing connections that clients keep open");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.binnacle.httpserver;
+
+import io.binnacle.kernel.exchange.Header;
+import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.storage.Deadline;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/// Passes servlet requests to a [RequestHandler] and writes its responses. Thread-safe.
+final class ServletAdapter {
+  /// kube-apiserver's limit on the headers of a request, in bytes.
+  static final int LARGEST_HEADERS = 1 << 20;
+
+  /// As in Go. Parameters are parsed before authentication, and take far more memory than their
+  /// text.
+  private static final int MOST_PARAMETERS = 10_000;
+
+  private static final int HEADERS_TOO_LARGE = 431;
+
+  /// kube-apiserver's response with `--shutdown-send-retry-after`, but with the delay that it names
+  /// without that flag: another server can take the request at once, and tests that stop a server
+  /// expect its clients to end soon.
+  private static final Response SHUTTING_DOWN =
+      new Response.Content(
+          429,
+          "text/plain; charset=utf-8",
+          List.of(
+              new Header("Connection", "close"),
+              new Header("Retry-After", "1"),
+              new Header("X-Content-Type-Options", "nosniff")),
+          List.of(
+              "The apiserver is shutting down, please try again later.\n"
+                  .getBytes(StandardCharsets.US_ASCII)));
+
+  private final RequestHandler handler;
+  private final RequestReader reader;
+  private final ResponseWriter writer;
+  private final GracefulShutdown shutdown;
+  private final Duration requestTimeout;
+
+  ServletAdapter(
+      RequestHandler handler,
+      RequestReader reader,
+      ResponseWriter writer,
+      GracefulShutdown shutdown,
+      Duration requestTimeout) {
+    this.handler = handler;
+    this.reader = reader;
+    this.writer = writer;
+    this.shutdown = shutdown;
+    this.requestTimeout = requestTimeout;
+  }
+
+  /// Reads a request, passes it to the handler and writes the response.
+  void serve(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    if (!shutdown.tryStartRequest()) {
+      refuse(request, response);
+      return;
+    }
+    try {
+      Headers headers = RequestReader.headers(request);
+      if (size(headers) > LARGEST_HEADERS || hasTooManyParameters(request)) {
+        response.setStatus(HEADERS_TOO_LARGE);
+        return;
+      }
+      Deadline deadline = Deadline.after(requestTimeout);
+      DisconnectDetector client = new DisconnectDetector(request, response, shutdown);
+      try {
+        Response answer = handler.handle(reader.read(request, headers, client));
+        writer.writeHead(request, response, answer);
+        if (answer instanceof Response.Content) {
+          reader.discardRest(request, deadline);
+        }
+        writer.writeBody(request, response, answer, deadline);
+      } finally {
+        client.responseEnded();
+      }
+    } finally {
+      shutdown.requestEnded();
+    }
+  }
+
+  /// Refuses a request with kube-apiserver's response while it shuts down. Clients repeat the
+  /// request after such a response, since it was certainly not carried out.
+  private void refuse(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    Deadline deadline = Deadline.after(ClientTimeouts.ERROR_RESPONSE_TIMEOUT);
+    writer.writeHead(request, response, SHUTTING_DOWN);
+    reader.discardRest(request, deadline);
+    writer.writeBody(request, response, SHUTTING_DOWN, deadline);
+  }
+
+  private static boolean hasTooManyParameters(HttpServletRequest request) {
+    String query = request.getQueryString();
+    return query != null
+        && query.length() >= MOST_PARAMETERS
+        && query.chars().filter(character -> character == '&').count() >= MOST_PARAMETERS;
+  }
+
+  private static long size(Headers headers) {
+    long size = 0;
+    for (Map.Entry<String, List<String>> header : headers.byName().entrySet()) {
+      for (String value : header.getValue()) {
+        size += header.getKey().length() + value.length();
+      }
+    }
+    return size;
+  }
+}

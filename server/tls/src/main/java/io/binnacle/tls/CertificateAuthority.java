@@ -1,0 +1,302 @@
+package io.binnacle.tls;
+
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+
+/// A certificate authority: generates keys, all ECDSA on P-256, and issues certificates. Its own
+/// key may be an RSA key, as kubeadm makes them. Thread-safe.
+public final class CertificateAuthority {
+  static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
+  static final Duration LEAF_LIFE = Duration.ofDays(365);
+
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
+  private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
+
+  private final CertificateAndKey identity;
+  private final Clock clock;
+
+  CertificateAuthority(CertificateAndKey identity, Clock clock) {
+    this.identity = identity;
+    this.clock = clock;
+  }
+
+  public CertificateAndKey identity() {
+    return identity;
+  }
+
+  static KeyPair newKeyPair() throws SpiException {
+    try {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+      generator.initialize(new ECGenParameterSpec("secp256r1"));
+      return generator.generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw failed("cannot generate a key", e);
+    }
+  }
+
+  /// Creates a CA with a self-signed certificate.
+  static CertificateAuthority create(String name, Clock clock) throws SpiException {
+    KeyPair pair = newKeyPair();
+    X500Name subject = new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build();
+    X509Certificate certificate =
+        sign(
+            subject,
+            subject,
+            pair.getPublic(),
+            pair.getPublic(),
+            Optional.empty(),
+            pair.getPrivate(),
+            clock.instant(),
+            AUTHORITY_LIFE,
+            authorityExtensions());
+    return new CertificateAuthority(new CertificateAndKey(certificate, pair.getPrivate()), clock);
+  }
+
+  private static List<CertificateExtension> authorityExtensions() {
+    return List.of(
+        new CertificateExtension(
+            Extension.basicConstraints, /* critical= */ true, new BasicConstraints(true)),
+        new CertificateExtension(
+            Extension.keyUsage,
+            /* critical= */ true,
+            new KeyUsage(
+                KeyUsage.digitalSignature | KeyUsage.keyCertSign | KeyUsage.keyEncipherment)));
+  }
+
+  /// Issues a certificate for the name and key of another CA. With it as an intermediate, those who
+  /// trust this CA accept the certificates of the other.
+  X509Certificate crossSign(X509Certificate other) throws SpiException {
+    return sign(
+        subject(identity.certificate()),
+        subject(other),
+        other.getPublicKey(),
+        identity.certificate().getPublicKey(),
+        keyIdentifier(identity.certificate()),
+        identity.key(),
+        clock.instant(),
+        AUTHORITY_LIFE,
+        authorityExtensions());
+  }
+
+  private static X500Name subject(X509Certificate certificate) {
+    return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+  }
+
+  /// Issues a serving certificate for these names and addresses.
+  public CertificateAndKey issueServing(String name, List<String> namesAndAddresses)
+      throws SpiException {
+    return issueLeaf(
+        new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build(),
+        new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth),
+        Optional.of(alternativeNames(namesAndAddresses)));
+  }
+
+  /// Issues a certificate for a member of the cluster, which is both client and server.
+  ///
+  /// @param id the member's id in the store, when it is known
+  CertificateAndKey issuePeer(String name, Optional<String> id, String host) throws SpiException {
+    X500NameBuilder subject =
+        new X500NameBuilder(BCStyle.INSTANCE)
+            .addRDN(BCStyle.O, PeerCertificateCheck.ORGANIZATION)
+            .addRDN(BCStyle.CN, name);
+    id.ifPresent(memberId -> subject.addRDN(PeerCertificateCheck.MEMBER_ID, memberId));
+    return issueLeaf(
+        subject.build(),
+        new ExtendedKeyUsage(
+            new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}),
+        Optional.of(alternativeNames(List.of(host))));
+  }
+
+  /// Issues a certificate with a new key for the same subject, names and usages as another.
+  CertificateAndKey renew(X509Certificate old) throws SpiException {
+    try {
+      Extensions extensions = new JcaX509CertificateHolder(old).getExtensions();
+      return issueLeaf(
+          subject(old),
+          ExtendedKeyUsage.fromExtensions(extensions),
+          Optional.ofNullable(
+              GeneralNames.fromExtensions(extensions, Extension.subjectAlternativeName)));
+    } catch (GeneralSecurityException e) {
+      throw failed("cannot renew a certificate", e);
+    }
+  }
+
+  /// Returns whether this CA signed a certificate.
+  boolean hasSigned(X509Certificate certificate) {
+    try {
+      certificate.verify(identity.certificate().getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  private static GeneralNames alternativeNames(List<String> namesAndAddresses) {
+    GeneralName[] names =
+        namesAndAddresses.stream()
+            .map(
+                nameOrAddress ->
+                    new GeneralName(
+                        IP_ADDRESS.matcher(nameOrAddress).matches()
+                            ? GeneralName.iPAddress
+                            : GeneralName.dNSName,
+                        nameOrAddress))
+            .toArray(GeneralName[]::new);
+    return new GeneralNames(names);
+  }
+
+  /// Issues a client certificate for a user and groups.
+  public CertificateAndKey issueClient(String user, List<String> groups) throws SpiException {
+    return issueClient(user, groups, LEAF_LIFE);
+  }
+
+  CertificateAndKey issueClient(String user, List<String> groups, Duration life)
+      throws SpiException {
+    X500NameBuilder subject = new X500NameBuilder(BCStyle.INSTANCE);
+    groups.forEach(group -> subject.addRDN(BCStyle.O, group));
+    subject.addRDN(BCStyle.CN, user);
+    return issueLeaf(
+        subject.build(),
+        new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth),
+        Optional.empty(),
+        life);
+  }
+
+  private CertificateAndKey issueLeaf(
+      X500Name subject, ExtendedKeyUsage usage, Optional<GeneralNames> names) throws SpiException {
+    return issueLeaf(subject, usage, names, LEAF_LIFE);
+  }
+
+  private CertificateAndKey issueLeaf(
+      X500Name subject, ExtendedKeyUsage usage, Optional<GeneralNames> names, Duration life)
+      throws SpiException {
+    KeyPair pair = newKeyPair();
+    List<CertificateExtension> extensions = new ArrayList<>();
+    names.ifPresent(
+        alternativeNames ->
+            extensions.add(
+                new CertificateExtension(
+                    Extension.subjectAlternativeName, /* critical= */ false, alternativeNames)));
+    extensions.add(
+        new CertificateExtension(
+            Extension.basicConstraints, /* critical= */ true, new BasicConstraints(false)));
+    extensions.add(
+        new CertificateExtension(
+            Extension.keyUsage,
+            /* critical= */ true,
+            new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment)));
+    extensions.add(
+        new CertificateExtension(Extension.extendedKeyUsage, /* critical= */ false, usage));
+    X509Certificate certificate =
+        sign(
+            subject(identity.certificate()),
+            subject,
+            pair.getPublic(),
+            identity.certificate().getPublicKey(),
+            keyIdentifier(identity.certificate()),
+            identity.key(),
+            clock.instant(),
+            life,
+            extensions);
+    return new CertificateAndKey(certificate, pair.getPrivate());
+  }
+
+  /// Returns the identifier that a certificate gives its key. Programs derive it in different ways,
+  /// and clients find the issuer by it.
+  private static Optional<byte[]> keyIdentifier(X509Certificate certificate) {
+    return Optional.ofNullable(
+            certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId()))
+        .map(extension -> ASN1OctetString.getInstance(extension).getOctets())
+        .map(value -> SubjectKeyIdentifier.getInstance(value).getKeyIdentifier());
+  }
+
+  private record CertificateExtension(
+      ASN1ObjectIdentifier id, boolean critical, ASN1Encodable value) {}
+
+  private static X509Certificate sign(
+      X500Name issuer,
+      X500Name subject,
+      PublicKey key,
+      PublicKey issuerKey,
+      Optional<byte[]> issuerKeyIdentifier,
+      PrivateKey signer,
+      Instant now,
+      Duration life,
+      List<CertificateExtension> extensions)
+      throws SpiException {
+    try {
+      X509v3CertificateBuilder builder =
+          new X509v3CertificateBuilder(
+              issuer,
+              // The serial number: a positive number of at most 20 bytes, as RFC 5280 demands.
+              new BigInteger(159, new SecureRandom()),
+              Date.from(now.minus(CLOCK_TOLERANCE)),
+              Date.from(now.plus(life)),
+              subject,
+              SubjectPublicKeyInfo.getInstance(key.getEncoded()));
+      JcaX509ExtensionUtils utilities = new JcaX509ExtensionUtils();
+      builder.addExtension(
+          Extension.subjectKeyIdentifier, false, utilities.createSubjectKeyIdentifier(key));
+      builder.addExtension(
+          Extension.authorityKeyIdentifier,
+          false,
+          issuerKeyIdentifier
+              .map(AuthorityKeyIdentifier::new)
+              .orElseGet(() -> utilities.createAuthorityKeyIdentifier(issuerKey)));
+      for (CertificateExtension extension : extensions) {
+        builder.addExtension(extension.id(), extension.critical(), extension.value());
+      }
+      String algorithm = CertificateAndKey.signatureAlgorithm(signer);
+      return new JcaX509CertificateConverter()
+          .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm).build(signer)));
+    } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
+      throw failed("cannot sign a certificate", e);
+    }
+  }
+
+  private static SpiException failed(String what, Exception cause) {
+    return new SpiException(
+        ErrorKind.INTERNAL, "CERTIFICATE", what + ": " + cause.getMessage(), cause);
+  }
+}

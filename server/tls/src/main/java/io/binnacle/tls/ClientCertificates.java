@@ -1,0 +1,245 @@
+package io.binnacle.tls;
+
+import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.kernel.access.CertificateVerifier;
+import io.binnacle.spi.admission.Verdict;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Date;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Verifies the client certificates of API requests. They are verified at every request, as in
+/// kube-apiserver, so that an expired certificate is refused on open connections too. Thread-safe.
+public final class ClientCertificates implements CertificateVerifier {
+  private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+  private static final String ANY_USAGE = "2.5.29.37.0";
+  private static final int MAX_CACHED = 1024;
+  private static final int MAX_SUBJECT_LENGTH = 200;
+
+  private final Supplier<List<X509Certificate>> authorities;
+  private final Clock clock;
+  private final Consumer<Duration> remainingValidity;
+  private final Consumer<List<X509Certificate>> accepted;
+
+  /// Separate caches, so that many invalid certificates cannot evict the valid ones.
+  private final Map<List<X509Certificate>, CachedVerdict> validCache = newCache();
+
+  private final Map<List<X509Certificate>, CachedVerdict> invalidCache = newCache();
+
+  /// A result and the period for which it holds, in which no certificate of the chain becomes valid
+  /// or expires.
+  ///
+  /// @param trusted the CAs that were trusted then
+  private record CachedVerdict(
+      Verdict verdict, Instant from, Instant until, List<X509Certificate> trusted) {
+    boolean isCurrent(Instant now, List<X509Certificate> nowTrusted) {
+      return !now.isBefore(from) && now.isBefore(until) && trusted.equals(nowTrusted);
+    }
+  }
+
+  /// @param authorities the CAs for client certificates, which may change
+  /// @param remainingValidity receives, at every request with a valid certificate, how long the
+  ///   certificate remains valid
+  public ClientCertificates(
+      Supplier<List<X509Certificate>> authorities,
+      Clock clock,
+      Consumer<Duration> remainingValidity) {
+    this(authorities, clock, remainingValidity, _ -> {});
+  }
+
+  /// @param accepted receives, at every request with a valid certificate, its [Verified#chain]
+  public ClientCertificates(
+      Supplier<List<X509Certificate>> authorities,
+      Clock clock,
+      Consumer<Duration> remainingValidity,
+      Consumer<List<X509Certificate>> accepted) {
+    this.authorities = authorities;
+    this.clock = clock;
+    this.remainingValidity = remainingValidity;
+    this.accepted = accepted;
+  }
+
+  private static Map<List<X509Certificate>, CachedVerdict> newCache() {
+    return Collections.synchronizedMap(new LruMap<>(MAX_CACHED));
+  }
+
+  @Override
+  public Verdict verify(List<X509Certificate> presented) {
+    if (presented.isEmpty()) {
+      return new Verified(List.of());
+    }
+    Instant now = clock.instant();
+    Verdict verdict = cachedOrNewVerdict(presented, now);
+    if (verdict instanceof Verified(List<X509Certificate> chain)) {
+      accepted.accept(chain);
+      remainingValidity.accept(
+          Duration.between(now, presented.getFirst().getNotAfter().toInstant()));
+    }
+    return verdict;
+  }
+
+  private Verdict cachedOrNewVerdict(List<X509Certificate> presented, Instant now) {
+    List<X509Certificate> trusted = authorities.get();
+    CachedVerdict cached = validCache.get(presented);
+    if (cached == null) {
+      cached = invalidCache.get(presented);
+    }
+    if (cached != null && cached.isCurrent(now, trusted)) {
+      return cached.verdict();
+    }
+    Verdict verdict = verifyChain(presented, trusted, now);
+    CachedVerdict entry = cachedVerdict(verdict, presented, trusted, now);
+    boolean verified = verdict instanceof Verified;
+    (verified ? invalidCache : validCache).remove(presented);
+    (verified ? validCache : invalidCache).put(presented, entry);
+    return verdict;
+  }
+
+  private static CachedVerdict cachedVerdict(
+      Verdict verdict,
+      List<X509Certificate> presented,
+      List<X509Certificate> trusted,
+      Instant now) {
+    Instant from = Instant.MIN;
+    Instant until = Instant.MAX;
+    for (X509Certificate certificate :
+        Stream.concat(presented.stream(), trusted.stream()).toList()) {
+      // `notAfter` is inclusive.
+      Instant end = certificate.getNotAfter().toInstant().plusNanos(1);
+      for (Instant change : List.of(certificate.getNotBefore().toInstant(), end)) {
+        if (change.isAfter(now)) {
+          until = change.isBefore(until) ? change : until;
+        } else {
+          from = change.isAfter(from) ? change : from;
+        }
+      }
+    }
+    return new CachedVerdict(verdict, from, until, trusted);
+  }
+
+  /// Builds chains from the trusted CAs down to the client certificate. So signatures are only
+  /// checked with keys that are trusted already, whatever certificates a client sends.
+  private static Verdict verifyChain(
+      List<X509Certificate> presented, List<X509Certificate> trusted, Instant now) {
+    X509Certificate clientCertificate = presented.getFirst();
+    Optional<String> error = validityError(clientCertificate, now);
+    if (error.isPresent()) {
+      return refused(clientCertificate, error.get());
+    }
+    String reason = "it is not signed by a valid CA for client certificates";
+    Set<X509Certificate> remaining = new LinkedHashSet<>(presented);
+    Queue<List<X509Certificate>> chains = new ArrayDeque<>();
+    trusted.stream()
+        .filter(authority -> validityError(authority, now).isEmpty())
+        .forEach(authority -> chains.add(List.of(authority)));
+    while (!chains.isEmpty()) {
+      List<X509Certificate> issuers = chains.remove();
+      for (X509Certificate candidate : List.copyOf(remaining)) {
+        if (!hasSigned(issuers.getFirst(), candidate)) {
+          continue;
+        }
+        List<X509Certificate> chain = new ArrayList<>(List.of(candidate));
+        chain.addAll(issuers);
+        if (candidate.equals(clientCertificate)) {
+          error = chainError(chain, now);
+          if (error.isEmpty()) {
+            return new Verified(chain.subList(0, chain.size() - 1));
+          }
+          reason = error.get();
+        } else {
+          remaining.remove(candidate);
+          if (candidate.getBasicConstraints() >= 0 && validityError(candidate, now).isEmpty()) {
+            chains.add(chain);
+          }
+        }
+      }
+    }
+    return refused(clientCertificate, reason);
+  }
+
+  private static Refused refused(X509Certificate certificate, String reason) {
+    String subject = certificate.getSubjectX500Principal().getName();
+    String shortened =
+        subject.length() > MAX_SUBJECT_LENGTH ? subject.substring(0, MAX_SUBJECT_LENGTH) : subject;
+    return new Refused("the client certificate \"" + shortened + "\" is invalid: " + reason);
+  }
+
+  private static Optional<String> validityError(X509Certificate certificate, Instant now) {
+    Instant begin = certificate.getNotBefore().toInstant();
+    Instant end = certificate.getNotAfter().toInstant();
+    if (now.isBefore(begin)) {
+      return Optional.of("it is not valid before " + begin);
+    }
+    return now.isAfter(end) ? Optional.of("it expired at " + end) : Optional.empty();
+  }
+
+  private static boolean hasSigned(X509Certificate issuer, X509Certificate certificate) {
+    // Go, and so kube-apiserver, does not accept SHA-1 signatures.
+    if (!certificate.getIssuerX500Principal().equals(issuer.getSubjectX500Principal())
+        || certificate.getSigAlgName().startsWith("SHA1")) {
+      return false;
+    }
+    try {
+      certificate.verify(issuer.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException | RuntimeException e) {
+      // Providers throw either exception for unsupported signatures and keys.
+      return false;
+    }
+  }
+
+  /// Checks the constraints and usages of a chain whose signatures and dates are valid.
+  ///
+  /// @param chain the client certificate, its intermediate CAs and the trusted one
+  private static Optional<String> chainError(List<X509Certificate> chain, Instant now) {
+    int last = chain.size() - 1;
+    try {
+      if (!chain.stream().allMatch(ClientCertificates::isForClients)) {
+        return Optional.of("its extended key usage, or that of its issuer, is not client auth");
+      }
+      PKIXParameters parameters =
+          new PKIXParameters(Set.of(new TrustAnchor(chain.get(last), null)));
+      parameters.setRevocationEnabled(false);
+      parameters.setDate(Date.from(now));
+      var _ =
+          CertPathValidator.getInstance("PKIX")
+              .validate(
+                  CertificateFactory.getInstance("X.509").generateCertPath(chain.subList(0, last)),
+                  parameters);
+      return Optional.empty();
+    } catch (GeneralSecurityException | RuntimeException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Returns whether a certificate may be used for client authentication; without an extended key
+  /// usage it may be used for everything.
+  private static boolean isForClients(X509Certificate certificate) {
+    try {
+      Collection<String> usages = certificate.getExtendedKeyUsage();
+      return usages == null || usages.contains(CLIENT_AUTH) || usages.contains(ANY_USAGE);
+    } catch (CertificateParsingException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.binnacle.tls;
+
+import io.binnacle.spi.SpiException;
+import io.binnacle.tls.ClientTls.Credentials;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+
+/// The certificate by which this server identifies itself to the servers of aggregated APIs. They
+/// accept the user that this server names in the headers of a request, so the certificate has a CA
+/// that signs nothing else. Thread-safe.
+public final class FrontProxyTls {
+  /// The common name of the certificate, and the name of its file.
+  public static final String CLIENT = "front-proxy-client";
+
+  static final String AUTHORITY = "front-proxy-ca";
+
+  private final KeyPairFiles files;
+  private final CertificateAuthority authority;
+  private volatile Credentials credentials;
+
+  private FrontProxyTls(
+      KeyPairFiles files, CertificateAuthority authority, Credentials credentials) {
+    this.files = files;
+    this.authority = authority;
+    this.credentials = credentials;
+  }
+
+  /// Loads the certificates and creates missing ones.
+  ///
+  /// @param directory `DATA/pki`
+  /// @throws SpiException naming the file that cannot be read or written
+  public static FrontProxyTls open(Path directory, Clock clock) throws SpiException {
+    CertificateAuthority authority =
+        KeyPairFiles.of(directory, AUTHORITY).readOrCreateAuthority(AUTHORITY, clock);
+    KeyPairFiles files = KeyPairFiles.of(directory, CLIENT);
+    CertificateAndKey client =
+        files.readOrRenew(
+            authority, clock, _ -> true, () -> authority.issueClient(CLIENT, List.of()));
+    return new FrontProxyTls(files, authority, credentials(client));
+  }
+
+  /// Checks that the existing files can be read, without creating or renewing any.
+  ///
+  /// @throws SpiException naming the file that [#open] would fail on
+  public static void check(Path directory) throws SpiException {
+    KeyPairFiles authority = KeyPairFiles.of(directory, AUTHORITY);
+    if (authority.exist()) {
+      authority.readMatching();
+    }
+    KeyPairFiles client = KeyPairFiles.of(directory, CLIENT);
+    if (client.exist()) {
+      client.read();
+    }
+  }
+
+  private static Credentials credentials(CertificateAndKey client) throws SpiException {
+    return new Credentials(KeyPairFiles.pem(client.certificate()), Pem.privateKey(client.pair()));
+  }
+
+  /// Returns the files that `reload` reads.
+  public List<Path> files() {
+    return List.of(files.certificate(), files.key());
+  }
+
+  /// Reloads the certificate from its files.
+  ///
+  /// @throws SpiException if the files are incomplete, for example during a renewal
+  public void reload() throws SpiException {
+    credentials = credentials(files.readMatching());
+  }
+
+  /// Returns the certificate and its key.
+  public Credentials credentials() {
+    return credentials;
+  }
+
+  /// Returns, as PEM, the CA with which the other servers verify the certificate.
+  public String authorityPem() throws SpiException {
+    return KeyPairFiles.pem(authority.identity().certificate());
+  }
+}

@@ -1,0 +1,125 @@
+package io.binnacle.tls;
+
+import io.binnacle.files.PemFile;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The authorities and service account keys of a folder that kubeadm has made, read and checked.
+/// The certificates that they have signed are not taken: a server issues its own.
+public final class ImportedPki {
+  private static final String ETCD_AUTHORITY = "etcd/ca";
+  private static final String KEY = ".key";
+
+  /// The types of alternative names in X.509: DNS names and IP addresses.
+  private static final Set<Integer> HOST_TYPES = Set.of(2, 7);
+
+  /// The content of each file by its name, keys before their certificates.
+  private final Map<String, String> files = new LinkedHashMap<>();
+
+  private final List<String> servingNames = new ArrayList<>();
+
+  private ImportedPki() {}
+
+  /// Reads what an API server needs, and etcd's authority if it is there.
+  ///
+  /// @throws SpiException naming the file that is missing or cannot be used
+  public static ImportedPki read(Path directory) throws SpiException {
+    ImportedPki pki = new ImportedPki();
+    pki.readAuthority(directory, Pki.AUTHORITY);
+    if (KeyPairFiles.of(directory, FrontProxyTls.AUTHORITY).exist()) {
+      pki.readAuthority(directory, FrontProxyTls.AUTHORITY);
+    }
+    // With an etcd of its own a cluster has that authority's certificate, but not its key.
+    if (Files.exists(KeyPairFiles.of(directory, ETCD_AUTHORITY).key())) {
+      pki.readAuthority(directory, ETCD_AUTHORITY);
+    }
+    pki.readTokenKeys(directory);
+    KeyPairFiles serving = KeyPairFiles.of(directory, Pki.SERVING);
+    if (serving.exist()) {
+      pki.readServingNames(serving.certificate());
+    }
+    return pki;
+  }
+
+  /// Reads etcd's authority alone.
+  ///
+  /// @throws SpiException naming the file that is missing or cannot be used
+  public static ImportedPki readOfEtcd(Path directory) throws SpiException {
+    ImportedPki pki = new ImportedPki();
+    pki.readAuthority(directory, ETCD_AUTHORITY);
+    return pki;
+  }
+
+  /// Returns the names of the files, relative to their folder.
+  public List<String> fileNames() {
+    return files.keySet().stream().sorted().toList();
+  }
+
+  /// Returns the names and addresses by which clients have reached the API server, without those
+  /// that every serving certificate has.
+  public List<String> servingNames() {
+    return List.copyOf(servingNames);
+  }
+
+  /// @param directory `DATA/pki`
+  public void writeTo(Path directory) throws SpiException {
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Pem.write(
+          directory.resolve(file.getKey()),
+          file.getValue(),
+          file.getKey().endsWith(KEY) ? ReadAccess.OWNER : ReadAccess.EVERYBODY);
+    }
+  }
+
+  private void readAuthority(Path directory, String name) throws SpiException {
+    KeyPairFiles source = KeyPairFiles.of(directory, name);
+    CertificateAndKey authority =
+        new CertificateAndKey(
+            PemFile.read(source.certificate()).certificates().getFirst(),
+            PemFile.read(source.key()).privateKey());
+    if (!authority.keyMatches()) {
+      throw SpiException.misconfigured(
+          source.key() + ": the private key does not match " + source.certificate());
+    }
+    files.put(name + KEY, Pem.privateKey(authority.pair()));
+    files.put(name + ".crt", KeyPairFiles.pem(authority.certificate()));
+  }
+
+  private void readTokenKeys(Path directory) throws SpiException {
+    Path publicKeys = Pki.tokenPublicKeys(directory);
+    ServiceAccountKeys keys =
+        ServiceAccountKeys.read(
+            Pki.tokenKey(directory), Files.exists(publicKeys) ? List.of(publicKeys) : List.of());
+    files.put(Pki.TOKEN_KEY, Pem.privateKey(keys.signing()));
+    files.put(
+        Pki.TOKEN_PUBLIC_KEY,
+        keys.accepted().stream().map(Pem::publicKey).collect(Collectors.joining()));
+  }
+
+  private void readServingNames(Path file) throws SpiException {
+    X509Certificate certificate = PemFile.read(file).certificates().getFirst();
+    try {
+      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+      for (List<?> name : names == null ? List.<List<?>>of() : names) {
+        if (name.getFirst() instanceof Integer type && HOST_TYPES.contains(type)) {
+          servingNames.add(String.valueOf(name.get(1)));
+        }
+      }
+    } catch (CertificateParsingException e) {
+      throw SpiException.misconfigured(
+          file + ": cannot read its subject alternative names: " + e.getMessage());
+    }
+    servingNames.removeAll(Pki.servingNames(List.of()));
+  }
+}

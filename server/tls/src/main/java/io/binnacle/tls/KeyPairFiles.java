@@ -1,0 +1,113 @@
+package io.binnacle.tls;
+
+import io.binnacle.files.PemFile;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// A certificate and its key as two files, `NAME.crt` and `NAME.key`.
+///
+/// @param certificate the certificate's file
+/// @param key the key's file
+public record KeyPairFiles(Path certificate, Path key) {
+  static final Duration RENEW_BEFORE = Duration.ofDays(30);
+
+  @FunctionalInterface
+  interface Issuer {
+    CertificateAndKey issue() throws SpiException;
+  }
+
+  public static KeyPairFiles of(Path directory, String name) {
+    return new KeyPairFiles(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
+  }
+
+  boolean exist() {
+    return Files.exists(certificate); // The certificate is written last.
+  }
+
+  CertificateAndKey read() throws SpiException {
+    return new CertificateAndKey(Pem.readCertificate(certificate), PemFile.read(key).privateKey());
+  }
+
+  /// Reads both files. Fails if certificate and key do not match.
+  CertificateAndKey readMatching() throws SpiException {
+    CertificateAndKey found = read();
+    if (!found.keyMatches()) {
+      throw SpiException.misconfigured(key + ": the private key does not match " + certificate);
+    }
+    return found;
+  }
+
+  void write(CertificateAndKey identity) throws SpiException {
+    // The key first: a certificate without its key would look complete.
+    Pem.write(key, Pem.privateKey(identity.pair()), ReadAccess.OWNER);
+    Pem.write(certificate, pem(identity.certificate()), ReadAccess.EVERYBODY);
+  }
+
+  /// Returns a certificate as PEM.
+  public static String pem(X509Certificate certificate) throws SpiException {
+    try {
+      return Pem.certificate(certificate);
+    } catch (GeneralSecurityException e) {
+      throw new SpiException(ErrorKind.INTERNAL, "CERTIFICATE", "cannot encode a certificate", e);
+    }
+  }
+
+  static String pem(List<X509Certificate> certificates) throws SpiException {
+    StringBuilder text = new StringBuilder();
+    for (X509Certificate certificate : certificates) {
+      text.append(pem(certificate));
+    }
+    return text.toString();
+  }
+
+  /// Reads the CA from the files, or creates one if they do not exist.
+  public CertificateAuthority readOrCreateAuthority(String name, Clock clock) throws SpiException {
+    if (exist()) {
+      return new CertificateAuthority(readMatching(), clock);
+    }
+    CertificateAuthority created = CertificateAuthority.create(name, clock);
+    write(created.identity());
+    return created;
+  }
+
+  /// Reads the certificate if it is valid for another month, matches its key, passes the check
+  /// `isUsable` and is signed by the CA; else issues and writes a new one.
+  CertificateAndKey readOrRenew(
+      CertificateAuthority authority,
+      Clock clock,
+      Predicate<X509Certificate> isUsable,
+      Issuer issuer)
+      throws SpiException {
+    if (exist()) {
+      CertificateAndKey found = read();
+      // A crash during a renewal can leave a key that does not match the certificate.
+      if (remainsValid(found.certificate(), clock, RENEW_BEFORE)
+          && found.keyMatches()
+          && isUsable.test(found.certificate())
+          && authority.hasSigned(found.certificate())) {
+        return found;
+      }
+    }
+    CertificateAndKey created = issuer.issue();
+    write(created);
+    return created;
+  }
+
+  /// Returns whether a certificate is valid now and for at least the time `remaining`. It can be
+  /// not yet valid if it was made while the clock was ahead.
+  static boolean remainsValid(X509Certificate certificate, Clock clock, Duration remaining) {
+    Instant now = clock.instant();
+    return !certificate.getNotBefore().toInstant().isAfter(now)
+        && certificate.getNotAfter().toInstant().isAfter(now.plus(remaining));
+  }
+}

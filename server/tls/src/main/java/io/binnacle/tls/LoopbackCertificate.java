@@ -1,0 +1,28 @@
+package io.binnacle.tls;
+
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
+import java.util.List;
+
+/// A serving certificate for this machine's loopback addresses, from a CA that signs nothing else.
+///
+/// @param keyPem the private key in PKCS #8
+public record LoopbackCertificate(String caPem, String certificatePem, String keyPem) {
+  /// Creates the CA and the certificate, and discards the CA's key.
+  public static LoopbackCertificate create(String name, Clock clock) throws SpiException {
+    CertificateAuthority authority = CertificateAuthority.create(name + "-ca", clock);
+    CertificateAndKey serving =
+        authority.issueServing(name, List.of("localhost", "127.0.0.1", "::1"));
+    try {
+      return new LoopbackCertificate(
+          Pem.certificate(authority.identity().certificate()),
+          Pem.certificate(serving.certificate()),
+          Pem.privateKey(serving.pair()));
+    } catch (GeneralSecurityException e) {
+      throw new SpiException(
+          ErrorKind.INTERNAL, "CERTIFICATE", "cannot encode a certificate: " + e.getMessage(), e);
+    }
+  }
+}

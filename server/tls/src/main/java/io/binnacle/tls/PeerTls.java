@@ -1,0 +1,194 @@
+package io.binnacle.tls;
+
+import io.binnacle.spi.Entrance;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.PeerNetwork;
+import io.binnacle.spi.SpiException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManager;
+
+/// The addresses and TLS settings for connections between members. `peer-ca.crt` is the CA that
+/// signs only members' certificates, `peer.crt` is this member's certificate. Thread-safe.
+public final class PeerTls implements PeerNetwork {
+  public static final String AUTHORITY = "peer-ca";
+  static final String PEER = "peer";
+
+  private static final String PROTOCOL = "TLSv1.3";
+
+  /// Short, since a resumed session does not present the certificate again.
+  private static final int SESSION_SECONDS = 1;
+
+  private final PeerSettings settings;
+  private final Path directory;
+  private final Clock clock;
+  private volatile SSLContext context;
+
+  /// This member's id; empty until it is set. Guarded by this.
+  private Optional<String> memberId = Optional.empty();
+
+  private PeerTls(PeerSettings settings, Path directory, Clock clock, SSLContext context) {
+    this.settings = settings;
+    this.directory = directory;
+    this.clock = clock;
+    this.context = context;
+  }
+
+  /// Loads the certificates and creates missing ones.
+  ///
+  /// @param directory `DATA/pki`
+  /// @throws SpiException naming the file that cannot be read or written
+  public static PeerTls open(Path directory, PeerSettings settings, Clock clock)
+      throws SpiException {
+    CertificateAuthority authority =
+        KeyPairFiles.of(directory, AUTHORITY).readOrCreateAuthority("binnacle-peer-ca", clock);
+    CertificateAndKey peer =
+        KeyPairFiles.of(directory, PEER)
+            .readOrRenew(
+                authority,
+                clock,
+                found -> isOwn(found, settings),
+                () ->
+                    authority.issuePeer(
+                        settings.name(), Optional.empty(), settings.advertisedHost()));
+    return new PeerTls(settings, directory, clock, context(peer, directory, clock));
+  }
+
+  private static boolean isOwn(X509Certificate certificate, PeerSettings settings) {
+    return PeerCertificateCheck.isPeer(certificate)
+        && PeerCertificateCheck.memberName(certificate).equals(Optional.of(settings.name()))
+        && CertificateNames.covers(certificate, List.of(settings.advertisedHost()));
+  }
+
+  /// Replaces the certificate if it has another id, or no id like those of earlier releases.
+  @Override
+  public synchronized void setMemberId(String id) throws SpiException {
+    CertificateAuthority authority =
+        new CertificateAuthority(KeyPairFiles.of(directory, AUTHORITY).readMatching(), clock);
+    CertificateAndKey peer =
+        KeyPairFiles.of(directory, PEER)
+            .readOrRenew(
+                authority,
+                clock,
+                found ->
+                    isOwn(found, settings)
+                        && PeerCertificateCheck.memberId(found).equals(Optional.of(id)),
+                () ->
+                    authority.issuePeer(
+                        settings.name(), Optional.of(id), settings.advertisedHost()));
+    context = context(peer, directory, clock);
+    memberId = Optional.of(id);
+  }
+
+  private static SSLContext context(CertificateAndKey peer, Path directory, Clock clock)
+      throws SpiException {
+    List<X509Certificate> authorities = AuthorityRotation.trusted(directory, AUTHORITY);
+    TrustManager trust = new PeerTrustManager(new PeerCertificateCheck(authorities, clock));
+    KeyStore keyStore =
+        InMemoryKeyStores.create(
+            keys ->
+                keys.setKeyEntry(
+                    "peer",
+                    peer.key(),
+                    InMemoryKeyStores.NO_PASSWORD,
+                    CertificateFiles.chain(peer.certificate(), authorities)
+                        .toArray(Certificate[]::new)));
+    try {
+      KeyManagerFactory keys =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      keys.init(keyStore, InMemoryKeyStores.NO_PASSWORD);
+      SSLContext context = SSLContext.getInstance(PROTOCOL);
+      context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
+      context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
+      context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new SpiException(ErrorKind.INTERNAL, "TLS", "cannot set up TLS for peers", e);
+    }
+  }
+
+  /// Returns the files after whose change `reload` must be called.
+  public List<Path> files() {
+    KeyPairFiles files = KeyPairFiles.of(directory, PEER);
+    return List.of(files.certificate(), files.key(), AuthorityRotation.file(directory));
+  }
+
+  /// Reloads the certificate and the trusted CAs from their files, for new connections.
+  ///
+  /// @throws SpiException if the files are incomplete, for example during a renewal, or were copied
+  ///   from another member, which would cut this one off from the cluster
+  public synchronized void reload() throws SpiException {
+    KeyPairFiles files = KeyPairFiles.of(directory, PEER);
+    CertificateAndKey peer = files.readMatching();
+    if (memberId.isPresent()
+        && !PeerCertificateCheck.memberId(peer.certificate()).equals(memberId)) {
+      throw SpiException.misconfigured(
+          files.certificate()
+              + ": does not contain the ID of this member, "
+              + memberId.get()
+              + "; restart the server to replace it");
+    }
+    context = context(peer, directory, clock);
+  }
+
+  @Override
+  public String name() {
+    return settings.name();
+  }
+
+  @Override
+  public InetSocketAddress listenAddress() {
+    return settings.listen();
+  }
+
+  @Override
+  public String advertisedAddress() {
+    return settings.advertised();
+  }
+
+  @Override
+  public List<String> peerAddresses() {
+    return settings.peerAddresses();
+  }
+
+  @Override
+  public Entrance entrance() {
+    return settings.entrance();
+  }
+
+  @Override
+  public SSLContext tls() {
+    return context;
+  }
+
+  @Override
+  public String peerName(SSLSession session) throws SSLPeerUnverifiedException {
+    return PeerCertificateCheck.memberName(peerCertificate(session))
+        .orElseThrow(() -> new SSLPeerUnverifiedException("the certificate has no member name"));
+  }
+
+  @Override
+  public Optional<String> peerMemberId(SSLSession session) throws SSLPeerUnverifiedException {
+    return PeerCertificateCheck.memberId(peerCertificate(session));
+  }
+
+  private static X509Certificate peerCertificate(SSLSession session)
+      throws SSLPeerUnverifiedException {
+    if (session.getPeerCertificates()[0] instanceof X509Certificate certificate
+        && PeerCertificateCheck.isPeer(certificate)) {
+      return certificate;
+    }
+    throw new SSLPeerUnverifiedException("the certificate is not a peer certificate");
+  }
+}

@@ -1,0 +1,162 @@
+package io.binnacle.tls;
+
+import io.binnacle.files.PemFile;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/// Takes the files of one node through the phases of an [AuthorityRotation].
+///
+/// A phase begins with one atomic write, of `rotation.json`. The other files follow from that one,
+/// so the next start completes what a crash has interrupted. Only one thread may call [#enter].
+public final class PkiRotation {
+  private static final int ID_BYTES = 6;
+
+  private final Path data;
+  private final Path directory;
+  private final Clock clock;
+
+  /// @param data the data directory
+  public PkiRotation(Path data, Clock clock) {
+    this.data = data;
+    this.directory = data.resolve("pki");
+    this.clock = clock;
+  }
+
+  /// Returns `DATA/pki`.
+  public Path directory() {
+    return directory;
+  }
+
+  /// Returns the rotation that this node is in.
+  public Optional<AuthorityRotation> current() throws SpiException {
+    return AuthorityRotation.read(directory);
+  }
+
+  /// Returns the certificate of the `ca` that signs on this node.
+  public X509Certificate signingAuthority() throws SpiException {
+    return AuthorityRotation.trusted(directory, Pki.AUTHORITY).getFirst();
+  }
+
+  /// Returns the files that a rotation changes.
+  public List<Path> files() {
+    List<Path> files = new ArrayList<>(CertificateFiles.paths(directory));
+    files.add(AuthorityRotation.file(directory));
+    return files;
+  }
+
+  /// Makes the authorities for a new rotation, and writes no file.
+  ///
+  /// @param random a cryptographically strong source
+  /// @throws SpiException naming the file of an authority that cannot be rotated
+  public AuthorityRotation prepare(RandomGenerator random) throws SpiException {
+    byte[] idBytes = new byte[ID_BYTES];
+    random.nextBytes(idBytes);
+    String id = HexFormat.of().formatHex(idBytes);
+    List<AuthorityReplacement> replacements = new ArrayList<>();
+    for (String name : List.of(Pki.AUTHORITY, PeerTls.AUTHORITY)) {
+      if (KeyPairFiles.of(directory, name).exist()) {
+        // Clients choose certificates by the names of authorities, so the new one gets another.
+        CertificateAndKey successor =
+            CertificateAuthority.create("binnacle-" + name + "-" + id, clock).identity();
+        replacements.add(new AuthorityReplacement(name, readReplaceable(name), successor));
+      }
+    }
+    CertificateAuthority old =
+        new CertificateAuthority(KeyPairFiles.of(directory, Pki.AUTHORITY).readMatching(), clock);
+    return new AuthorityRotation(
+        id,
+        RotationPhase.STARTED,
+        replacements,
+        old.crossSign(replacements.getFirst().successor().certificate()));
+  }
+
+  private X509Certificate readReplaceable(String name) throws SpiException {
+    Path file = KeyPairFiles.of(directory, name).certificate();
+    List<X509Certificate> found = PemFile.read(file).certificates();
+    X509Certificate authority = found.getFirst();
+    if (!authority.getIssuerX500Principal().equals(authority.getSubjectX500Principal())) {
+      throw SpiException.misconfigured(
+          file + ": was issued by another CA, which a rotation would not replace");
+    }
+    if (found.size() > 1) {
+      throw SpiException.misconfigured(
+          file
+              + ": has several certificates, which a rotation would drop; move all but the first"
+              + " to the files of --client-ca-file or root-ca-file");
+    }
+    if (authority.getBasicConstraints() < 1) {
+      throw SpiException.misconfigured(
+          file + ": is not allowed to sign other CAs, so it cannot sign its replacement");
+    }
+    return authority;
+  }
+
+  /// Encrypts a rotation for the other nodes. The old authority must still be the one that signs.
+  public String seal(AuthorityRotation rotation) throws SpiException {
+    return RotationSeal.seal(rotation, signingKey());
+  }
+
+  /// Decrypts what another node has sealed.
+  ///
+  /// @throws SpiException if it does not replace the authorities that this node has
+  public AuthorityRotation unseal(String id, String sealed) throws SpiException {
+    AuthorityRotation rotation = RotationSeal.open(id, sealed, signingKey());
+    for (AuthorityReplacement replacement : rotation.replacements()) {
+      if (!readReplaceable(replacement.name()).equals(replacement.old())) {
+        throw SpiException.misconfigured(
+            KeyPairFiles.of(directory, replacement.name()).certificate()
+                + ": differs from the CA of the server that started the rotation");
+      }
+    }
+    return rotation;
+  }
+
+  private PrivateKey signingKey() throws SpiException {
+    return KeyPairFiles.of(directory, Pki.AUTHORITY).readMatching().key();
+  }
+
+  /// Brings all files and the admin's kubeconfig into the phase of a rotation. Leaves those alone
+  /// that are in it already.
+  public void enter(AuthorityRotation rotation) throws SpiException {
+    Pem.update(AuthorityRotation.file(directory), rotation.text(), ReadAccess.OWNER);
+    writeCertificates(rotation, directory, clock);
+    List<X509Certificate> trusted = rotation.replacements().getFirst().trusted(rotation.phase());
+    CertificateFiles.rewriteKubeconfig(data, Optional.of(KeyPairFiles.pem(trusted)));
+    forgetIfEnded(rotation, directory);
+  }
+
+  /// Completes the phase that a node was in when it stopped. A server writes the admin's kubeconfig
+  /// at each start anyway.
+  static void recover(Path directory, Clock clock) throws SpiException {
+    Optional<AuthorityRotation> rotation = AuthorityRotation.read(directory);
+    if (rotation.isPresent()) {
+      writeCertificates(rotation.get(), directory, clock);
+      forgetIfEnded(rotation.get(), directory);
+    }
+  }
+
+  private static void writeCertificates(AuthorityRotation rotation, Path directory, Clock clock)
+      throws SpiException {
+    for (AuthorityReplacement replacement : rotation.replacements()) {
+      replacement.writeFiles(directory, rotation.phase());
+      CertificateFiles.reissue(directory, replacement.name(), clock);
+    }
+    KubeletClientCertificate.updateChain(directory);
+  }
+
+  private static void forgetIfEnded(AuthorityRotation rotation, Path directory)
+      throws SpiException {
+    if (rotation.phase().hasEnded()) {
+      Pem.delete(AuthorityRotation.file(directory));
+    }
+  }
+}

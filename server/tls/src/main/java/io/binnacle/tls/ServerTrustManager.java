@@ -1,0 +1,89 @@
+package io.binnacle.tls;
+
+import io.binnacle.x509.CertificatePool;
+import io.binnacle.x509.ServerCertificateChain;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/// Verifies the chain and the host name of servers with Go's rules, in place of the JDK's.
+final class ServerTrustManager extends X509ExtendedTrustManager {
+  private final Supplier<CertificatePool> roots;
+  private final Clock clock;
+
+  ServerTrustManager(Supplier<CertificatePool> roots, Clock clock) {
+    this.roots = roots;
+    this.clock = clock;
+  }
+
+  /// Parses certificates that the JDK has received.
+  static ServerCertificateChain chainOf(Certificate[] certificates) throws CertificateException {
+    List<byte[]> encoded = new ArrayList<>();
+    for (Certificate certificate : certificates) {
+      encoded.add(certificate.getEncoded());
+    }
+    return ServerCertificateChain.parse(encoded);
+  }
+
+  void verify(ServerCertificateChain chain, String host) throws CertificateException {
+    chain.verify(roots.get(), host, clock.instant());
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+      throws CertificateException {
+    verify(chainOf(chain), ((SSLSocket) socket).getHandshakeSession().getPeerHost());
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+      throws CertificateException {
+    ServerCertificateChain parsed = chainOf(chain);
+    ExtendedSSLSession session = (ExtendedSSLSession) engine.getHandshakeSession();
+    // A server's own certificate is requested by a name other than the URL's. Either may match.
+    verify(
+        parsed,
+        session.getRequestedServerNames().stream()
+            .map(name -> new String(name.getEncoded(), StandardCharsets.US_ASCII))
+            .filter(parsed::isFor)
+            .findFirst()
+            .orElseGet(session::getPeerHost));
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    throw new CertificateException("a server cannot be verified without its host name");
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+      throws CertificateException {
+    checkClientTrusted(chain, type);
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+      throws CertificateException {
+    checkClientTrusted(chain, type);
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    throw new CertificateException("only servers are accepted");
+  }
+
+  @Override
+  public X509Certificate[] getAcceptedIssuers() {
+    return new X509Certificate[0];
+  }
+}

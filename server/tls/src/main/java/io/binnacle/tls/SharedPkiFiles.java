@@ -1,0 +1,109 @@
+package io.binnacle.tls;
+
+import io.binnacle.files.ReadAccess;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Reads and writes the files of `DATA/pki` that are the same on all nodes. With them each node
+/// issues certificates and tokens that the others accept.
+public final class SharedPkiFiles {
+  private static final String FOLDER = "pki/";
+  private static final List<String> NAMES =
+      List.of("ca.crt", "ca.key", "peer-ca.crt", "peer-ca.key", "sa.key", "sa.pub");
+
+  /// The files that nodes of earlier releases do not have. A node that does not get them creates
+  /// its own, and the cluster trusts both.
+  private static final List<String> NEWER_NAMES =
+      List.of("front-proxy-ca.crt", "front-proxy-ca.key");
+
+  /// The file that exists only where Secrets are encrypted.
+  private static final String OPTIONAL_NAME = "secrets-encryption.yaml";
+
+  /// The files that exist only where the etcd endpoint was on. The certificate is written last.
+  private static final List<String> ETCD_NAMES = List.of("etcd/ca.key", "etcd/ca.crt");
+
+  private SharedPkiFiles() {}
+
+  private static List<String> allNames() {
+    return Stream.concat(NAMES.stream(), NEWER_NAMES.stream()).toList();
+  }
+
+  /// Reads the files, by their paths below the data directory.
+  ///
+  /// @param directory `DATA/pki`
+  /// @throws SpiException naming a missing file
+  public static Map<String, String> read(Path directory) throws SpiException {
+    Path rotationFile = AuthorityRotation.file(directory);
+    while (true) {
+      // Files that lag behind the rotation's are completed by the node's start. Those that are
+      // ahead of it could not be.
+      Optional<String> rotation = Pem.readIfExists(rotationFile);
+      Map<String, String> files = readAllButRotation(directory);
+      if (rotation.equals(Pem.readIfExists(rotationFile))) {
+        rotation.ifPresent(text -> files.put(FOLDER + AuthorityRotation.FILE, text));
+        return files;
+      }
+    }
+  }
+
+  private static Map<String, String> readAllButRotation(Path directory) throws SpiException {
+    Map<String, String> files = new LinkedHashMap<>();
+    for (String name : allNames()) {
+      files.put(FOLDER + name, Pem.read(directory.resolve(name)));
+    }
+    if (Files.exists(directory.resolve(OPTIONAL_NAME))) {
+      files.put(FOLDER + OPTIONAL_NAME, Pem.read(directory.resolve(OPTIONAL_NAME)));
+    }
+    if (KeyPairFiles.of(directory, EtcdPki.AUTHORITY).exist()) {
+      for (String name : ETCD_NAMES) {
+        files.put(FOLDER + name, Pem.read(directory.resolve(name)));
+      }
+    }
+    return files;
+  }
+
+  /// Writes the files that this node received from another one when it joined the cluster. Only
+  /// their owner can read them.
+  ///
+  /// @param directory `DATA/pki`
+  /// @param files what [#read] returned on the other node
+  /// @throws SpiException if a file is missing, or the directory belongs to another cluster
+  public static void write(Path directory, Map<String, String> files) throws SpiException {
+    for (String name : NAMES) {
+      if (!files.containsKey(FOLDER + name)) {
+        throw SpiException.misconfigured("the response to the join request lacks " + FOLDER + name);
+      }
+    }
+    Optional<String> own = Pem.readIfExists(directory.resolve("ca.crt"));
+    if (own.isPresent() && !shareAuthority(own.get(), files.getOrDefault(FOLDER + "ca.crt", ""))) {
+      throw SpiException.misconfigured(
+          directory + " contains the certificates of another cluster; use an empty --data-dir");
+    }
+    for (String name :
+        Stream.of(allNames(), List.of(OPTIONAL_NAME), ETCD_NAMES).flatMap(List::stream).toList()) {
+      String content = files.get(FOLDER + name);
+      if (content != null) {
+        Pem.write(directory.resolve(name), content, ReadAccess.OWNER);
+      }
+    }
+    String rotation = files.get(FOLDER + AuthorityRotation.FILE);
+    if (rotation == null) {
+      Pem.delete(AuthorityRotation.file(directory));
+    } else {
+      Pem.write(AuthorityRotation.file(directory), rotation, ReadAccess.OWNER);
+    }
+  }
+
+  /// A rotation may have gone on since an earlier attempt to join.
+  private static boolean shareAuthority(String one, String other) throws SpiException {
+    return one.equals(other)
+        || !Collections.disjoint(AuthorityHash.ofAll(one), AuthorityHash.ofAll(other));
+  }
+}

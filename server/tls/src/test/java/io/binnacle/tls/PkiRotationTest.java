@@ -1,0 +1,162 @@
+package io.binnacle.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.files.PemFile;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.kernel.access.CertificateVerifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PkiRotationTest {
+  private final Clock clock = new HandClock(Wish.NOW);
+
+  @TempDir private Path data;
+  private Path directory;
+  private Pki pki;
+  private PkiRotation files;
+
+  @BeforeEach
+  void open() throws Exception {
+    directory = data.resolve("pki");
+    pki = Pki.open(directory, List.of("api.example.com"), clock);
+    files = new PkiRotation(data, clock);
+  }
+
+  private AuthorityRotation start() throws Exception {
+    AuthorityRotation rotation = files.prepare(new SecureRandom());
+    files.enter(rotation);
+    return rotation;
+  }
+
+  private List<X509Certificate> certificates(String name) throws Exception {
+    return PemFile.read(directory.resolve(name + ".crt")).certificates();
+  }
+
+  private boolean isAccepted(List<X509Certificate> chain, X509Certificate authority) {
+    return new ClientCertificates(() -> List.of(authority), clock, _ -> {}).verify(chain)
+        instanceof CertificateVerifier.Verified;
+  }
+
+  @Test
+  void afterTheSwitchKubeletsMayTrustEitherAuthority() throws Exception {
+    AuthorityRotation rotation = start();
+    files.enter(rotation.withPhase(RotationPhase.SWITCHED));
+    var _ = CertificateFiles.renew(data, clock, Duration.ofDays(1000));
+    assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.oldAuthority())).isTrue();
+    assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.newAuthority())).isTrue();
+
+    files.enter(rotation.withPhase(RotationPhase.FINISHED));
+    assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.oldAuthority())).isFalse();
+  }
+
+  @Test
+  void joiningNodesFindBothAuthoritiesAfterTheSwitch() throws Exception {
+    AuthorityRotation rotation = start();
+    String oldHash = AuthorityHash.of(rotation.oldAuthority());
+    String newHash = AuthorityHash.of(rotation.newAuthority());
+    assertThat(presentedAuthorities()).containsExactly(oldHash);
+    files.enter(rotation.withPhase(RotationPhase.SWITCHED));
+    assertThat(presentedAuthorities()).containsExactly(newHash, oldHash);
+    files.enter(rotation.withPhase(RotationPhase.FINISHED));
+    assertThat(presentedAuthorities()).containsExactly(newHash);
+  }
+
+  private List<String> presentedAuthorities() throws Exception {
+    List<X509Certificate> chain = pki.readServing().chain();
+    return AuthorityHash.ofAll(KeyPairFiles.pem(chain.subList(1, chain.size())));
+  }
+
+  /// @param written how many files the switch has written after its own
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3})
+  void aStartCompletesASwitchThatWasInterrupted(int written) throws Exception {
+    AuthorityRotation rotation = start().withPhase(RotationPhase.SWITCHED);
+    List<Map.Entry<String, String>> writes =
+        List.of(
+            Map.entry(AuthorityRotation.FILE, rotation.text()),
+            Map.entry(
+                "ca.key", Pem.privateKey(rotation.replacements().getFirst().successor().pair())),
+            Map.entry(
+                "ca.crt",
+                KeyPairFiles.pem(List.of(rotation.newAuthority(), rotation.oldAuthority()))),
+            Map.entry("apiserver.key", Pem.privateKey(CertificateAuthority.newKeyPair())));
+    for (Map.Entry<String, String> write : writes.subList(0, written + 1)) {
+      Pem.write(directory.resolve(write.getKey()), write.getValue(), ReadAccess.OWNER);
+    }
+
+    Pki.check(directory);
+    X509Certificate serving = Pki.open(directory, List.of(), clock).readServing().certificate();
+    serving.verify(rotation.newAuthority().getPublicKey());
+    assertThat(CertificateNames.hosts(serving)).contains("api.example.com");
+    assertThat(isAccepted(certificates(Pki.ADMIN), rotation.newAuthority())).isTrue();
+  }
+
+  @Test
+  void aStartCompletesAnEndThatWasInterrupted() throws Exception {
+    AuthorityRotation rotation = start();
+    files.enter(rotation.withPhase(RotationPhase.SWITCHED));
+    Path file = AuthorityRotation.file(directory);
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+        .isEqualTo("rw-------");
+    Files.writeString(file, rotation.withPhase(RotationPhase.FINISHED).text());
+
+    assertThat(Pki.open(directory, List.of(), clock).readAuthorities())
+        .isEqualTo(certificates("ca"))
+        .containsExactly(rotation.newAuthority());
+    assertThat(file).doesNotExist();
+  }
+
+  @Test
+  void aDamagedFileIsNamed() throws Exception {
+    String text = start().text();
+    Path file = AuthorityRotation.file(directory);
+    for (String damaged : List.of("", "[]", text.replace("MI", "?"), text.substring(0, 99))) {
+      Files.writeString(file, damaged);
+      assertThatThrownBy(() -> Pki.open(directory, List.of(), clock))
+          .hasMessageStartingWith(file + ": is damaged");
+    }
+  }
+
+  @Test
+  void onlyTheOldKeyOpensTheNewOnes() throws Exception {
+    AuthorityRotation rotation = files.prepare(new SecureRandom());
+    String sealed = files.seal(rotation);
+    assertThat(files.unseal(rotation.id(), sealed).text()).isEqualTo(rotation.text());
+
+    Path other = data.resolve("other");
+    Pki.open(other.resolve("pki"), List.of(), clock);
+    assertThatThrownBy(() -> new PkiRotation(other, clock).unseal(rotation.id(), sealed))
+        .hasMessageStartingWith("cannot decrypt");
+  }
+
+  @Test
+  void furtherCertificatesInTheAuthoritysFileAreNotTrusted() throws Exception {
+    X509Certificate own = pki.clientAuthority();
+    X509Certificate other = Wish.authority("other", 1).selfSigned().certificate();
+    Files.writeString(directory.resolve("ca.crt"), KeyPairFiles.pem(List.of(own, other)));
+    assertThat(pki.readAuthorities()).containsExactly(own);
+  }
+
+  @Test
+  void anAuthorityThatCannotBeReplacedWithoutLossIsRefused() throws Exception {
+    KeyPairFiles authority = KeyPairFiles.of(directory, Pki.AUTHORITY);
+    authority.write(Wish.authority("team", 1).signedBy(Wish.authority("company", 2).selfSigned()));
+    assertThatThrownBy(this::start).hasMessageContaining("was issued by another CA");
+    authority.write(Wish.authority("last", 0).selfSigned());
+    assertThatThrownBy(this::start).hasMessageContaining("is not allowed to sign other CAs");
+  }
+}

@@ -1,7 +1,0 @@
-/// The HTTP server: HTTP/1.1 and HTTP/2 over TLS by Javalin and Jetty, which no other package uses.
-/// It reads [io.binnacle.kernel.exchange.RawRequest]s and writes their responses.
-/// [io.binnacle.transport.http.Router] routes Binnacle's own endpoints after authorization.
-@NullMarked
-package io.binnacle.transport.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Certificates, keys and TLS: the cluster's certificate authorities, the certificates that they
-/// issue, the files in `DATA/pki`, and TLS contexts for clients, peers and kubelets.
-@NullMarked
-package io.binnacle.transport.tls;
-
-import org.jspecify.annotations.NullMarked;
