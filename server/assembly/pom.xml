@@ -124,5 +124,10 @@
       <artifactId>grpc-client</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>tls</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 </project>

@@ -87,5 +87,10 @@
       <artifactId>clients</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>http-server</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

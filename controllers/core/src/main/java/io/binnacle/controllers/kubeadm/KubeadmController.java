@@ -1,0 +1,119 @@
+package io.binnacle.controllers.kubeadm;
+
+import io.binnacle.controllers.manifest.Manifest;
+import io.binnacle.controllers.manifest.Manifests;
+import io.binnacle.controllers.manifest.RoleOwner;
+import io.binnacle.files.TextFile;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Maintains the ConfigMaps and RBAC objects that `kubeadm join` expects.
+final class KubeadmController implements Controller, RoleOwner {
+  private static final ObjectKey CLUSTER_INFO = new ObjectKey("kube-public", "cluster-info");
+
+  /// The bindings that enable the automatic approval of client certificates. Administrators delete
+  /// or edit them to disable it, so they are written only while a cluster is first set up.
+  private static final Set<ObjectKey> APPROVAL_BINDINGS =
+      Set.of(
+          new ObjectKey("", "kubeadm:node-autoapprove-bootstrap"),
+          new ObjectKey("", "kubeadm:node-autoapprove-certificate-rotation"));
+
+  private final ClusterConfiguration cluster;
+  private final List<Manifest> approvalBindings;
+  private final List<Manifest> manifests;
+
+  private volatile String caBundle = "";
+  private volatile Optional<ReconcileQueue> queue = Optional.empty();
+
+  private KubeadmController(KubeadmSettings settings) {
+    List<Manifest> all = JoinManifests.of(settings);
+    this.cluster = settings.cluster();
+    this.approvalBindings =
+        all.stream().filter(each -> APPROVAL_BINDINGS.contains(each.key())).toList();
+    this.manifests = all.stream().filter(each -> !approvalBindings.contains(each)).toList();
+  }
+
+  /// Takes the CA bundle from its file, never from a published copy, which users may be able to
+  /// edit.
+  static KubeadmController of(KubeadmSettings settings, PluginContext context) throws SpiException {
+    KubeadmController controller = new KubeadmController(settings);
+    Path file =
+        settings
+            .rootCaFile()
+            .or(() -> context.serverKeys().map(keys -> keys.resolve("ca.crt")))
+            .orElseThrow(() -> SpiException.misconfigured("root-ca-file: is required"));
+    var _ = context.watchFiles(List.of(file), () -> controller.loadCaBundle(file));
+    return controller;
+  }
+
+  private String loadCaBundle(Path file) throws SpiException {
+    caBundle = TextFile.read(file);
+    queue.ifPresent(keys -> keys.add(CLUSTER_INFO));
+    return caBundle;
+  }
+
+  @Override
+  public List<ObjectValue> bootstrapObjects() {
+    return Manifests.load(KubeadmController.class, "kubeadm-controller-roles.yaml", Map.of());
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue newQueue) {
+    queue = Optional.of(newQueue);
+    newQueue.add(CLUSTER_INFO);
+    manifests.forEach(manifest -> newQueue.add(manifest.key()));
+  }
+
+  @Override
+  public List<ChangeTrigger> changeTriggers() {
+    return Manifest.triggers(Stream.concat(manifests.stream(), Stream.of(clusterInfo())).toList());
+  }
+
+  private Manifest clusterInfo() {
+    return JoinManifests.clusterInfo(cluster, caBundle);
+  }
+
+  @Override
+  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+    if (key.equals(CLUSTER_INFO)) {
+      clusterInfo().apply(client);
+      return new Result.Done();
+    }
+    // Before all other objects, so that a setup that is interrupted still creates them.
+    if (!isSetUp(client)) {
+      for (Manifest binding : approvalBindings) {
+        binding.apply(client);
+      }
+    }
+    for (Manifest manifest : manifests) {
+      if (manifest.key().equals(key)) {
+        manifest.apply(client);
+      }
+    }
+    return new Result.Done();
+  }
+
+  /// Whether this controller or kubeadm has created any of the other RBAC objects. ConfigMaps do
+  /// not count, since administrators may provide their own in advance.
+  private boolean isSetUp(ControllerClient client) throws SpiException {
+    for (Manifest manifest : manifests) {
+      if (manifest.key().name().startsWith("kubeadm:") && manifest.exists(client)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,302 @@
+package io.binnacle.controllers.certificate;
+
+import static io.binnacle.controllers.cluster.TestCluster.eventually;
+import static io.binnacle.controllers.cluster.TestCluster.remains;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.controllermanager.client.LoopbackClient;
+import io.binnacle.controllers.certificate.crypto.TestRequest;
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.meta.Conditions;
+import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CertificateControllersTest {
+  private static final String CLIENT = "kubernetes.io/kube-apiserver-client";
+
+  @TempDir static Path directory;
+  private static TestCluster cluster;
+
+  @BeforeAll
+  static void start() throws Exception {
+    Instant end = Instant.now().plus(Duration.ofDays(100));
+    TestRequest.writeAuthority(file("ca.crt"), file("ca.key"), "EC", end);
+    TestRequest.writeAuthority(file("serving.crt"), file("serving.key"), "RSA", end);
+    cluster =
+        TestCluster.start(
+            directory,
+            Map.of(
+                "certificatesigningrequest-approving-controller",
+                ObjectValue.empty(),
+                "kubelet-serving-approver-controller",
+                ObjectValue.empty(),
+                "certificatesigningrequest-cleaner-controller",
+                ObjectValue.empty(),
+                "certificatesigningrequest-signing-controller",
+                ObjectValue.builder()
+                    .put("cluster-signing-cert-file", file("ca.crt").toString())
+                    .put("cluster-signing-key-file", file("ca.key").toString())
+                    .put(
+                        "cluster-signing-kubelet-serving-cert-file", file("serving.crt").toString())
+                    .put("cluster-signing-kubelet-serving-key-file", file("serving.key").toString())
+                    .build()));
+  }
+
+  private static Path file(String name) {
+    return directory.resolve(name);
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  private static void create(String name, String signer, byte[] request, String usages) {
+    var _ =
+        cluster.create(
+            SigningRequests.RESOURCE,
+            """
+            metadata: {name: %s}
+            spec: {signerName: %s, request: %s, usages: [%s], expirationSeconds: 3600}
+            """
+                .formatted(name, signer, Base64.getEncoder().encodeToString(request), usages));
+  }
+
+  private static ObjectValue get(String name) {
+    return cluster.get(SigningRequests.RESOURCE, name);
+  }
+
+  private static void approve(String name) {
+    TestCluster.call(
+        () ->
+            cluster
+                .client()
+                .update(
+                    SigningRequests.RESOURCE,
+                    "approval",
+                    SigningRequests.withCondition(get(name), "Approved", "Test", "")));
+  }
+
+  private static X509Certificate certificateOf(String name) throws Exception {
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(
+                new ByteArrayInputStream(
+                    Base64.getDecoder()
+                        .decode(get(name).text("status", "certificate").orElseThrow())));
+  }
+
+  @Test
+  void approvedRequestsAreSigned() throws Exception {
+    byte[] request = TestRequest.of("O=developers,CN=jane", List.of());
+    create("jane", CLIENT, request, "client auth");
+    remains("it waits for an approval", () -> !SigningRequests.isSigned(get("jane")));
+    approve("jane");
+    eventually("it is signed", () -> SigningRequests.isSigned(get("jane")));
+    X509Certificate certificate = certificateOf("jane");
+    assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=jane,O=developers");
+    assertThat(certificate.getIssuerX500Principal().getName()).isEqualTo("CN=authority");
+    assertThat(certificate.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.2");
+    assertThat(certificate.getBasicConstraints()).as("it is no authority").isEqualTo(-1);
+    assertThat(
+            Duration.between(
+                certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant()))
+        .isEqualTo(Duration.ofMinutes(65));
+  }
+
+  /// Bouncy Castle finds the first block of each text; Go, and so `kubectl describe`, the second.
+  @ParameterizedTest
+  @CsvSource({"0, 'note\r', NEW CERTIFICATE REQUEST", "1, '\r', CERTIFICATE REQUEST"})
+  void theSignerSignsWhatTheApproverSees(int number, String prefix, String type) throws Exception {
+    String hidden = text(TestRequest.of("O=hidden,CN=jane", List.of()));
+    String shown = text(TestRequest.of("O=interns,CN=jane", List.of()));
+    String both = prefix + hidden.replace("CERTIFICATE REQUEST", type) + shown;
+    String name = "two-blocks-" + number;
+    create(name, CLIENT, both.getBytes(StandardCharsets.US_ASCII), "client auth");
+
+    approve(name);
+
+    eventually("it is signed", () -> SigningRequests.isSigned(get(name)));
+    assertThat(certificateOf(name).getSubjectX500Principal().getName())
+        .isEqualTo("CN=jane,O=interns");
+  }
+
+  private static String text(byte[] pem) {
+    return new String(pem, StandardCharsets.US_ASCII);
+  }
+
+  @Test
+  void servingCertificatesComeFromTheirOwnAuthority() throws Exception {
+    byte[] request =
+        TestRequest.of(
+            "O=system:nodes,CN=system:node:one", List.of("DNS=one.example.com", "IP=10.0.0.1"));
+    create("serving", "kubernetes.io/kubelet-serving", request, "digital signature, server auth");
+    approve("serving");
+    eventually("it is signed", () -> SigningRequests.isSigned(get("serving")));
+    assertThat(certificateOf("serving").getSigAlgName()).isEqualTo("SHA256withRSA");
+    assertThat(certificateOf("serving").getSubjectAlternativeNames())
+        .containsExactlyInAnyOrder(List.of(2, "one.example.com"), List.of(7, "10.0.0.1"));
+  }
+
+  @Test
+  void requestsAgainstTheRulesFail() throws Exception {
+    create("server", CLIENT, TestRequest.of("CN=web", List.of()), "server auth");
+    approve("server");
+    eventually("it has failed", () -> Conditions.isTrue(get("server"), "Failed"));
+    ObjectValue condition = Conditions.find(get("server"), "Failed").orElseThrow();
+    assertThat(condition.text("reason")).contains("SignerValidationFailure");
+    assertThat(condition.text("message"))
+        .contains("invalid usage for client certificate: server auth");
+    assertThat(condition.text("lastUpdateTime")).isPresent();
+  }
+
+  @Test
+  void othersSignTheirOwnRequests() throws Exception {
+    create("own", "example.com/own", TestRequest.of("CN=web", List.of()), "server auth");
+    approve("own");
+    remains("it is left alone", () -> !SigningRequests.isSigned(get("own")));
+  }
+
+  @Test
+  void kubeletsGetClientCertificatesWithoutAnAdministrator() throws Exception {
+    byte[] request = TestRequest.of("O=system:nodes,CN=system:node:one", List.of());
+    create(
+        "kubelet",
+        "kubernetes.io/kube-apiserver-client-kubelet",
+        request,
+        "digital signature, client auth");
+    eventually("it is signed", () -> SigningRequests.isSigned(get("kubelet")));
+    assertThat(Conditions.find(get("kubelet"), "Approved").flatMap(found -> found.text("message")))
+        .isEqualTo(
+            Optional.of("Auto approving kubelet client certificate after SubjectAccessReview."));
+  }
+
+  @Test
+  void kubeletsGetServingCertificatesOnceTheirNodeHasTheAddresses() throws Exception {
+    var _ = cluster.create(Nodes.RESOURCE, "metadata: {name: worker}");
+    var _ = cluster.create(Nodes.RESOURCE, "metadata: {name: other}");
+    createAsNode("worker", "own-address", "IP=10.0.0.7");
+    createAsNode("worker", "service-address", "IP=10.96.0.1");
+    createAsNode("worker", "other-node", "DNS=other");
+    assertThat(SigningRequests.isSigned(get("own-address"))).isFalse();
+
+    var _ =
+        cluster.patch(
+            Nodes.RESOURCE,
+            "worker",
+            "status",
+            """
+            status:
+              addresses:
+              - {type: InternalIP, address: 10.0.0.7}
+              - {type: ExternalIP, address: 10.96.0.1}
+              - {type: Hostname, address: other}
+            """);
+
+    eventually("it is signed", () -> SigningRequests.isSigned(get("own-address")));
+    assertThat(get("service-address").items("status", "conditions")).isEmpty();
+    assertThat(get("other-node").items("status", "conditions")).isEmpty();
+    eventually(
+        "an Event has the reason",
+        () ->
+            cluster.list(GroupVersionResource.core("events")).stream()
+                .anyMatch(event -> event.text("message").orElse("").contains("Service range")));
+  }
+
+  @Test
+  void kubeletsGetNoCertificateForTheNameOfAServerThatIsDown() throws Exception {
+    var addresses = new ObjectKey("kube-system", "binnacle-server-addresses");
+    var configMaps = GroupVersionResource.core("configmaps");
+    var entry = Patch.merge(TestCluster.parse("data: {down: \"10.0.0.2\\nb.example.com\"}"));
+    ObjectValue published =
+        TestCluster.call(() -> cluster.client().patch(configMaps, addresses, "", entry));
+    assertThat(published.object("data").orElseThrow().names()).as("with this server").hasSize(2);
+    var _ =
+        cluster.create(
+            Nodes.RESOURCE,
+            """
+            metadata: {name: impostor}
+            status:
+              addresses:
+              - {type: InternalIP, address: 10.0.0.2}
+              - {type: InternalIP, address: 10.0.0.8}
+              - {type: InternalDNS, address: b.example.com}
+            """);
+
+    createAsNode("impostor", "server-ip", "IP=10.0.0.2");
+    createAsNode("impostor", "server-name", "DNS=b.example.com");
+    createAsNode("impostor", "node-ip", "IP=10.0.0.8");
+
+    eventually("it is signed", () -> SigningRequests.isSigned(get("node-ip")));
+    assertThat(get("server-ip").items("status", "conditions")).isEmpty();
+    assertThat(get("server-name").items("status", "conditions")).isEmpty();
+  }
+
+  private static void createAsNode(String node, String name, String alternativeName)
+      throws Exception {
+    String user = "system:node:" + node;
+    byte[] request = TestRequest.of("O=system:nodes,CN=" + user, List.of(alternativeName));
+    LoopbackClient worker = new LoopbackClient(cluster.client());
+    // The cluster has no Node authorizer, so the second group permits the request.
+    Headers headers =
+        new Headers(
+            Map.of(
+                "content-type", List.of("application/json"),
+                "impersonate-user", List.of(user),
+                "impersonate-group", List.of("system:nodes", "system:masters")));
+    worker.setPipeline(raw -> cluster.handle(raw.withHeaders(headers)));
+    var _ =
+        worker.create(
+            SigningRequests.RESOURCE,
+            "",
+            TestCluster.parse(
+                """
+                metadata: {name: %s}
+                spec:
+                  signerName: kubernetes.io/kubelet-serving
+                  request: %s
+                  usages: [digital signature, server auth]
+                """
+                    .formatted(name, Base64.getEncoder().encodeToString(request))));
+  }
+
+  @Test
+  void oldRequestsAreDeleted() throws Exception {
+    create("old", "example.com/own", TestRequest.of("CN=web", List.of()), "server auth");
+    ObjectValue denied = SigningRequests.withCondition(get("old"), "Denied", "Test", "");
+    ObjectValue old =
+        denied.with(
+            "status",
+            TestCluster.parse(
+                """
+                conditions:
+                - type: Denied
+                  status: "True"
+                  lastUpdateTime: "2020-01-01T00:00:00Z"
+                  lastTransitionTime: "2020-01-01T00:00:00Z"
+                """));
+    TestCluster.call(() -> cluster.client().update(SigningRequests.RESOURCE, "approval", old));
+    eventually("it is deleted", () -> cluster.find(SigningRequests.RESOURCE, "old").isEmpty());
+  }
+}

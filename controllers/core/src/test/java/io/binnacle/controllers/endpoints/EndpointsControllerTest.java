@@ -1,0 +1,152 @@
+package io.binnacle.controllers.endpoints;
+
+import static io.binnacle.controllers.cluster.TestCluster.eventually;
+import static io.binnacle.controllers.cluster.TestCluster.remains;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.pod.ServicePods;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EndpointsControllerTest {
+  private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
+
+  @TempDir static Path directory;
+  private static TestCluster cluster;
+
+  @BeforeAll
+  static void start() throws Exception {
+    cluster =
+        TestCluster.start(
+            directory,
+            Map.of(
+                "endpoints-controller", TestCluster.parse("endpoint-updates-batch-period: 20ms")));
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  private static List<ObjectValue> subsets(String name) {
+    return cluster.get(ENDPOINTS, name).objects("subsets");
+  }
+
+  @Test
+  void followsThePodsOfAService() {
+    var _ =
+        cluster.create(
+            ServicePods.SERVICES,
+            """
+            metadata: {name: web, labels: {team: blue}}
+            spec:
+              clusterIP: None
+              selector: {app: web}
+              ports: [{name: http, port: 80}, {name: admin, port: 90, targetPort: admin}]
+            """);
+    eventually("Endpoints exist", () -> cluster.find(ENDPOINTS, "web").isPresent());
+    assertThat(cluster.get(ENDPOINTS, "web").at("metadata", "labels"))
+        .contains(
+            TestCluster.parse(
+                """
+                team: blue
+                service.kubernetes.io/headless: ""
+                endpoints.kubernetes.io/managed-by: endpoint-controller
+                """));
+    ObjectValue pod =
+        cluster.create(
+            Pods.RESOURCE,
+            """
+            metadata: {name: first, labels: {app: web}}
+            spec:
+              hostname: one
+              subdomain: web
+              containers: [{name: main, image: none, ports: [{name: admin, containerPort: 91}]}]
+            """);
+    cluster.runPod("first");
+    ObjectValue address =
+        TestCluster.parse(
+            "{ip: 10.1.0.1, hostname: one, targetRef: {kind: Pod, namespace: default, name: first,"
+                + " uid: %s}}".formatted(pod.text("metadata", "uid").orElse("")));
+    eventually(
+        "they have the pod",
+        () ->
+            cluster.get(ENDPOINTS, "web").objects("subsets").stream()
+                .anyMatch(subset -> subset.items("addresses").equals(List.of(address))));
+    assertThat(subsets("web").getFirst().items("ports"))
+        .containsExactly(
+            TestCluster.parse("{name: admin, port: 91, protocol: TCP}"),
+            TestCluster.parse("{name: http, port: 80, protocol: TCP}"));
+
+    cluster.delete(ENDPOINTS, "web", "");
+    eventually("they are made again", () -> cluster.find(ENDPOINTS, "web").isPresent());
+    cluster.delete(Pods.RESOURCE, "first", "gracePeriodSeconds: 60");
+    eventually("a pod that ends has left", () -> subsets("web").isEmpty());
+    cluster.delete(ServicePods.SERVICES, "web", "");
+    eventually("they go with the Service", () -> cluster.find(ENDPOINTS, "web").isEmpty());
+  }
+
+  private static void createOwn() {
+    var _ =
+        cluster.create(
+            ENDPOINTS,
+            """
+            metadata: {name: own}
+            subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{port: 80}]}]
+            """);
+  }
+
+  @Test
+  void leavesTheEndpointsOfUsersAlone() {
+    createOwn();
+    cluster.withoutWaiting(
+        () -> {
+          for (int i = 0; i < 10; i++) {
+            cluster.delete(ENDPOINTS, "own", "");
+            createOwn();
+          }
+        });
+    remains("they exist", () -> cluster.find(ENDPOINTS, "own").isPresent());
+    var _ =
+        cluster.create(
+            ServicePods.SERVICES, "{metadata: {name: own}, spec: {ports: [{port: 80}]}}");
+    remains("they are the same", () -> subsets("own").size() == 1);
+  }
+
+  private static void restore(String name) {
+    var _ =
+        cluster.create(
+            ENDPOINTS,
+            """
+            metadata:
+              name: %s
+              labels: {endpoints.kubernetes.io/managed-by: endpoint-controller}
+            """
+                .formatted(name));
+  }
+
+  @Test
+  void keepsEndpointsThatAreRestoredBeforeTheirService() {
+    restore("restored");
+    remains("they exist", () -> cluster.find(ENDPOINTS, "restored").isPresent());
+    cluster.delete(ENDPOINTS, "restored", "");
+  }
+
+  @Test
+  void deletesItsEndpointsWithoutAServiceWhenItStarts() {
+    restore("leftover");
+    // The check restarts the controllers, and reports what they write then.
+    assertThatThrownBy(cluster::assertResyncWritesNothing).hasMessageContaining("leftover");
+    assertThat(cluster.find(ENDPOINTS, "leftover")).isEmpty();
+  }
+}

@@ -1,0 +1,76 @@
+package io.binnacle.controllers.hollownode;
+
+import io.binnacle.controllers.hollownode.kubelet.Processes;
+import io.binnacle.controllers.hollownode.reference.Environment;
+import io.binnacle.controllers.hollownode.reference.PodData;
+import io.binnacle.controllers.hollownode.reference.PodDataLimit;
+import io.binnacle.controllers.hollownode.reference.Reference;
+import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
+import io.binnacle.controllers.hollownode.reference.Volume;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What one step of a [PodSimulation] needs from outside the pod: its ConfigMaps and Secrets, and
+/// its processes. Records what kept the pod from starting. Confined to one thread.
+final class PodRuntime {
+  private final ObjectValue pod;
+  private final boolean requiresReferences;
+  private final PodData data;
+  private final PodDataLimit ofCommands = new PodDataLimit();
+  private final Processes processes;
+  private final Set<Reference> read = new HashSet<>();
+  private List<String> mountErrors = List.of();
+  private boolean isBlocked;
+
+  /// @param requiresReferences the cluster's setting, which an annotation of the pod overrides
+  PodRuntime(ObjectValue pod, boolean requiresReferences, Lookup objects, Processes processes) {
+    this.pod = pod;
+    this.requiresReferences = new PodRules(pod).requiresReferences().orElse(requiresReferences);
+    Lookup recording =
+        reference -> {
+          read.add(reference);
+          return objects.find(reference);
+        };
+    this.data = new PodData(recording, new PodDataLimit());
+    this.processes = processes;
+  }
+
+  /// Returns whether all volumes can be mounted.
+  boolean mountVolumes() {
+    mountErrors = requiresReferences ? Volume.mountErrors(pod, data) : List.of();
+    isBlocked |= !mountErrors.isEmpty();
+    return mountErrors.isEmpty();
+  }
+
+  /// Returns why a container cannot be created.
+  Optional<String> configError(ObjectValue container) {
+    Optional<String> error =
+        requiresReferences ? Environment.error(pod, container, data) : Optional.empty();
+    isBlocked |= error.isPresent();
+    return error;
+  }
+
+  Optional<Processes.Outcome> outcome(ObjectValue container) {
+    return processes.outcome(pod, container, Instant.EPOCH, ofCommands);
+  }
+
+  /// Returns the exit code of a running container if an attached client has ended it.
+  Optional<Integer> exitCode(ObjectValue status) {
+    return status.text("containerID").flatMap(id -> processes.exitCode(ObjectMeta.key(pod), id));
+  }
+
+  /// Returns why [#mountVolumes] failed.
+  List<String> mountErrors() {
+    return mountErrors;
+  }
+
+  /// Returns the objects whose change may let the pod go on; none if it does not wait.
+  Set<Reference> awaited() {
+    return isBlocked ? read : Set.of();
+  }
+}

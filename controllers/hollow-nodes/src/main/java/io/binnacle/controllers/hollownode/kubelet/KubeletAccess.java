@@ -1,0 +1,167 @@
+package io.binnacle.controllers.hollownode.kubelet;
+
+import io.binnacle.controllers.hollownode.https.HttpRequest;
+import io.binnacle.controllers.hollownode.tls.ClientCertificateAuthenticator;
+import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Authenticates and authorizes requests to the kubelet, as kubelets do: by client certificates or
+/// TokenReviews, then by SubjectAccessReviews for the subresources of the node. Thread-safe.
+///
+/// @param certificates has the CAs in the server's own files. Their published copy in a ConfigMap
+///   is no substitute, since users may be allowed to edit it.
+public record KubeletAccess(
+    ControllerClient client, Supplier<ClientCertificateAuthenticator> certificates, Clock clock) {
+  private static final GroupVersionResource TOKEN_REVIEWS =
+      new GroupVersionResource("authentication.k8s.io", "v1", "tokenreviews");
+  private static final GroupVersionResource ACCESS_REVIEWS =
+      new GroupVersionResource("authorization.k8s.io", "v1", "subjectaccessreviews");
+  private static final String BEARER = "bearer ";
+
+  /// Trusts the cluster CA and the CAs in `clientCaFile`, and follows changes of their files.
+  public static KubeletAccess of(PluginContext context, Optional<Path> clientCaFile)
+      throws SpiException {
+    List<Path> files =
+        Stream.concat(
+                context.serverKeys().map(keys -> keys.resolve("ca.crt")).stream(),
+                clientCaFile.stream())
+            .toList();
+    return new KubeletAccess(
+        context.client(),
+        context.watchFiles(files, () -> ClientCertificateAuthenticator.read(files)),
+        context.clock());
+  }
+
+  /// Returns the user of a request; empty if it has no valid credentials.
+  Optional<UserInfo> authenticate(HttpRequest request) throws SpiException {
+    if (!request.certificates().isEmpty()) {
+      Optional<UserInfo> user =
+          certificates.get().authenticate(request.certificates(), clock.instant());
+      if (user.isPresent()) {
+        return user;
+      }
+    }
+    Optional<String> token =
+        request
+            .header("authorization")
+            .filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+            .map(value -> value.substring(BEARER.length()).strip())
+            .filter(value -> !value.isEmpty());
+    return token.isPresent() ? review(token.get()) : Optional.empty();
+  }
+
+  private Optional<UserInfo> review(String token) throws SpiException {
+    ObjectValue review =
+        client.create(
+            TOKEN_REVIEWS, "", object(TOKEN_REVIEWS, "TokenReview", text("token", token)));
+    if (!review.flag("status", "authenticated")) {
+      return Optional.empty();
+    }
+    ObjectValue user = review.object("status", "user").orElse(ObjectValue.empty());
+    ObjectValue attributes = user.object("extra").orElse(ObjectValue.empty());
+    Map<String, List<String>> extra = new HashMap<>();
+    attributes.names().forEach(name -> extra.put(name, attributes.texts(name)));
+    return Optional.of(
+        new UserInfo(
+            user.text("username").orElse(""),
+            user.text("uid").orElse(""),
+            user.texts("groups"),
+            extra));
+  }
+
+  private static ObjectValue text(String field, String value) {
+    return ObjectValue.of(field, new TextValue(value));
+  }
+
+  private static ObjectValue object(GroupVersionResource resource, String kind, ObjectValue spec) {
+    return ObjectValue.builder()
+        .put("apiVersion", resource.apiVersion())
+        .put("kind", kind)
+        .put("spec", spec)
+        .build();
+  }
+
+  /// Returns why a user may not make a request; empty if they may.
+  ///
+  /// @param node the name of the node; empty for all nodes
+  Optional<String> refusal(UserInfo user, HttpRequest request, String node) throws SpiException {
+    String verb =
+        switch (request.method()) {
+          case "POST" -> "create";
+          case "PUT" -> "update";
+          case "PATCH" -> "patch";
+          case "DELETE" -> "delete";
+          default -> "get";
+        };
+    List<String> subresources = subresources(request.path());
+    for (String subresource : subresources) {
+      if (isAllowed(user, verb, subresource, node)) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(
+        "Forbidden (user=%s, verb=%s, resource=nodes, subresource(s)=%s)\n"
+            .formatted(user.name(), verb, "[" + String.join(" ", subresources) + "]"));
+  }
+
+  /// Returns the subresources of the node for a path. The user needs permission for one of them.
+  static List<String> subresources(String path) {
+    List<String> subresources = new ArrayList<>();
+    String first = path.split("/", -1).length > 1 ? path.split("/", -1)[1] : "";
+    switch (first) {
+      case "pods", "runningpods" -> subresources.add("pods");
+      case "healthz", "configz" -> subresources.add(first);
+      default -> {}
+    }
+    subresources.add(
+        switch (first) {
+          case "stats", "metrics", "checkpoint", "statusz" -> first;
+          case "logs" -> "log";
+          case "flagz" -> "configz";
+          default -> "proxy";
+        });
+    return subresources;
+  }
+
+  private boolean isAllowed(UserInfo user, String verb, String subresource, String node)
+      throws SpiException {
+    ObjectValue.Builder extra = ObjectValue.builder();
+    user.extra()
+        .forEach((name, values) -> extra.put(name, new ListValue(FieldValues.listOf(values))));
+    ObjectValue spec =
+        ObjectValue.builder()
+            .put("user", user.name())
+            .put("uid", user.uid())
+            .put("groups", new ListValue(FieldValues.listOf(user.groups())))
+            .put("extra", extra.build())
+            .put(
+                "resourceAttributes",
+                ObjectValue.builder()
+                    .put("verb", verb)
+                    .put("version", "v1")
+                    .put("resource", "nodes")
+                    .put("subresource", subresource)
+                    .put("name", node)
+                    .build())
+            .build();
+    return client
+        .create(ACCESS_REVIEWS, "", object(ACCESS_REVIEWS, "SubjectAccessReview", spec))
+        .flag("status", "allowed");
+  }
+}

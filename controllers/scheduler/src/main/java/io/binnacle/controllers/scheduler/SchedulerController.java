@@ -1,0 +1,169 @@
+package io.binnacle.controllers.scheduler;
+
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.controllers.scheduler.devices.DynamicResources;
+import io.binnacle.controllers.scheduler.framework.Profile;
+import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.controllers.scheduler.plugins.InterPodAffinity;
+import io.binnacle.controllers.scheduler.queue.PodBackoff;
+import io.binnacle.controllers.scheduler.volumes.VolumeObjects;
+import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/// Assigns pods to nodes.
+///
+/// A key only wakes a worker, which then schedules the waiting pod with the highest priority. The
+/// workers choose nodes one after the other, and write the bindings in parallel.
+final class SchedulerController implements Controller, Lifecycle {
+  private static final int WORKERS = 32;
+
+  /// The key for changes after which waiting pods may be schedulable.
+  private static final ObjectKey CHANGES = new ObjectKey("", "changes");
+
+  /// Large waiting pods may take an eighth of the heap.
+  private static final int HEAP_PER_WAITING_BYTE = 8;
+
+  private final LargePods largePods =
+      new LargePods(
+          new MemoryBudget(
+              Runtime.getRuntime().maxMemory() / HEAP_PER_WAITING_BYTE, Duration.ZERO));
+  private final Informer pods;
+  private final Map<String, Profile> profiles;
+  private final List<SchedulingPlugin> plugins;
+  private final PodBackoff backoff;
+  private final Clock clock;
+  private final RandomGenerator random;
+  private final StepExecution execution;
+  private final Deque<Lifecycle> started = new ArrayDeque<>();
+  private Optional<Scheduler> scheduler = Optional.empty();
+
+  /// @param profiles by their `schedulerName`
+  SchedulerController(Map<String, Profile> profiles, PodBackoff backoff, PluginContext context) {
+    this.profiles = Map.copyOf(profiles);
+    this.plugins = profiles.values().stream().flatMap(Profile::plugins).distinct().toList();
+    this.pods = context.informer(Pods.RESOURCE);
+    this.backoff = backoff;
+    this.clock = context.clock();
+    this.random = context.random();
+    this.execution = new StepExecution(new PodStatusWriter(clock));
+  }
+
+  @Override
+  public int workers() {
+    return WORKERS;
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue queue) {
+    scheduler = Optional.of(new Scheduler(profiles, backoff, clock, random, queue));
+  }
+
+  @Override
+  public void start() throws SpiException {
+    for (SchedulingPlugin plugin : plugins) {
+      if (plugin instanceof Lifecycle lifecycle) {
+        started.push(lifecycle);
+        lifecycle.start();
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    while (!started.isEmpty()) {
+      started.pop().close();
+    }
+  }
+
+  private Scheduler scheduler() {
+    return scheduler.orElseThrow();
+  }
+
+  @Override
+  public List<ChangeTrigger> changeTriggers() {
+    List<ChangeTrigger> triggers = new ArrayList<>();
+    triggers.add(new ChangeTrigger(Pods.RESOURCE, this::podChanged));
+    Set<GroupVersionResource> others = new LinkedHashSet<>(VolumeObjects.RESOURCES);
+    others.addAll(DynamicResources.RESOURCES);
+    others.add(Nodes.RESOURCE);
+    others.add(InterPodAffinity.NAMESPACES);
+    plugins.forEach(plugin -> others.addAll(plugin.watchedResources()));
+    others.remove(Pods.RESOURCE);
+    for (GroupVersionResource resource : others) {
+      triggers.add(
+          new ChangeTrigger(
+              resource,
+              (before, after) ->
+                  changed(new ObjectChange(resource, before, after), /* isLarge= */ false)));
+    }
+    return triggers;
+  }
+
+  private List<ObjectKey> podChanged(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    ObjectKey key = ObjectMeta.key(after.or(() -> before).orElseThrow());
+    Optional<ObjectValue> large = after.filter(LargePods::isLarge);
+    List<ObjectKey> resumed = largePods.update(key, large);
+    // To the scheduler, a deferred pod does not exist.
+    Optional<ObjectValue> shown = after.filter(_ -> large.isEmpty() || !largePods.isDeferred(key));
+    boolean isLarge =
+        after.isPresent() ? large.isPresent() : LargePods.isLarge(before.orElseThrow());
+    List<ObjectKey> keys = new ArrayList<>(resumed);
+    List<ObjectKey> wakeUps = changed(new ObjectChange(Pods.RESOURCE, before, shown), isLarge);
+    keys.addAll(after.filter(pod -> Pods.node(pod).isEmpty()).isPresent() ? List.of(key) : wakeUps);
+    for (ObjectKey other : resumed) {
+      var _ =
+          changed(
+              new ObjectChange(Pods.RESOURCE, Optional.empty(), pods.get(other)),
+              /* isLarge= */ true);
+    }
+    return keys;
+  }
+
+  private List<ObjectKey> changed(ObjectChange change, boolean isLarge) {
+    return scheduler().addChange(change, isLarge) ? List.of(CHANGES) : List.of();
+  }
+
+  @Override
+  public Result reconcile(ObjectKey key, ControllerClient client)
+      throws SpiException, InterruptedException {
+    if (largePods.isDeferred(key)) {
+      pods.get(key)
+          .map(PodInfo::of)
+          .filter(pod -> profiles.containsKey(pod.schedulerName()))
+          .ifPresent(
+              pod -> client.recordEvent(SchedulerEvents.failedScheduling(pod, LargePods.DEFERRED)));
+    }
+    // One worker at a time chooses a node, and its key says nothing about the pod that it gets.
+    Optional<Step> step = RequestMemory.UNLIMITED.during(scheduler()::next);
+    if (step.isPresent()) {
+      execution.run(step.get(), scheduler(), client);
+    }
+    return scheduler().hasNext() ? new Result.Again(Duration.ZERO) : new Result.Done();
+  }
+}

@@ -1,0 +1,57 @@
+package io.binnacle.controllers.scheduler.preemption;
+
+import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// The PodDisruptionBudgets. Preemption violates them only if it must.
+final class DisruptionBudgets {
+  private final List<Budget> budgets;
+
+  private record Budget(ObjectValue object, LabelSelector selector, int allowed) {
+    boolean protects(PodInfo pod) {
+      return ObjectMeta.namespace(object).equals(pod.namespace())
+          && !selector.isEmpty()
+          && selector.matches(pod.labels())
+          && object.at("status", "disruptedPods", pod.key().name()).isEmpty();
+    }
+  }
+
+  /// @param budgets the objects
+  DisruptionBudgets(List<ObjectValue> budgets) {
+    this.budgets =
+        budgets.stream()
+            .map(
+                budget ->
+                    new Budget(
+                        budget,
+                        LabelSelector.of(budget.object("spec", "selector")),
+                        FieldValues.number(budget, "status", "disruptionsAllowed")))
+            .toList();
+  }
+
+  /// Returns the uids of the pods whose eviction violates a budget if all of `pods` are evicted in
+  /// this order.
+  Set<String> violatedBy(List<PodInfo> pods) {
+    int[] allowed = budgets.stream().mapToInt(Budget::allowed).toArray();
+    Set<String> violated = new HashSet<>();
+    for (PodInfo pod : pods) {
+      boolean isViolated = false;
+      for (int i = 0; i < allowed.length; i++) {
+        if (!pod.labels().isEmpty() && budgets.get(i).protects(pod)) {
+          allowed[i]--;
+          isViolated |= allowed[i] < 0;
+        }
+      }
+      if (isViolated) {
+        violated.add(pod.uid());
+      }
+    }
+    return violated;
+  }
+}
