@@ -8,7 +8,7 @@ import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.x509.CertificateRequest;
+import io.binnacle.x509.Csr;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
 
@@ -32,7 +32,7 @@ final class CertificateSubjectRestriction implements ValidatingAdmission {
     }
     List<String> groups;
     try {
-      groups = CertificateRequest.of(signingRequest).subject().organizations();
+      groups = Csr.of(signingRequest).subject().organizations();
     } catch (CertificateParsingException e) {
       return new Verdict.Denied(
           AdmissionErrors.forbidden(request, "failed to parse CSR: " + e.getMessage()));

@@ -10,7 +10,7 @@ import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.x509.CertificateRequest;
+import io.binnacle.x509.Csr;
 import java.security.cert.CertificateParsingException;
 import java.util.Optional;
 import java.util.Set;
@@ -132,7 +132,7 @@ final class NodeRestriction implements ValidatingAdmission {
     }
     String commonName;
     try {
-      commonName = CertificateRequest.of(object).subject().commonName();
+      commonName = Csr.of(object).subject().commonName();
     } catch (CertificateParsingException e) {
       throw Refusal.of(request, "unable to parse csr: " + e.getMessage());
     }

@@ -13,7 +13,7 @@ import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.membership.MemberAddressFile;
 import io.binnacle.backend.raft.peer.membership.MemberLookup;
 import io.binnacle.backend.raft.tls.CertifiedNetwork;
-import io.binnacle.backend.raft.tls.PeerAuthority;
+import io.binnacle.backend.raft.tls.PeerCa;
 import io.binnacle.backend.raft.tls.TestNetwork;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Entrance;
@@ -152,7 +152,7 @@ class MemberCertificateTest {
 
   @Test
   void aMemberUsesOnlyItsOwnIdDuringAnUpgradeAndAfterARename() throws Exception {
-    PeerAuthority authority = new PeerAuthority();
+    PeerCa authority = new PeerCa();
     start(
         "a",
         new CertifiedNetwork(authority, "a", TestNetwork.freePort(), new Entrance.Init(), true));

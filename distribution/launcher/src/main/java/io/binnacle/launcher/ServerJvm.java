@@ -94,7 +94,7 @@ public final class ServerJvm {
 
   ServerJvm(List<String> userOptions, Map<String, String> environment, File hugePagesSetting) {
     this.hugePagesSetting = hugePagesSetting;
-    this.userOptions = Installation.userOptions(userOptions);
+    this.userOptions = BundledRuntime.userOptions(userOptions);
     this.environment = environment;
     for (String variable : VARIABLES) {
       String value = environment.get(variable);
@@ -155,7 +155,7 @@ public final class ServerJvm {
       }
     }
     String use = isShortLived(arguments) ? "ephemeral" : "durable";
-    Optional<File> installed = Installation.cache(jar, javaHome, use);
+    Optional<File> installed = BundledRuntime.cache(jar, javaHome, use);
     return installed.isPresent()
         ? installed
         : AotCache.of(
@@ -200,7 +200,7 @@ public final class ServerJvm {
     // Another user may have created the file since its path was chosen.
     if (cache.isPresent()
         && cache.get().isFile()
-        && (Installation.provides(cache.get())
+        && (BundledRuntime.provides(cache.get())
             || !FileOwnershipCheck.findWeakness(cache.get().toPath()).isPresent())) {
       options.addAll(AotCache.options(cache.get()));
       if (!compilesAtStartup(Runtime.getRuntime().availableProcessors(), arguments)) {

@@ -12,7 +12,7 @@ import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaHash;
 import io.binnacle.tls.ServingIdentity;
 import java.io.IOException;
 import java.net.URI;
@@ -103,7 +103,7 @@ class RotationIT {
     assertThat(failure("switch")).contains("do not trust the new CAs yet: c (");
     restart("c");
     assertThat(rotate("start")).contains("all servers trust");
-    assertThat(AuthorityHash.ofAll(file("c", "ca.crt"))).hasSize(2);
+    assertThat(CaHash.ofAll(file("c", "ca.crt"))).hasSize(2);
     awaitPublished();
     List<String> joinByOldHash = new ArrayList<>(joinFlags());
 
@@ -158,7 +158,7 @@ class RotationIT {
     rotate("start");
     rotate("cancel");
     awaitPublished();
-    assertThat(AuthorityHash.ofAll(file("a", "ca.crt"))).hasSize(1);
+    assertThat(CaHash.ofAll(file("a", "ca.crt"))).hasSize(1);
     rotate("start");
     rotate("switch");
     assertThat(status("a", oldAdmin)).isEqualTo(200);
@@ -310,8 +310,8 @@ class RotationIT {
         () ->
             text(ROOT_CA, "data", "ca.crt").equals(authorities)
                 && decode(text(TOKEN_SECRET, "data", "ca.crt")).equals(authorities));
-    assertThat(AuthorityHash.ofAll(text(AUTHENTICATION, "data", "client-ca-file")))
-        .containsExactlyInAnyOrderElementsOf(AuthorityHash.ofAll(authorities));
+    assertThat(CaHash.ofAll(text(AUTHENTICATION, "data", "client-ca-file")))
+        .containsExactlyInAnyOrderElementsOf(CaHash.ofAll(authorities));
   }
 
   private void assertRequestsAreSignedByTheFirstAuthority() throws Exception {

@@ -30,7 +30,7 @@ public interface ServedResource {
   GroupVersionKind storageKind();
 
   /// Returns the CustomResourceDefinition; empty for built-in resources.
-  Optional<StoredDefinition> customResourceDefinition();
+  Optional<StoredCrd> customResourceDefinition();
 
   /// Returns the rules for writing objects that are particular to the kind. A server may replace it
   /// by one that can look up other objects: operations use the strategy of their request.

@@ -124,7 +124,7 @@ public record MadeUpResource(
   }
 
   @Override
-  public Optional<StoredDefinition> customResourceDefinition() {
+  public Optional<StoredCrd> customResourceDefinition() {
     return Optional.empty();
   }
 

@@ -120,12 +120,12 @@ class PemChecksTest {
     byte[] request =
         pem(new JcaPKCS10CertificationRequestBuilder(NAME, keys.getPublic()).build(signer(keys)));
 
-    assertThat(CertificateRequest.parse(request).hasValidSignature()).isTrue();
-    assertThatThrownBy(() -> CertificateRequest.parse(certificate(keys)))
+    assertThat(Csr.parse(request).hasValidSignature()).isTrue();
+    assertThatThrownBy(() -> Csr.parse(certificate(keys)))
         .hasMessage("PEM block type must be CERTIFICATE REQUEST");
-    assertThatThrownBy(() -> CertificateRequest.parse(new byte[0]))
+    assertThatThrownBy(() -> Csr.parse(new byte[0]))
         .hasMessage("PEM block type must be CERTIFICATE REQUEST");
-    assertThatThrownBy(() -> CertificateRequest.parse(block("CERTIFICATE REQUEST")))
+    assertThatThrownBy(() -> Csr.parse(block("CERTIFICATE REQUEST")))
         .hasMessageStartingWith("asn1: ");
   }
 }

@@ -40,7 +40,7 @@ import io.binnacle.server.pki.CertificateRenewalTask;
 import io.binnacle.server.pki.ServerCertificates;
 import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.pki.ServerRotation;
-import io.binnacle.server.pki.SharedStoreAuthority;
+import io.binnacle.server.pki.SharedStoreCa;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.server.storage.ServerStorage;
 import io.binnacle.server.storage.StartupErrors;
@@ -201,7 +201,7 @@ final class StoreOnlyServer implements NodeServer {
             "starting the store", () -> StorageHealthChecks.quorumFailure(backend.health()))) {
       extensions.startStore(backend);
       startedStore = Optional.of(backend);
-      SharedStoreAuthority.enforce(backend, data, background);
+      SharedStoreCa.enforce(backend, data, background);
       if (!StoreOnlyData.isMarked(data)) {
         StoreOnlyData.requireNoObjects(backend.store(), data);
         StoreOnlyData.mark(data);

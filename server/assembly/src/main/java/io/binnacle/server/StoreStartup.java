@@ -5,7 +5,7 @@ import io.binnacle.server.bootstrap.ServerBootstrap;
 import io.binnacle.server.context.ServerContext;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.lifecycle.StartProgress;
-import io.binnacle.server.pki.SharedStoreAuthority;
+import io.binnacle.server.pki.SharedStoreCa;
 import io.binnacle.server.request.RequestComponents;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.server.storage.FeatureCheck;
@@ -59,7 +59,7 @@ final class StoreStartup {
     try (StartProgress progress = new StartProgress("starting the store", storage::quorumFailure)) {
       server.extensions().startStore(backend);
       components = awaitListening();
-      SharedStoreAuthority.enforce(backend, server.options().dataDirectory(), server.background());
+      SharedStoreCa.enforce(backend, server.options().dataDirectory(), server.background());
       store.features().turnOn(new FeatureCheck(backend, progress::enter), store.encryption().get());
       // A store with keys of etcd's clients and no objects counts as that of a store-only node, so
       // the first objects come first. Later starts serve these clients even without a quorum.

@@ -56,12 +56,12 @@ class ApiAggregatorTest {
   private final CountDownLatch watchEnded = new CountDownLatch(1);
   @TempDir private Path scratch;
   private TestApiServer toyServer;
-  private Node node;
+  private MemberServer node;
 
   @BeforeEach
   void start() throws Exception {
     toyServer = TestApiServer.start("toys.default.svc", this::answer);
-    node = new Node("a", store, scratch).ready();
+    node = new MemberServer("a", store, scratch).ready();
   }
 
   @AfterEach
@@ -135,7 +135,7 @@ class ApiAggregatorTest {
   }
 
   private void create(String path, String object) {
-    Node.Answer answer = node.send("POST " + path, object);
+    MemberServer.Answer answer = node.send("POST " + path, object);
     assertThat(answer.code()).as(answer.text()).isEqualTo(201);
   }
 
@@ -319,7 +319,7 @@ class ApiAggregatorTest {
     registerAndAwait();
     eventually("the resources are known", () -> aggregated().contains("\"resource\":\"toys\""));
     toyServer.close();
-    Node.Answer answer = node.get(API + "/toys");
+    MemberServer.Answer answer = node.get(API + "/toys");
     assertThat(answer.code()).isEqualTo(503);
     assertThat(answer.text())
         .startsWith("error trying to reach service: dial tcp ")

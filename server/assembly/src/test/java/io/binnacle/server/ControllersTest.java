@@ -30,12 +30,12 @@ class ControllersTest {
       "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + MarkingController.LEASE;
 
   private final SharedStore store = new SharedStore();
-  private final List<Node> nodes = new ArrayList<>();
+  private final List<MemberServer> nodes = new ArrayList<>();
   @TempDir private Path scratch;
 
   @AfterEach
   void stop() {
-    nodes.reversed().forEach(Node::close);
+    nodes.reversed().forEach(MemberServer::close);
     store.close();
   }
 
@@ -47,9 +47,10 @@ class ControllersTest {
             List.of());
     for (String name : names) {
       nodes.add(
-          new Node(store.member(name), Files.createTempDirectory(scratch, name), controllers));
+          new MemberServer(
+              store.member(name), Files.createTempDirectory(scratch, name), controllers));
     }
-    for (Node node : nodes) {
+    for (MemberServer node : nodes) {
       node.ready();
     }
   }
@@ -137,7 +138,7 @@ class ControllersTest {
   @Test
   void theServersOwnControllersCannotWriteAfterAnotherTermHasBegun() throws Exception {
     start("a");
-    Node a = nodes.getFirst();
+    MemberServer a = nodes.getFirst();
     a.send("POST /api/v1/namespaces", "{\"metadata\":{\"name\":\"n\"}}");
     a.send("POST /api/v1/namespaces/n/configmaps", "{\"metadata\":{\"name\":\"m\"}}");
     HeldCommit paused = a.member.holdCommit("/registry/configmaps/n/m");

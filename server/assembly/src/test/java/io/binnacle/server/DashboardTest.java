@@ -2,7 +2,7 @@ package io.binnacle.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.server.Node.Answer;
+import io.binnacle.server.MemberServer.Answer;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -37,11 +37,11 @@ class DashboardTest {
 
   private static final SharedStore STORE = new SharedStore();
   @TempDir private static Path scratch;
-  private static Node node;
+  private static MemberServer node;
 
   @BeforeAll
   static void start() throws Exception {
-    node = new Node("a", STORE, scratch).ready();
+    node = new MemberServer("a", STORE, scratch).ready();
   }
 
   @AfterAll

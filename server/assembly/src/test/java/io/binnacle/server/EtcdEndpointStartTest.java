@@ -39,7 +39,7 @@ class EtcdEndpointStartTest {
         new EtcdEndpointOptions(
             /* storeOnly= */ false, "127.0.0.1", /* hasInsecurePort= */ false, 0, starter);
     return BinnacleServer.begin(
-        NodesPlugin.options(directory, member, etcd), NodesPlugin.registry(directory));
+        SharedStorePlugin.options(directory, member, etcd), SharedStorePlugin.registry(directory));
   }
 
   /// A store with keys of etcd's clients and no objects would be refused as that of a store-only

@@ -33,19 +33,19 @@ final class FakeKeyProvider implements KeyManagement {
     return inverted;
   }
 
-  static final class Factory implements KeyManagementFactory<NodesPlugin.Config> {
+  static final class Factory implements KeyManagementFactory<SharedStorePlugin.Config> {
     @Override
     public String name() {
       return NAME;
     }
 
     @Override
-    public Class<NodesPlugin.Config> configType() {
-      return NodesPlugin.Config.class;
+    public Class<SharedStorePlugin.Config> configType() {
+      return SharedStorePlugin.Config.class;
     }
 
     @Override
-    public KeyManagement create(NodesPlugin.Config config, PluginContext context) {
+    public KeyManagement create(SharedStorePlugin.Config config, PluginContext context) {
       return new FakeKeyProvider();
     }
   }

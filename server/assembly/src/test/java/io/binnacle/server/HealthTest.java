@@ -51,7 +51,7 @@ class HealthTest {
     store.close();
   }
 
-  private static List<String> checks(Node node, String endpoint) {
+  private static List<String> checks(MemberServer node, String endpoint) {
     return node.get("/" + endpoint + "?verbose")
         .text()
         .lines()
@@ -62,7 +62,7 @@ class HealthTest {
 
   @Test
   void theChecksOfKubeApiserverAreThereInItsOrder() throws Exception {
-    try (Node node = new Node("a", store, scratch).ready()) {
+    try (MemberServer node = new MemberServer("a", store, scratch).ready()) {
       List<String> live = checks(node, "livez");
       assertThat(live).startsWith("ping", "log", "etcd").endsWith(HOOKS.toArray(String[]::new));
       List<String> ready = checks(node, "readyz");
@@ -92,7 +92,7 @@ class HealthTest {
   void whatWaitsForAQuorumIsNotFinishedAndNoReasonToRestart() throws Exception {
     StoreMember member = store.member("a");
     member.cutOff = true;
-    try (Node node = new Node(member, scratch)) {
+    try (MemberServer node = new MemberServer(member, scratch)) {
       String hook = "/poststarthook/bootstrap-controller";
       assertThat(node.get("/readyz" + hook).text())
           .isEqualTo("internal server error: not finished\n");

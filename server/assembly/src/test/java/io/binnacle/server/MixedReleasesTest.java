@@ -53,8 +53,8 @@ class MixedReleasesTest {
             /* automaticReload= */ false,
             /* encryptsSecrets= */ true,
             Optional.empty());
-    try (Node node =
-        new Node(
+    try (MemberServer node =
+        new MemberServer(
             store.member("a"),
             directory,
             ControllerOptions.none(),
@@ -92,7 +92,7 @@ class MixedReleasesTest {
   void aFeatureOfALaterReleaseRefusesTheStart() throws Exception {
     Change record = new Change.Put(Bytes.utf8("/binnacle/features/sails"), Bytes.utf8("9"), 0);
     var _ = store.state.commit(new Commit(List.of(), List.of(record), Deadline.usual()));
-    try (Node node = new Node(store.member("a"), directory)) {
+    try (MemberServer node = new MemberServer(store.member("a"), directory)) {
       assertThatThrownBy(node::ready)
           .hasMessageContaining(
               "the store uses features that this release does not support (sails)");
@@ -116,10 +116,10 @@ class MixedReleasesTest {
         """;
     String create = "POST /apis/example.com/v1/boats";
     otherMemberRuns(Optional.of(Release.FIRST));
-    try (Node node = new Node(store.member("a"), directory).ready()) {
+    try (MemberServer node = new MemberServer(store.member("a"), directory).ready()) {
       String definitions = "POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions";
       assertThat(node.send(definitions, definition).code()).isEqualTo(201);
-      Node.Answer refused = node.send(create, boat);
+      MemberServer.Answer refused = node.send(create, boat);
       assertThat(refused.code()).isEqualTo(503);
       assertThat(refused.body().text("message")).contains("the feature custom-resources" + REFUSAL);
 

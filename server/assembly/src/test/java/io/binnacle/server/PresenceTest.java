@@ -42,15 +42,15 @@ class PresenceTest {
     return ports;
   }
 
-  private static Set<Long> published(Node node) {
+  private static Set<Long> published(MemberServer node) {
     Set<Long> ports = ports(node.get(ENDPOINTS).body().items("subsets"));
     Set<Long> slices = ports(node.get(SLICES).body().items("items"));
     return ports.equals(slices) ? ports : Set.of();
   }
 
-  private static Set<Long> portsOf(Node... nodes) {
+  private static Set<Long> portsOf(MemberServer... nodes) {
     Set<Long> ports = new TreeSet<>();
-    for (Node node : nodes) {
+    for (MemberServer node : nodes) {
       ports.add((long) node.server.address().getPort());
     }
     return ports;
@@ -66,9 +66,9 @@ class PresenceTest {
 
   @Test
   void theEndpointsAreThoseOfTheServersThatLive() throws Exception {
-    try (Node a = new Node("a", store, scratch).ready()) {
+    try (MemberServer a = new MemberServer("a", store, scratch).ready()) {
       eventually("a is published", () -> published(a).equals(portsOf(a)));
-      try (Node b = new Node("b", store, scratch).ready()) {
+      try (MemberServer b = new MemberServer("b", store, scratch).ready()) {
         eventually("both are published", () -> published(a).equals(portsOf(a, b)));
         eventually("both have a Lease", () -> names(a.get(OURS).body()).size() == 2);
       }
@@ -86,12 +86,12 @@ class PresenceTest {
         "namespace":"kube-system","labels":{"apiserver.kubernetes.io/identity":"%s"}},
         "spec":{"leaseDurationSeconds":3600,"renewTime":"2020-01-01T00:00:00.000000Z"}}""";
     store.leader = Optional.of("b");
-    try (Node a = new Node("a", store, scratch).ready()) {
+    try (MemberServer a = new MemberServer("a", store, scratch).ready()) {
       assertThat(a.send("POST " + LEASES, old.formatted("gone", "kube-apiserver")).code())
           .isEqualTo(201);
       assertThat(a.send("POST " + LEASES, old.formatted("other", "somebody")).code())
           .isEqualTo(201);
-      try (Node b = new Node("b", store, scratch).ready()) {
+      try (MemberServer b = new MemberServer("b", store, scratch).ready()) {
         eventually("it is deleted", () -> b.get(LEASES + "/gone").code() == 404);
         assertThat(b.get(LEASES + "/other").code()).isEqualTo(200);
       }
@@ -100,7 +100,7 @@ class PresenceTest {
 
   @Test
   void componentStatusesTellOfTheStore() throws Exception {
-    try (Node a = new Node("a", store, scratch).ready()) {
+    try (MemberServer a = new MemberServer("a", store, scratch).ready()) {
       String statuses = "/api/v1/componentstatuses?fieldSelector=metadata.name%3D";
       assertThat(a.get(statuses + "etcd-0").text()).contains("\"name\":\"etcd-0\"");
       assertThat(a.get(statuses + "scheduler").text()).contains("\"items\":[]");

@@ -4,7 +4,7 @@ import static io.binnacle.server.SharedStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.server.Node.Answer;
+import io.binnacle.server.MemberServer.Answer;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
@@ -23,13 +23,13 @@ class ServiceCidrApiTest {
   private static final String SERVICES = "/api/v1/namespaces/default/services";
 
   private static final SharedStore STORE = new SharedStore();
-  private static Node leader;
-  private static Node other;
+  private static MemberServer leader;
+  private static MemberServer other;
 
   @BeforeAll
   static void start(@TempDir Path scratch) throws Exception {
-    leader = new Node("a", STORE, scratch);
-    other = new Node("b", STORE, scratch);
+    leader = new MemberServer("a", STORE, scratch);
+    other = new MemberServer("b", STORE, scratch);
     leader.ready();
     other.ready();
   }

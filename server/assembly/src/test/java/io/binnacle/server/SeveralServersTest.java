@@ -3,7 +3,7 @@ package io.binnacle.server;
 import static io.binnacle.server.SharedStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.server.Node.Answer;
+import io.binnacle.server.MemberServer.Answer;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.testing.Tier;
@@ -27,21 +27,21 @@ class SeveralServersTest {
   private static final String SERVICES = "/api/v1/namespaces/default/services";
 
   private final SharedStore store = new SharedStore();
-  private final List<Node> nodes = new ArrayList<>();
+  private final List<MemberServer> nodes = new ArrayList<>();
   @TempDir private Path scratch;
 
   @AfterEach
   void stop() {
-    nodes.reversed().forEach(Node::close);
+    nodes.reversed().forEach(MemberServer::close);
     store.close();
   }
 
   /// Servers that start at once over an empty store.
   private void start(String... names) throws Exception {
     for (String name : names) {
-      nodes.add(new Node(name, store, scratch));
+      nodes.add(new MemberServer(name, store, scratch));
     }
-    for (Node node : nodes) {
+    for (MemberServer node : nodes) {
       node.ready();
     }
   }
@@ -58,7 +58,7 @@ class SeveralServersTest {
   @Test
   void serversThatStartAtOnceMakeTheSystemsObjectsOnce() throws Exception {
     start("a", "b", "c");
-    for (Node node : nodes) {
+    for (MemberServer node : nodes) {
       assertThat(node.get("/readyz").code()).isEqualTo(200);
       ObjectValue service = node.get(SERVICES + "/kubernetes").body();
       assertThat(service.text("spec", "clusterIP")).contains("10.96.0.1");
@@ -70,8 +70,8 @@ class SeveralServersTest {
   void whatOneServerAcknowledgedEveryOtherShows() throws Exception {
     start("a", "b");
     for (int i = 0; i < 50; i++) {
-      Node writer = nodes.get(i % 2);
-      Node reader = nodes.get((i + 1) % 2);
+      MemberServer writer = nodes.get(i % 2);
+      MemberServer reader = nodes.get((i + 1) % 2);
       assertThat(writer.send("POST " + MAPS, map("m" + i)).code()).isEqualTo(201);
       assertThat(reader.get(MAPS + "/m" + i).code()).isEqualTo(200);
     }
@@ -80,8 +80,8 @@ class SeveralServersTest {
   @Test
   void everyServerDescribesACustomResourceEqually() throws Exception {
     start("a", "b");
-    Node a = nodes.getFirst();
-    Node b = nodes.getLast();
+    MemberServer a = nodes.getFirst();
+    MemberServer b = nodes.getLast();
     String definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     a.send(
         "POST " + definitions,
@@ -106,7 +106,7 @@ class SeveralServersTest {
     assertThat(a.get("/openapi/v3").text()).isEqualTo(b.get("/openapi/v3").text());
   }
 
-  private static String description(Node node) {
+  private static String description(MemberServer node) {
     Answer document = node.get("/openapi/v3/apis/example.com/v1");
     return document.code() == 404
         ? ""
@@ -123,7 +123,7 @@ class SeveralServersTest {
     Set<String> ports = new HashSet<>();
     ConcurrentLinkedQueue<Answer> answers = new ConcurrentLinkedQueue<>();
     List<Thread> writers = new ArrayList<>();
-    for (Node node : nodes) {
+    for (MemberServer node : nodes) {
       writers.add(
           Thread.startVirtualThread(
               () -> {
@@ -169,8 +169,8 @@ class SeveralServersTest {
   @Test
   void aListAndAWatchGoOnAtAnotherServer() throws Exception {
     start("a", "b");
-    Node a = nodes.getFirst();
-    Node b = nodes.getLast();
+    MemberServer a = nodes.getFirst();
+    MemberServer b = nodes.getLast();
     for (int i = 0; i < 5; i++) {
       a.send("POST " + MAPS, map("m" + i));
     }
@@ -197,7 +197,7 @@ class SeveralServersTest {
   @Test
   void aVersionThatIsYetToArriveIsWaitedFor() throws Exception {
     start("a", "b");
-    Node b = nodes.getLast();
+    MemberServer b = nodes.getLast();
     long next = Long.parseLong(version(b.get(MAPS).body())) + 1_000;
 
     try (Stream<String> lines = b.watch(MAPS + "?watch=1&resourceVersion=" + next)) {
@@ -207,7 +207,7 @@ class SeveralServersTest {
       assertThat(ahead.body().text("message").orElse(""))
           .startsWith("Timeout: Too large resource version: " + next + ", current: ");
 
-      Node a = nodes.getFirst();
+      MemberServer a = nodes.getFirst();
       String made = "";
       for (int i = 0; made.isEmpty() || Long.parseLong(made) <= next; i++) {
         made = version(a.send("POST " + MAPS, map("m" + i)).body());
@@ -222,8 +222,8 @@ class SeveralServersTest {
   void theServerThatLeadsEmptiesNamespacesAndAnotherTakesOver() throws Exception {
     store.leader = Optional.of("nobody");
     start("a", "b");
-    Node a = nodes.getFirst();
-    Node b = nodes.getLast();
+    MemberServer a = nodes.getFirst();
+    MemberServer b = nodes.getLast();
     a.send(
         "POST /api/v1/namespaces",
         "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"n\"}}");

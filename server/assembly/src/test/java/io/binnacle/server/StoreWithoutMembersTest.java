@@ -30,19 +30,20 @@ class StoreWithoutMembersTest {
           List.of());
 
   private final SharedStore store = new SharedStore();
-  private final List<Node> nodes = new ArrayList<>();
+  private final List<MemberServer> nodes = new ArrayList<>();
   @TempDir private Path scratch;
 
   @AfterEach
   void stop() {
-    nodes.reversed().forEach(Node::close);
+    nodes.reversed().forEach(MemberServer::close);
     store.close();
   }
 
-  private Node start(String name) throws Exception {
+  private MemberServer start(String name) throws Exception {
     StoreMember member = store.member(name);
     member.replicated = false;
-    Node node = new Node(member, Files.createDirectories(scratch.resolve(name)), CONTROLLERS);
+    MemberServer node =
+        new MemberServer(member, Files.createDirectories(scratch.resolve(name)), CONTROLLERS);
     nodes.add(node);
     return node.ready();
   }
@@ -54,15 +55,15 @@ class StoreWithoutMembersTest {
     }
   }
 
-  private static String holder(Node node) {
+  private static String holder(MemberServer node) {
     return node.get(LEASE).body().text("spec", "holderIdentity").orElse("");
   }
 
   @Test
   void theLeaderRunsTheControllersAndAnOutageIsNoReasonToRestart() throws Exception {
-    Node a = start("a");
+    MemberServer a = start("a");
     copyAuthority("a", "b");
-    Node b = start("b");
+    MemberServer b = start("b");
 
     eventually("a runs the controllers", () -> holder(b).startsWith("binnacle_a_"));
     assertThat(a.get("/metrics").text()).contains("binnacle_storage_is_leader 1.0");
@@ -81,7 +82,7 @@ class StoreWithoutMembersTest {
 
   @Test
   void anotherAuthorityIsRefusedUnlessItsServerLeads() throws Exception {
-    Node a = start("a");
+    MemberServer a = start("a");
 
     assertThatThrownBy(() -> start("b"))
         .isInstanceOf(StartException.class)

@@ -7,7 +7,7 @@ import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.cluster.release.Feature;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.server.lifecycle.BackgroundTasks;
-import io.binnacle.server.pki.SharedStoreAuthority;
+import io.binnacle.server.pki.SharedStoreCa;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.value.Bytes;
@@ -64,7 +64,7 @@ class StoredServerKeysTest {
                         "server/cluster/src/test/resources/io/binnacle/cluster/rotation/ca.crt")));
         BackgroundTasks background = new BackgroundTasks()) {
       Files.copy(authority, Files.createDirectory(data.resolve("pki")).resolve("ca.crt"));
-      SharedStoreAuthority.enforce(member, data, background);
+      SharedStoreCa.enforce(member, data, background);
     }
   }
 

@@ -3,7 +3,7 @@ package io.binnacle.server;
 import static io.binnacle.server.SharedStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.server.Node.Answer;
+import io.binnacle.server.MemberServer.Answer;
 import io.binnacle.server.health.StorageHealthChecks;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class WithoutQuorumTest {
   void aServerThatStartsWithoutOneListensAndWaits() throws Exception {
     StoreMember member = store.member("a");
     member.cutOff = true;
-    try (Node node = new Node(member, scratch)) {
+    try (MemberServer node = new MemberServer(member, scratch)) {
       assertThat(node.ask("/livez").code()).isEqualTo(200);
       assertThat(node.ask("/version").code()).isEqualTo(200);
       assertThat(node.ask("/readyz").code()).isEqualTo(500);
@@ -70,19 +70,19 @@ class WithoutQuorumTest {
   void aServerThatWaitsForOneCanBeStopped() throws Exception {
     StoreMember member = store.member("a");
     member.cutOff = true;
-    stopsCleanly(new Node(member, scratch));
+    stopsCleanly(new MemberServer(member, scratch));
   }
 
   @Test
   void aStoreWhoseStartIsCutShortByTheStopIsNoFailure() throws Exception {
     StoreMember member = store.member("a");
     member.startsForever = true;
-    Node node = new Node(member, scratch);
+    MemberServer node = new MemberServer(member, scratch);
     assertThat(member.startBegun.await(60, TimeUnit.SECONDS)).isTrue();
     stopsCleanly(node);
   }
 
-  private static void stopsCleanly(Node node) throws Exception {
+  private static void stopsCleanly(MemberServer node) throws Exception {
     CompletableFuture<Boolean> ready = new CompletableFuture<>();
     Thread.startVirtualThread(
         () -> {
@@ -99,8 +99,8 @@ class WithoutQuorumTest {
 
   @Test
   void writesAndConsistentReadsFailAtOnceAndTheRestGoesOn() throws Exception {
-    try (Node node = new Node("a", store, scratch).ready();
-        Node other = new Node("b", store, scratch).ready()) {
+    try (MemberServer node = new MemberServer("a", store, scratch).ready();
+        MemberServer other = new MemberServer("b", store, scratch).ready()) {
       assertThat(node.send("POST " + MAPS, map("before")).code()).isEqualTo(201);
       long version =
           Long.parseLong(node.get(MAPS).body().text("metadata", "resourceVersion").orElseThrow());
@@ -143,7 +143,7 @@ class WithoutQuorumTest {
 
   @Test
   void anUnknownOutcomeIsToldAndNotToBeRepeated() throws Exception {
-    try (Node node = new Node("a", store, scratch).ready()) {
+    try (MemberServer node = new MemberServer("a", store, scratch).ready()) {
       node.member.answersLost = Optional.of("/configmaps/");
       Answer answer = node.send("POST " + MAPS, map("m"));
       assertThat(answer.code()).isEqualTo(504);
@@ -157,7 +157,7 @@ class WithoutQuorumTest {
 
   @Test
   void aMemberThatLagsIsNotReady() throws Exception {
-    try (Node node = new Node("a", store, scratch).ready()) {
+    try (MemberServer node = new MemberServer("a", store, scratch).ready()) {
       node.member.lag = StorageHealthChecks.LARGEST_LAG;
       assertThat(node.get("/readyz").code()).isEqualTo(200);
       node.member.lag = StorageHealthChecks.LARGEST_LAG.plus(Duration.ofMillis(1));

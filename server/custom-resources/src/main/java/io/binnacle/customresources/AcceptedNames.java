@@ -2,7 +2,7 @@ package io.binnacle.customresources;
 
 import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.customresources.DefinitionConditions.Condition;
+import io.binnacle.customresources.CrdConditions.Condition;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -50,10 +50,7 @@ record AcceptedNames(ObjectValue names, Condition condition) {
     ObjectValue accepted = definition.object("status", "acceptedNames").orElse(ObjectValue.empty());
     Condition condition =
         new Condition(
-            DefinitionConditions.NAMES_ACCEPTED,
-            DefinitionConditions.TRUE,
-            "NoConflicts",
-            "no conflicts found");
+            CrdConditions.NAMES_ACCEPTED, CrdConditions.TRUE, "NoConflicts", "no conflicts found");
     ObjectValue names = accepted;
     for (String member : List.of("plural", "singular")) {
       String name = requested.text(member).orElse("");
@@ -96,8 +93,8 @@ record AcceptedNames(ObjectValue names, Condition condition) {
 
   private static Condition conflict(String member, String message) {
     return new Condition(
-        DefinitionConditions.NAMES_ACCEPTED,
-        DefinitionConditions.FALSE,
+        CrdConditions.NAMES_ACCEPTED,
+        CrdConditions.FALSE,
         Character.toUpperCase(member.charAt(0)) + member.substring(1) + "Conflict",
         message);
   }

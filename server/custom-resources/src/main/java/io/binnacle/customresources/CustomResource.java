@@ -16,7 +16,7 @@ import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ScaleConversion;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.catalog.StoredDefinition;
+import io.binnacle.kernel.catalog.StoredCrd;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -41,7 +41,7 @@ final class CustomResource implements ServedResource {
   private static final List<String> VERBS_WHILE_TERMINATING =
       List.of("delete", "deletecollection", "get", "list", "watch");
 
-  private final DefinitionVersions versions;
+  private final CrdVersions versions;
   private final ResourceDefinition definition;
   private final Optional<String> deprecationWarning;
   private final Optional<ScaleSubresource> scale;
@@ -58,7 +58,7 @@ final class CustomResource implements ServedResource {
   /// @param versions the versions of the CustomResourceDefinition
   /// @param version the item of `spec.versions` for the version of this resource, without its
   ///   schema
-  CustomResource(DefinitionVersions versions, ObjectValue version) {
+  CustomResource(CrdVersions versions, ObjectValue version) {
     String name = version.text("name").orElse("");
     this.versions = versions;
     this.definition = versions.resourceDefinition(version);
@@ -144,7 +144,7 @@ final class CustomResource implements ServedResource {
   }
 
   @Override
-  public Optional<StoredDefinition> customResourceDefinition() {
+  public Optional<StoredCrd> customResourceDefinition() {
     return Optional.of(versions.customResourceDefinition());
   }
 

@@ -22,10 +22,10 @@ final class CustomStorageConversion implements StorageConversion {
   /// How many objects a webhook converts in one call: it must return all of them within 30 seconds.
   private static final int MAX_BATCH = 500;
 
-  private final DefinitionVersions versions;
+  private final CrdVersions versions;
   private final String servedApiVersion;
 
-  CustomStorageConversion(DefinitionVersions versions, String servedApiVersion) {
+  CustomStorageConversion(CrdVersions versions, String servedApiVersion) {
     this.versions = versions;
     this.servedApiVersion = servedApiVersion;
   }

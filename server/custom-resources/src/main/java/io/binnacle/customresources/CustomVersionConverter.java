@@ -13,10 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CustomVersionConverter implements VersionConverter {
   private static final TypeDefs BUILT_IN_TYPES = new TypeDefs();
 
-  private final DefinitionVersions versions;
+  private final CrdVersions versions;
   private final Map<String, ObjectType> types = new ConcurrentHashMap<>();
 
-  CustomVersionConverter(DefinitionVersions versions) {
+  CustomVersionConverter(CrdVersions versions) {
     this.versions = versions;
   }
 

@@ -1,11 +1,10 @@
 package io.binnacle.customresources;
 
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apis.core.namespace.ParallelDeleter;
 import io.binnacle.controllermanager.ServerController;
-import io.binnacle.customresources.DefinitionConditions.Condition;
+import io.binnacle.controllermanager.client.LoopbackClient;
+import io.binnacle.customresources.CrdConditions.Condition;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
@@ -15,6 +14,7 @@ import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.TaskScope;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
@@ -60,11 +60,11 @@ public final class InstanceDeletionController implements ServerController {
       Set.of(
           "apiservices.apiregistration.k8s.io", "customresourcedefinitions.apiextensions.k8s.io");
 
-  private final ServedDefinitions served;
+  private final ServedCrds served;
   private final Supplier<ResourceCatalog> catalog;
   private final ObjectStore store;
   private final ParallelDeleter deleter;
-  private final DefinitionStatusWriter writer;
+  private final CrdStatusWriter writer;
   private final BooleanSupplier isLeader;
   private final ServerTime time;
   private final ResourceDefinition definitions;
@@ -72,7 +72,7 @@ public final class InstanceDeletionController implements ServerController {
   /// @param served the definitions that this server serves
   /// @param isLeader whether this server is the leader, which does the work
   public InstanceDeletionController(
-      ServedDefinitions served,
+      ServedCrds served,
       Supplier<ResourceCatalog> catalog,
       ObjectStore store,
       LoopbackClient client,
@@ -83,10 +83,10 @@ public final class InstanceDeletionController implements ServerController {
     this.catalog = catalog;
     this.store = store;
     this.deleter = new ParallelDeleter(client, threads);
-    this.writer = new DefinitionStatusWriter(client);
+    this.writer = new CrdStatusWriter(client);
     this.isLeader = isLeader;
     this.time = time;
-    this.definitions = catalog.get().find(ServedDefinitions.DEFINITIONS).orElseThrow();
+    this.definitions = catalog.get().find(ServedCrds.DEFINITIONS).orElseThrow();
   }
 
   @Override
@@ -109,7 +109,7 @@ public final class InstanceDeletionController implements ServerController {
     Optional<ObjectValue> definition =
         served.find(key.name()).filter(InstanceDeletionController::isTerminating);
     if (definition.isPresent() && isLeader.getAsBoolean()) {
-      new Deletion(key.name(), DefinitionStatusWriter.uid(definition.get())).run();
+      new Deletion(key.name(), CrdStatusWriter.uid(definition.get())).run();
     }
     return Outcome.DONE;
   }
@@ -133,7 +133,7 @@ public final class InstanceDeletionController implements ServerController {
     void run() throws ApiFailure, InterruptedException {
       Optional<ObjectValue> definition =
           report(
-              DefinitionConditions.TRUE,
+              CrdConditions.TRUE,
               "InstanceDeletionInProgress",
               "CustomResource deletion is in progress");
       if (definition.isEmpty()) {
@@ -142,11 +142,11 @@ public final class InstanceDeletionController implements ServerController {
       if (OVERLAPPING.contains(name)) {
         removeFinalizer(
             "OverlappingBuiltInResource", "instances overlap with built-in resources in storage");
-      } else if (!ServedDefinitions.areNamesDecided(definition.get())) {
+      } else if (!ServedCrds.areNamesDecided(definition.get())) {
         // The definition may have objects already. Once its names are accepted or refused, another
         // attempt starts.
         return;
-      } else if (!ServedDefinitions.hasAcceptedNames(definition.get())) {
+      } else if (!ServedCrds.hasAcceptedNames(definition.get())) {
         removeFinalizer("NeverEstablished", "resource was never established");
       } else if (deleteInstances()) {
         removeFinalizer("InstanceDeletionCompleted", "removed all instances");
@@ -184,7 +184,7 @@ public final class InstanceDeletionController implements ServerController {
         awaitEmpty(resource);
       } catch (ApiException unreadable) {
         report(
-            DefinitionConditions.TRUE,
+            CrdConditions.TRUE,
             "InstanceDeletionFailed",
             "could not list instances: " + unreadable.status().message());
         time.pause(PAUSE_AFTER_FAILURE);
@@ -200,7 +200,7 @@ public final class InstanceDeletionController implements ServerController {
           .map(ObjectVersion::value)
           .filter(
               definition ->
-                  isTerminating(definition) && DefinitionStatusWriter.uid(definition).equals(uid));
+                  isTerminating(definition) && CrdStatusWriter.uid(definition).equals(uid));
     }
 
     private boolean isEmpty(ResourceDefinition resource, ListVersion version) {
@@ -229,7 +229,7 @@ public final class InstanceDeletionController implements ServerController {
       String failure = deleter.delete(servedVersion.get().address(), objects);
       if (!failure.isEmpty()) {
         report(
-            DefinitionConditions.TRUE,
+            CrdConditions.TRUE,
             "InstanceDeletionFailed",
             "could not issue all deletes: " + failure);
       }
@@ -277,7 +277,7 @@ public final class InstanceDeletionController implements ServerController {
       }
       if (System.nanoTime() - startNanos > REPORT_DELAY.toNanos()) {
         report(
-            DefinitionConditions.TRUE,
+            CrdConditions.TRUE,
             "InstanceDeletionCheck",
             "could not confirm zero CustomResources remaining: context deadline exceeded");
       }
@@ -290,9 +290,9 @@ public final class InstanceDeletionController implements ServerController {
 
     private ObjectValue withTerminating(
         ObjectValue definition, String status, String reason, String message) {
-      return DefinitionConditions.with(
+      return CrdConditions.with(
           definition,
-          new Condition(DefinitionConditions.TERMINATING, status, reason, message),
+          new Condition(CrdConditions.TERMINATING, status, reason, message),
           time.clock().instant().truncatedTo(ChronoUnit.SECONDS));
     }
 
@@ -302,7 +302,7 @@ public final class InstanceDeletionController implements ServerController {
           update(
               definition -> {
                 ObjectValue updated =
-                    withTerminating(definition, DefinitionConditions.FALSE, reason, message);
+                    withTerminating(definition, CrdConditions.FALSE, reason, message);
                 List<Value> remaining =
                     updated.items("metadata", "finalizers").stream()
                         .filter(finalizer -> !finalizer.equals(Value.of(FINALIZER)))

@@ -2,7 +2,7 @@ package io.binnacle.customresources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.customresources.DefinitionConditions.Condition;
+import io.binnacle.customresources.CrdConditions.Condition;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

@@ -52,7 +52,7 @@ class ApplySchemaTest {
            "tags":{"type":"array","items":{"type":"string"}}}}}}}}]}}
       """;
 
-  private final DefinitionsFixture definitions = new DefinitionsFixture();
+  private final CrdFixture definitions = new CrdFixture();
 
   ApplySchemaTest() throws Exception {}
 
@@ -63,7 +63,7 @@ class ApplySchemaTest {
         .create(
             "/api/v1/namespaces",
             "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"default\"}}");
-    definitions.create(DefinitionsFixture.DEFINITIONS, DEFINITION);
+    definitions.create(CrdFixture.DEFINITIONS, DEFINITION);
     definitions.awaitCondition("gadgets.example.com", "Established=True");
   }
 

@@ -45,9 +45,8 @@ class CustomOpenApiDocumentsTest {
   private static void serve(ObjectValue... definitions) {
     List<CustomResource> resources = new ArrayList<>();
     for (ObjectValue definition : definitions) {
-      DefinitionVersions versions =
-          new DefinitionVersions(
-              CachedDefinition.of(definition), (objects, apiVersion, deadline) -> objects);
+      CrdVersions versions =
+          new CrdVersions(CachedCrd.of(definition), (objects, apiVersion, deadline) -> objects);
       versions.served().forEach(version -> resources.add(new CustomResource(versions, version)));
     }
     CATALOG.replaceCustomResources(resources);
@@ -196,9 +195,9 @@ class CustomOpenApiDocumentsTest {
   @Test
   void aDefinitionThatIsServedBeforeItsStatusIsStoredHasItsKind() {
     ObjectValue accepted = widgets(7, "served ahead");
-    CachedDefinition definition = CachedDefinition.of(accepted);
+    CachedCrd definition = CachedCrd.of(accepted);
     definition.replaceSource(() -> accepted.without("status"));
-    DefinitionVersions versions = new DefinitionVersions(definition, (objects, _, _) -> objects);
+    CrdVersions versions = new CrdVersions(definition, (objects, _, _) -> objects);
     CATALOG.replaceCustomResources(
         List.of(new CustomResource(versions, versions.served().getFirst())));
     assertThat(openApi("/openapi/v2").object("definitions").orElseThrow().names())

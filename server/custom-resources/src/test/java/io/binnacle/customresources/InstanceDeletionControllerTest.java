@@ -1,7 +1,7 @@
 package io.binnacle.customresources;
 
-import static io.binnacle.customresources.DefinitionsFixture.DEFINITIONS;
-import static io.binnacle.customresources.DefinitionsFixture.await;
+import static io.binnacle.customresources.CrdFixture.DEFINITIONS;
+import static io.binnacle.customresources.CrdFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.engine.EngineClient.Answer;
@@ -14,11 +14,11 @@ class InstanceDeletionControllerTest {
   private static final String DEFINITION = DEFINITIONS + "/" + NAME;
   private static final String GADGETS = "/apis/example.com/v1/namespaces/ns/gadgets";
 
-  private DefinitionsFixture fixture;
+  private CrdFixture fixture;
 
   @BeforeEach
   void start() throws Exception {
-    fixture = new DefinitionsFixture().start();
+    fixture = new CrdFixture().start();
   }
 
   @AfterEach
@@ -101,7 +101,7 @@ class InstanceDeletionControllerTest {
   void objectsGoAlsoWhenNoVersionIsServed() {
     define("v1");
     create("one", "");
-    String unserved = DefinitionsFixture.definition(NAME, "Gadget", "-v1");
+    String unserved = CrdFixture.definition(NAME, "Gadget", "-v1");
     String version = fixture.engine.send("GET " + DEFINITION).text("metadata", "resourceVersion");
     assertThat(
             fixture
@@ -152,8 +152,7 @@ class InstanceDeletionControllerTest {
         """;
     fixture.create(
         DEFINITIONS,
-        DefinitionsFixture.definition(NAME, "Gadget", "v1")
-            .replace("\"versions\":", invalidBundle));
+        CrdFixture.definition(NAME, "Gadget", "v1").replace("\"versions\":", invalidBundle));
     fixture.awaitCondition(NAME, "Established=False InvalidCABundle");
     await(() -> status("GET " + GADGETS) == 200);
     create("held", "\"example.com/hold\"");

@@ -31,15 +31,15 @@ class UnchangedVersionsTest {
             "color":{"type":"string","default":"red"}}}}}}}]}}
       """;
 
-  private DefinitionsFixture definitions;
+  private CrdFixture definitions;
 
   @BeforeEach
   void define() throws Exception {
-    definitions = new DefinitionsFixture().start();
+    definitions = new CrdFixture().start();
     definitions.create(
         "/api/v1/namespaces",
         "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"default\"}}");
-    definitions.create(DefinitionsFixture.DEFINITIONS, DEFINITION);
+    definitions.create(CrdFixture.DEFINITIONS, DEFINITION);
     definitions.awaitCondition("gadgets.example.com", "Established=True");
     definitions.create(GADGETS, gadget("\"spec\":{\"size\":1}"));
   }

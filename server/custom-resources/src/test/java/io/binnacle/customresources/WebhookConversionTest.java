@@ -32,9 +32,9 @@ class WebhookConversionTest {
 
   @Test
   void aDryRunFailsWhenTheWebhookDoes() throws Exception {
-    DefinitionVersions versions =
-        new DefinitionVersions(
-            CachedDefinition.of(DEFINITION),
+    CrdVersions versions =
+        new CrdVersions(
+            CachedCrd.of(DEFINITION),
             (objects, apiVersion, _) -> {
               if (objects.getFirst().text("apiVersion").orElseThrow().equals(apiVersion)) {
                 return objects;

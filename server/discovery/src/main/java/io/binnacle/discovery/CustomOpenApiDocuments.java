@@ -1,9 +1,9 @@
 package io.binnacle.discovery;
 
-import io.binnacle.apis.apiextensions.DefinitionAssessment;
+import io.binnacle.apis.apiextensions.CrdAssessment;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.catalog.StoredDefinition;
+import io.binnacle.kernel.catalog.StoredCrd;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -108,7 +108,7 @@ final class CustomOpenApiDocuments {
   }
 
   private static CustomResourceOpenApi openApiOf(ServedResource resource) {
-    StoredDefinition stored = resource.customResourceDefinition().orElseThrow();
+    StoredCrd stored = resource.customResourceDefinition().orElseThrow();
     // A resource is served before its accepted names are stored, so only the summary has them.
     ObjectValue status = stored.withoutSchemas().object("status").orElse(ObjectValue.empty());
     ObjectValue definition = stored.read().with("status", status);
@@ -121,7 +121,7 @@ final class CustomOpenApiDocuments {
     }
     ObjectValue definitionOfVersion =
         ObjectValue.of("spec", ObjectValue.of("versions", ListValue.of(version)));
-    boolean structural = DefinitionAssessment.nonStructural(definitionOfVersion).isEmpty();
+    boolean structural = CrdAssessment.nonStructural(definitionOfVersion).isEmpty();
     return CustomResourceOpenApi.of(definition, version, structural);
   }
 

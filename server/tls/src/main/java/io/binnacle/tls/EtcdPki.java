@@ -79,7 +79,7 @@ public final class EtcdPki {
     KeyPairFiles files = KeyPairFiles.of(directory, AUTHORITY);
     if (!files.exist()) {
       files.write(
-          DerivedAuthority.of(
+          DerivedCa.of(
               KeyPairFiles.of(directory, Pki.AUTHORITY).readMatching(), "binnacle-etcd-ca"));
     }
   }

@@ -29,7 +29,7 @@ final class KubeletClientCertificate {
   ///
   /// @param directory `DATA/pki`
   static void updateChain(Path directory) throws SpiException {
-    Optional<AuthorityRotation> rotation = AuthorityRotation.read(directory);
+    Optional<CaRotation> rotation = CaRotation.read(directory);
     KeyPairFiles files = KeyPairFiles.of(directory, Pki.KUBELET_CLIENT);
     if (rotation.isPresent() && files.exist()) {
       List<X509Certificate> chain = new ArrayList<>();

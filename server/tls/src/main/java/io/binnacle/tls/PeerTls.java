@@ -93,7 +93,7 @@ public final class PeerTls implements PeerNetwork {
 
   private static SSLContext context(CertificateAndKey peer, Path directory, Clock clock)
       throws SpiException {
-    List<X509Certificate> authorities = AuthorityRotation.trusted(directory, AUTHORITY);
+    List<X509Certificate> authorities = CaRotation.trusted(directory, AUTHORITY);
     TrustManager trust = new PeerTrustManager(new PeerCertificateCheck(authorities, clock));
     KeyStore keyStore =
         InMemoryKeyStores.create(
@@ -121,7 +121,7 @@ public final class PeerTls implements PeerNetwork {
   /// Returns the files after whose change `reload` must be called.
   public List<Path> files() {
     KeyPairFiles files = KeyPairFiles.of(directory, PEER);
-    return List.of(files.certificate(), files.key(), AuthorityRotation.file(directory));
+    return List.of(files.certificate(), files.key(), CaRotation.file(directory));
   }
 
   /// Reloads the certificate and the trusted CAs from their files, for new connections.

@@ -77,7 +77,7 @@ public final class Pki {
     KeyPairFiles authority = KeyPairFiles.of(directory, AUTHORITY);
     // A start completes a switch that was interrupted between the key and the certificate.
     boolean hasSwitched =
-        AuthorityRotation.read(directory).filter(found -> found.phase().signsWithNew()).isPresent();
+        CaRotation.read(directory).filter(found -> found.phase().signsWithNew()).isPresent();
     if (authority.exist() && !hasSwitched) {
       authority.readMatching();
     }
@@ -95,7 +95,7 @@ public final class Pki {
   /// Returns the files that [#readServing] reads again after a change.
   public List<Path> servingFiles() {
     KeyPairFiles files = KeyPairFiles.of(directory, SERVING);
-    return List.of(files.certificate(), files.key(), AuthorityRotation.file(directory));
+    return List.of(files.certificate(), files.key(), CaRotation.file(directory));
   }
 
   /// Reads the serving certificate. It is followed by the certificate of the CA, which joining
@@ -106,7 +106,7 @@ public final class Pki {
   public ServingIdentity readServing() throws SpiException {
     CertificateAndKey serving = KeyPairFiles.of(directory, SERVING).readMatching();
     X509Certificate leaf = serving.certificate();
-    Optional<AuthorityRotation> rotation = AuthorityRotation.read(directory);
+    Optional<CaRotation> rotation = CaRotation.read(directory);
     Optional<X509Certificate> cross = rotation.flatMap(found -> found.crossCertificateFor(leaf));
     return new ServingIdentity(
         cross.isPresent()
@@ -117,7 +117,7 @@ public final class Pki {
 
   /// Reads the CAs of the cluster: one, or two during a rotation.
   public List<X509Certificate> readAuthorities() throws SpiException {
-    return AuthorityRotation.trusted(directory, AUTHORITY);
+    return CaRotation.trusted(directory, AUTHORITY);
   }
 
   /// Returns the file of the key that signs service account tokens.

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// Takes the files of one node through the phases of an [AuthorityRotation].
+/// Takes the files of one node through the phases of an [CaRotation].
 ///
 /// A phase begins with one atomic write, of `rotation.json`. The other files follow from that one,
 /// so the next start completes what a crash has interrupted. Only one thread may call [#enter].
@@ -37,19 +37,19 @@ public final class PkiRotation {
   }
 
   /// Returns the rotation that this node is in.
-  public Optional<AuthorityRotation> current() throws SpiException {
-    return AuthorityRotation.read(directory);
+  public Optional<CaRotation> current() throws SpiException {
+    return CaRotation.read(directory);
   }
 
   /// Returns the certificate of the `ca` that signs on this node.
   public X509Certificate signingAuthority() throws SpiException {
-    return AuthorityRotation.trusted(directory, Pki.AUTHORITY).getFirst();
+    return CaRotation.trusted(directory, Pki.AUTHORITY).getFirst();
   }
 
   /// Returns the files that a rotation changes.
   public List<Path> files() {
     List<Path> files = new ArrayList<>(CertificateFiles.paths(directory));
-    files.add(AuthorityRotation.file(directory));
+    files.add(CaRotation.file(directory));
     return files;
   }
 
@@ -57,22 +57,22 @@ public final class PkiRotation {
   ///
   /// @param random a cryptographically strong source
   /// @throws SpiException naming the file of an authority that cannot be rotated
-  public AuthorityRotation prepare(RandomGenerator random) throws SpiException {
+  public CaRotation prepare(RandomGenerator random) throws SpiException {
     byte[] idBytes = new byte[ID_BYTES];
     random.nextBytes(idBytes);
     String id = HexFormat.of().formatHex(idBytes);
-    List<AuthorityReplacement> replacements = new ArrayList<>();
+    List<CaReplacement> replacements = new ArrayList<>();
     for (String name : List.of(Pki.AUTHORITY, PeerTls.AUTHORITY)) {
       if (KeyPairFiles.of(directory, name).exist()) {
         // Clients choose certificates by the names of authorities, so the new one gets another.
         CertificateAndKey successor =
             CertificateAuthority.create("binnacle-" + name + "-" + id, clock).identity();
-        replacements.add(new AuthorityReplacement(name, readReplaceable(name), successor));
+        replacements.add(new CaReplacement(name, readReplaceable(name), successor));
       }
     }
     CertificateAuthority old =
         new CertificateAuthority(KeyPairFiles.of(directory, Pki.AUTHORITY).readMatching(), clock);
-    return new AuthorityRotation(
+    return new CaRotation(
         id,
         RotationPhase.STARTED,
         replacements,
@@ -101,16 +101,16 @@ public final class PkiRotation {
   }
 
   /// Encrypts a rotation for the other nodes. The old authority must still be the one that signs.
-  public String seal(AuthorityRotation rotation) throws SpiException {
+  public String seal(CaRotation rotation) throws SpiException {
     return RotationSeal.seal(rotation, signingKey());
   }
 
   /// Decrypts what another node has sealed.
   ///
   /// @throws SpiException if it does not replace the authorities that this node has
-  public AuthorityRotation unseal(String id, String sealed) throws SpiException {
-    AuthorityRotation rotation = RotationSeal.open(id, sealed, signingKey());
-    for (AuthorityReplacement replacement : rotation.replacements()) {
+  public CaRotation unseal(String id, String sealed) throws SpiException {
+    CaRotation rotation = RotationSeal.open(id, sealed, signingKey());
+    for (CaReplacement replacement : rotation.replacements()) {
       if (!readReplaceable(replacement.name()).equals(replacement.old())) {
         throw SpiException.misconfigured(
             KeyPairFiles.of(directory, replacement.name()).certificate()
@@ -126,8 +126,8 @@ public final class PkiRotation {
 
   /// Brings all files and the admin's kubeconfig into the phase of a rotation. Leaves those alone
   /// that are in it already.
-  public void enter(AuthorityRotation rotation) throws SpiException {
-    Pem.update(AuthorityRotation.file(directory), rotation.text(), ReadAccess.OWNER);
+  public void enter(CaRotation rotation) throws SpiException {
+    Pem.update(CaRotation.file(directory), rotation.text(), ReadAccess.OWNER);
     writeCertificates(rotation, directory, clock);
     List<X509Certificate> trusted = rotation.replacements().getFirst().trusted(rotation.phase());
     CertificateFiles.rewriteKubeconfig(data, Optional.of(KeyPairFiles.pem(trusted)));
@@ -137,26 +137,25 @@ public final class PkiRotation {
   /// Completes the phase that a node was in when it stopped. A server writes the admin's kubeconfig
   /// at each start anyway.
   static void recover(Path directory, Clock clock) throws SpiException {
-    Optional<AuthorityRotation> rotation = AuthorityRotation.read(directory);
+    Optional<CaRotation> rotation = CaRotation.read(directory);
     if (rotation.isPresent()) {
       writeCertificates(rotation.get(), directory, clock);
       forgetIfEnded(rotation.get(), directory);
     }
   }
 
-  private static void writeCertificates(AuthorityRotation rotation, Path directory, Clock clock)
+  private static void writeCertificates(CaRotation rotation, Path directory, Clock clock)
       throws SpiException {
-    for (AuthorityReplacement replacement : rotation.replacements()) {
+    for (CaReplacement replacement : rotation.replacements()) {
       replacement.writeFiles(directory, rotation.phase());
       CertificateFiles.reissue(directory, replacement.name(), clock);
     }
     KubeletClientCertificate.updateChain(directory);
   }
 
-  private static void forgetIfEnded(AuthorityRotation rotation, Path directory)
-      throws SpiException {
+  private static void forgetIfEnded(CaRotation rotation, Path directory) throws SpiException {
     if (rotation.phase().hasEnded()) {
-      Pem.delete(AuthorityRotation.file(directory));
+      Pem.delete(CaRotation.file(directory));
     }
   }
 }

@@ -21,7 +21,7 @@ final class RotationSeal {
   private RotationSeal() {}
 
   /// Returns the rotation, encrypted, in base64.
-  static String seal(AuthorityRotation rotation, PrivateKey oldKey) throws SpiException {
+  static String seal(CaRotation rotation, PrivateKey oldKey) throws SpiException {
     try {
       byte[] plain =
           rotation.withPhase(RotationPhase.STARTED).text().getBytes(StandardCharsets.UTF_8);
@@ -32,11 +32,11 @@ final class RotationSeal {
     }
   }
 
-  static AuthorityRotation open(String id, String sealed, PrivateKey oldKey) throws SpiException {
+  static CaRotation open(String id, String sealed, PrivateKey oldKey) throws SpiException {
     try {
       byte[] plain =
           cipher(Cipher.DECRYPT_MODE, id, oldKey).doFinal(Base64.getDecoder().decode(sealed));
-      return AuthorityRotation.parse(new String(plain, StandardCharsets.UTF_8));
+      return CaRotation.parse(new String(plain, StandardCharsets.UTF_8));
     } catch (GeneralSecurityException | MalformedException | IllegalArgumentException e) {
       throw failed("cannot decrypt the new CAs", e);
     }
@@ -45,7 +45,7 @@ final class RotationSeal {
   /// Each rotation has a key and a nonce of its own, which encrypt only one text.
   private static Cipher cipher(int mode, String id, PrivateKey oldKey)
       throws GeneralSecurityException {
-    byte[] seed = DerivedAuthority.seed(oldKey, "binnacle rotation " + id);
+    byte[] seed = DerivedCa.seed(oldKey, "binnacle rotation " + id);
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
     cipher.init(
         mode,

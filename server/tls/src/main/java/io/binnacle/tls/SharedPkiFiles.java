@@ -40,14 +40,14 @@ public final class SharedPkiFiles {
   /// @param directory `DATA/pki`
   /// @throws SpiException naming a missing file
   public static Map<String, String> read(Path directory) throws SpiException {
-    Path rotationFile = AuthorityRotation.file(directory);
+    Path rotationFile = CaRotation.file(directory);
     while (true) {
       // Files that lag behind the rotation's are completed by the node's start. Those that are
       // ahead of it could not be.
       Optional<String> rotation = Pem.readIfExists(rotationFile);
       Map<String, String> files = readAllButRotation(directory);
       if (rotation.equals(Pem.readIfExists(rotationFile))) {
-        rotation.ifPresent(text -> files.put(FOLDER + AuthorityRotation.FILE, text));
+        rotation.ifPresent(text -> files.put(FOLDER + CaRotation.FILE, text));
         return files;
       }
     }
@@ -93,17 +93,16 @@ public final class SharedPkiFiles {
         Pem.write(directory.resolve(name), content, ReadAccess.OWNER);
       }
     }
-    String rotation = files.get(FOLDER + AuthorityRotation.FILE);
+    String rotation = files.get(FOLDER + CaRotation.FILE);
     if (rotation == null) {
-      Pem.delete(AuthorityRotation.file(directory));
+      Pem.delete(CaRotation.file(directory));
     } else {
-      Pem.write(AuthorityRotation.file(directory), rotation, ReadAccess.OWNER);
+      Pem.write(CaRotation.file(directory), rotation, ReadAccess.OWNER);
     }
   }
 
   /// A rotation may have gone on since an earlier attempt to join.
   private static boolean shareAuthority(String one, String other) throws SpiException {
-    return one.equals(other)
-        || !Collections.disjoint(AuthorityHash.ofAll(one), AuthorityHash.ofAll(other));
+    return one.equals(other) || !Collections.disjoint(CaHash.ofAll(one), CaHash.ofAll(other));
   }
 }

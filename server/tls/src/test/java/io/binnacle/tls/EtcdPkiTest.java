@@ -67,7 +67,7 @@ class EtcdPkiTest {
             .generatePrivate(new ECPrivateKeySpec(BigInteger.valueOf(42), curve));
 
     CertificateAndKey derived =
-        DerivedAuthority.of(new CertificateAndKey(any.certificate(), fixed), "binnacle-etcd-ca");
+        DerivedCa.of(new CertificateAndKey(any.certificate(), fixed), "binnacle-etcd-ca");
 
     assertThat(((ECPrivateKey) derived.key()).getS().toString(16))
         .isEqualTo("c6bfaddcd335d3eed10d7ba38c98289ad0143ca2ba2e419c40bdbc3fdca09de6");

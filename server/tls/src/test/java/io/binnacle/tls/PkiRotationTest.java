@@ -36,8 +36,8 @@ class PkiRotationTest {
     files = new PkiRotation(data, clock);
   }
 
-  private AuthorityRotation start() throws Exception {
-    AuthorityRotation rotation = files.prepare(new SecureRandom());
+  private CaRotation start() throws Exception {
+    CaRotation rotation = files.prepare(new SecureRandom());
     files.enter(rotation);
     return rotation;
   }
@@ -53,7 +53,7 @@ class PkiRotationTest {
 
   @Test
   void afterTheSwitchKubeletsMayTrustEitherAuthority() throws Exception {
-    AuthorityRotation rotation = start();
+    CaRotation rotation = start();
     files.enter(rotation.withPhase(RotationPhase.SWITCHED));
     var _ = CertificateFiles.renew(data, clock, Duration.ofDays(1000));
     assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.oldAuthority())).isTrue();
@@ -65,9 +65,9 @@ class PkiRotationTest {
 
   @Test
   void joiningNodesFindBothAuthoritiesAfterTheSwitch() throws Exception {
-    AuthorityRotation rotation = start();
-    String oldHash = AuthorityHash.of(rotation.oldAuthority());
-    String newHash = AuthorityHash.of(rotation.newAuthority());
+    CaRotation rotation = start();
+    String oldHash = CaHash.of(rotation.oldAuthority());
+    String newHash = CaHash.of(rotation.newAuthority());
     assertThat(presentedAuthorities()).containsExactly(oldHash);
     files.enter(rotation.withPhase(RotationPhase.SWITCHED));
     assertThat(presentedAuthorities()).containsExactly(newHash, oldHash);
@@ -77,17 +77,17 @@ class PkiRotationTest {
 
   private List<String> presentedAuthorities() throws Exception {
     List<X509Certificate> chain = pki.readServing().chain();
-    return AuthorityHash.ofAll(KeyPairFiles.pem(chain.subList(1, chain.size())));
+    return CaHash.ofAll(KeyPairFiles.pem(chain.subList(1, chain.size())));
   }
 
   /// @param written how many files the switch has written after its own
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3})
   void aStartCompletesASwitchThatWasInterrupted(int written) throws Exception {
-    AuthorityRotation rotation = start().withPhase(RotationPhase.SWITCHED);
+    CaRotation rotation = start().withPhase(RotationPhase.SWITCHED);
     List<Map.Entry<String, String>> writes =
         List.of(
-            Map.entry(AuthorityRotation.FILE, rotation.text()),
+            Map.entry(CaRotation.FILE, rotation.text()),
             Map.entry(
                 "ca.key", Pem.privateKey(rotation.replacements().getFirst().successor().pair())),
             Map.entry(
@@ -107,9 +107,9 @@ class PkiRotationTest {
 
   @Test
   void aStartCompletesAnEndThatWasInterrupted() throws Exception {
-    AuthorityRotation rotation = start();
+    CaRotation rotation = start();
     files.enter(rotation.withPhase(RotationPhase.SWITCHED));
-    Path file = AuthorityRotation.file(directory);
+    Path file = CaRotation.file(directory);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
     Files.writeString(file, rotation.withPhase(RotationPhase.FINISHED).text());
@@ -123,7 +123,7 @@ class PkiRotationTest {
   @Test
   void aDamagedFileIsNamed() throws Exception {
     String text = start().text();
-    Path file = AuthorityRotation.file(directory);
+    Path file = CaRotation.file(directory);
     for (String damaged : List.of("", "[]", text.replace("MI", "?"), text.substring(0, 99))) {
       Files.writeString(file, damaged);
       assertThatThrownBy(() -> Pki.open(directory, List.of(), clock))
@@ -133,7 +133,7 @@ class PkiRotationTest {
 
   @Test
   void onlyTheOldKeyOpensTheNewOnes() throws Exception {
-    AuthorityRotation rotation = files.prepare(new SecureRandom());
+    CaRotation rotation = files.prepare(new SecureRandom());
     String sealed = files.seal(rotation);
     assertThat(files.unseal(rotation.id(), sealed).text()).isEqualTo(rotation.text());
 

@@ -45,7 +45,7 @@ class ApiDifferentialIT {
   }
 
   private Path etcdCertificates() throws Exception {
-    try (EtcdNode issuer = EtcdNode.alone(theirs, "--store-only")) {
+    try (EtcdEndpointServer issuer = EtcdEndpointServer.alone(theirs, "--store-only")) {
       return issuer.endpoint().pki();
     }
   }

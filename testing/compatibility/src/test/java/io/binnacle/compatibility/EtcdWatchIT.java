@@ -72,10 +72,10 @@ class EtcdWatchIT {
   }
 
   private void inflict(Fault fault, StoreCluster cluster) throws Exception {
-    EtcdNode leader = cluster.leader();
-    List<EtcdNode> followers = new ArrayList<>(cluster.nodes());
+    EtcdEndpointServer leader = cluster.leader();
+    List<EtcdEndpointServer> followers = new ArrayList<>(cluster.nodes());
     followers.remove(leader);
-    EtcdNode follower = followers.get(random.nextInt(followers.size()));
+    EtcdEndpointServer follower = followers.get(random.nextInt(followers.size()));
     switch (fault) {
       case KILL_LEADER -> kill(List.of(leader));
       case KILL_FOLLOWER -> kill(List.of(follower));
@@ -85,13 +85,13 @@ class EtcdWatchIT {
     }
   }
 
-  private void kill(List<EtcdNode> nodes) throws Exception {
-    nodes.forEach(EtcdNode::kill);
+  private void kill(List<EtcdEndpointServer> nodes) throws Exception {
+    nodes.forEach(EtcdEndpointServer::kill);
     letClientsWork();
-    EtcdNode.revive(nodes);
+    EtcdEndpointServer.revive(nodes);
   }
 
-  private void freeze(EtcdNode node) throws Exception {
+  private void freeze(EtcdEndpointServer node) throws Exception {
     node.process().signal("STOP");
     letClientsWork();
     node.process().signal("CONT");

@@ -44,7 +44,8 @@ class EtcdctlIT {
   @Arrangements(usual = "raft-mapdb")
   void aStoreAloneAnswersAsEtcd(Arrangement arrangement) throws Exception {
     String store = "--store=" + arrangement.store();
-    try (EtcdNode node = EtcdNode.alone(folder, store, "--store-only", "--etcd-quota=100000")) {
+    try (EtcdEndpointServer node =
+        EtcdEndpointServer.alone(folder, store, "--store-only", "--etcd-quota=100000")) {
       expectAsEtcd(node.endpoint());
       transcript(node.endpoint()).expect("binnacle/store-only.txt");
       transcript(node.endpoint()).with("large", "x".repeat(60_000)).expect("binnacle/quota.txt");
@@ -54,7 +55,8 @@ class EtcdctlIT {
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
   void aStoreWithObjectsAnswersAsEtcd(Arrangement arrangement) throws Exception {
-    try (EtcdNode node = EtcdNode.alone(folder, "--store=" + arrangement.store())) {
+    try (EtcdEndpointServer node =
+        EtcdEndpointServer.alone(folder, "--store=" + arrangement.store())) {
       expectAsEtcd(node.endpoint());
       for (String objects : List.of("none", "decoded")) {
         node.run("certs", "etcd-client", objects, "--out-dir", ".", "--objects", objects);
@@ -66,7 +68,7 @@ class EtcdctlIT {
   @Test
   @Tag(Suite.RECORD_ETCDCTL)
   void etcdPrintsTheSame() throws Exception {
-    try (EtcdNode node = EtcdNode.alone(folder, "--store-only");
+    try (EtcdEndpointServer node = EtcdEndpointServer.alone(folder, "--store-only");
         RealEtcd etcd = RealEtcd.ready(folder, node.endpoint().pki())) {
       if (TestRun.current().isSuite(Suite.RECORD_ETCDCTL)) {
         record(etcd.endpoint());
@@ -78,7 +80,7 @@ class EtcdctlIT {
 
   @Test
   void etcdGoesOnFromASnapshot() throws Exception {
-    try (EtcdNode node = EtcdNode.alone(folder, "--store-only")) {
+    try (EtcdEndpointServer node = EtcdEndpointServer.alone(folder, "--store-only")) {
       Transcript transcript = transcript(node.endpoint());
       transcript.expect("binnacle/snapshot.txt");
       try (RealEtcd etcd = RealEtcd.ready(folder, node.endpoint().pki())) {
@@ -108,7 +110,7 @@ class EtcdctlIT {
   /// Only that the load is carried: whether it is fast enough for etcdctl depends on the machine.
   @Test
   void theLoadOfCheckPerfMeetsNoError() throws Exception {
-    try (EtcdNode node = EtcdNode.alone(folder, "--store-only")) {
+    try (EtcdEndpointServer node = EtcdEndpointServer.alone(folder, "--store-only")) {
       Etcdctl etcdctl = new Etcdctl(node.endpoint(), folder);
       assertThat(etcdctl.run("check", "perf", "--auto-compact", "--auto-defrag"))
           .contains("Throughput", "Compacted with revision", "Defragmented")

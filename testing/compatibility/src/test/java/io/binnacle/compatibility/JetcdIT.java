@@ -21,7 +21,8 @@ class JetcdIT {
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
   void everyCasePasses(Arrangement arrangement) throws Exception {
-    try (EtcdNode node = EtcdNode.alone(folder, "--store-only", "--store", arrangement.store())) {
+    try (EtcdEndpointServer node =
+        EtcdEndpointServer.alone(folder, "--store-only", "--store", arrangement.store())) {
       List<String> command = new ArrayList<>(JarServer.SHORT_LIVED);
       command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.add("-cp");

@@ -19,7 +19,7 @@ class JsonGatewayIT {
   @Test
   void etcd3gwWorks() throws Exception {
     List<String> command = new ArrayList<>(CaseProgram.ETCD_PYTHON.script("main.py"));
-    try (EtcdNode node = EtcdNode.alone(folder, "--store-only")) {
+    try (EtcdEndpointServer node = EtcdEndpointServer.alone(folder, "--store-only")) {
       command.add(Integer.toString(node.endpoint().port()));
       command.add(node.endpoint().pki().toString());
       Cases.atLeast(5).pass(command, folder, Map.of());

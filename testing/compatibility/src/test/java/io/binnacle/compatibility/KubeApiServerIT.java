@@ -97,7 +97,7 @@ class KubeApiServerIT {
     List<String> names = new ArrayList<>();
     try (Kubectl.Following watch = kubectl.follow("get", "serviceaccounts", "--watch", "-o=name")) {
       for (int round = 0; round < 3; round++) {
-        EtcdNode leader = cluster.leader();
+        EtcdEndpointServer leader = cluster.leader();
         names.add(createAccount("before-" + round));
         watch.awaitOutput(names.getLast());
         leader.kill();
@@ -107,7 +107,7 @@ class KubeApiServerIT {
         names.add(createAccount("after-" + round));
         assertThat(kubectl.ok("get", "serviceaccounts", "-o=name").lines())
             .containsExactlyInAnyOrderElementsOf(names);
-        EtcdNode.revive(List.of(leader));
+        EtcdEndpointServer.revive(List.of(leader));
       }
       watch.awaitOutput(names.getLast());
       assertThat(watch.out()).hasContent(String.join("\n", names));

@@ -22,12 +22,12 @@ class LastReleaseIT {
   void aRollingUpgradeKeepsObjectsAndPods(@TempDir Path folder) throws Exception {
     Path oldJar = EarlierRelease.last().jar();
     String oldVersion = EarlierRelease.last().reportedVersion();
-    try (UpgradedNode a = UpgradedNode.member(folder, "a", UpgradedWorkloads.HOLLOW_NODES);
-        UpgradedNode b = UpgradedNode.member(folder, "b", UpgradedWorkloads.HOLLOW_NODES);
-        UpgradedNode c = UpgradedNode.member(folder, "c", UpgradedWorkloads.HOLLOW_NODES)) {
+    try (UpgradedServer a = UpgradedServer.member(folder, "a", UpgradedWorkloads.HOLLOW_NODES);
+        UpgradedServer b = UpgradedServer.member(folder, "b", UpgradedWorkloads.HOLLOW_NODES);
+        UpgradedServer c = UpgradedServer.member(folder, "c", UpgradedWorkloads.HOLLOW_NODES)) {
       a.addFlags("--init");
       a.start(oldJar);
-      for (UpgradedNode node : List.of(b, c)) {
+      for (UpgradedServer node : List.of(b, c)) {
         node.joinBy(a);
         node.start(oldJar);
       }
@@ -52,13 +52,13 @@ class LastReleaseIT {
     }
   }
 
-  private static void upgrade(UpgradedNode node) throws Exception {
+  private static void upgrade(UpgradedServer node) throws Exception {
     node.stop();
     node.start(JarServer.jar());
   }
 
   /// Retries, because a write can fail while the leader changes.
-  private static void write(UpgradedNode node, String name) throws Exception {
+  private static void write(UpgradedServer node, String name) throws Exception {
     String json =
         """
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "%s"}}

@@ -14,7 +14,7 @@ final class StoreCluster implements AutoCloseable {
       Pattern.compile("\"MemberID\" : (\\d+)\n.*\"Leader\" : \\1\n", Pattern.DOTALL);
 
   private final Path folder;
-  private final List<EtcdNode> nodes = new ArrayList<>();
+  private final List<EtcdEndpointServer> nodes = new ArrayList<>();
 
   private StoreCluster(Path folder) {
     this.folder = folder;
@@ -51,26 +51,26 @@ final class StoreCluster implements AutoCloseable {
             "--name=" + name,
             "--secure-port=" + securePort,
             "--peer-port=" + ReservedPorts.next());
-    nodes.add(EtcdNode.ready(folder.resolve(name), arguments, entrance));
+    nodes.add(EtcdEndpointServer.ready(folder.resolve(name), arguments, entrance));
   }
 
-  List<EtcdNode> nodes() {
+  List<EtcdEndpointServer> nodes() {
     return List.copyOf(nodes);
   }
 
   List<EtcdEndpoint> endpoints() {
-    return nodes.stream().map(EtcdNode::endpoint).toList();
+    return nodes.stream().map(EtcdEndpointServer::endpoint).toList();
   }
 
   /// Waits until a node says that it leads. All have to run.
-  EtcdNode leader() throws Exception {
-    List<EtcdNode> found = new ArrayList<>();
+  EtcdEndpointServer leader() throws Exception {
+    List<EtcdEndpointServer> found = new ArrayList<>();
     nodes.getFirst().process().await("a leader", () -> leading().map(found::add).isPresent());
     return found.getFirst();
   }
 
-  private Optional<EtcdNode> leading() throws Exception {
-    for (EtcdNode node : nodes) {
+  private Optional<EtcdEndpointServer> leading() throws Exception {
+    for (EtcdEndpointServer node : nodes) {
       String status = new Etcdctl(node.endpoint(), folder).run("endpoint", "status", "-w=fields");
       if (LEADS.matcher(status).find()) {
         return Optional.of(node);
@@ -81,6 +81,6 @@ final class StoreCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(EtcdNode::close);
+    nodes.forEach(EtcdEndpointServer::close);
   }
 }

@@ -68,12 +68,12 @@ class UpgradeIT {
     // The first release runs no controllers, and reports only its own version.
     boolean isFirst = release == EarlierRelease.V0_1_0;
     String[] flags = isFirst ? new String[0] : new String[] {UpgradedWorkloads.HOLLOW_NODES};
-    try (UpgradedNode a = UpgradedNode.member(folder, "a", flags);
-        UpgradedNode b = UpgradedNode.member(folder, "b", flags);
-        UpgradedNode c = UpgradedNode.member(folder, "c", flags)) {
+    try (UpgradedServer a = UpgradedServer.member(folder, "a", flags);
+        UpgradedServer b = UpgradedServer.member(folder, "b", flags);
+        UpgradedServer c = UpgradedServer.member(folder, "c", flags)) {
       a.addFlags("--init");
       a.start(oldJar);
-      for (UpgradedNode node : List.of(b, c)) {
+      for (UpgradedServer node : List.of(b, c)) {
         node.joinBy(a);
         node.start(oldJar);
       }
@@ -124,9 +124,9 @@ class UpgradeIT {
     Load(
         EarlierRelease release,
         String balancer,
-        UpgradedNode first,
-        UpgradedNode second,
-        UpgradedNode third)
+        UpgradedServer first,
+        UpgradedServer second,
+        UpgradedServer third)
         throws Exception {
       this.release = release;
       balancesRequests = balancer.equals("http");
@@ -156,12 +156,12 @@ class UpgradeIT {
       order("step " + step);
     }
 
-    void moveLeader(UpgradedNode node) throws Exception {
+    void moveLeader(UpgradedServer node) throws Exception {
       begin("make " + node.name() + " the leader");
       node.run(newJar, "member", "move-leader", node.name());
     }
 
-    void restart(UpgradedNode node, Path jar) throws Exception {
+    void restart(UpgradedServer node, Path jar) throws Exception {
       String step = node.name() + (jar.equals(newJar) ? " to the new jar" : " back to the old jar");
       begin(step);
       if (balancesRequests) {
@@ -205,9 +205,9 @@ class UpgradeIT {
   @Test
   void featuresWaitUntilAllMembersKnowThem() throws Exception {
     Path oldJar = EarlierRelease.V0_1_0.jar();
-    try (UpgradedNode a = UpgradedNode.member(folder, "a", "--init");
-        UpgradedNode b = UpgradedNode.member(folder, "b", "--learner");
-        UpgradedNode c = UpgradedNode.member(folder, "c")) {
+    try (UpgradedServer a = UpgradedServer.member(folder, "a", "--init");
+        UpgradedServer b = UpgradedServer.member(folder, "b", "--learner");
+        UpgradedServer c = UpgradedServer.member(folder, "c")) {
       a.start(newJar);
       b.joinBy(a);
       b.start(oldJar);
@@ -242,8 +242,8 @@ class UpgradeIT {
   @EnumSource
   void anOldMemberCatchesUpByTheSnapshotOfANewLeader(EarlierRelease release) throws Exception {
     Path oldJar = release.jar();
-    try (UpgradedNode a = UpgradedNode.member(folder, "a", "--init");
-        UpgradedNode b = UpgradedNode.member(folder, "b", "--learner")) {
+    try (UpgradedServer a = UpgradedServer.member(folder, "a", "--init");
+        UpgradedServer b = UpgradedServer.member(folder, "b", "--learner")) {
       a.start(newJar);
       b.joinBy(a);
       b.start(oldJar);
@@ -280,7 +280,7 @@ class UpgradeIT {
   @EnumSource
   void aSingleNodeGoesBackWithAllThatWasWritten(EarlierRelease release) throws Exception {
     Path oldJar = release.jar();
-    try (UpgradedNode node = new UpgradedNode(folder, "single", "dev", "--store=h2")) {
+    try (UpgradedServer node = new UpgradedServer(folder, "single", "dev", "--store=h2")) {
       node.start(oldJar);
       node.kubectlOutput("", "create", "configmap", "by-old");
       node.stop();

@@ -40,7 +40,7 @@ final class UpgradedWorkloads {
   private int revisionHistoryLimit = 10;
 
   /// Creates the workloads and waits until their pods are ready.
-  UpgradedWorkloads(UpgradedNode node) throws Exception {
+  UpgradedWorkloads(UpgradedServer node) throws Exception {
     String manifests =
         manifest("Deployment", "web")
             + manifest("StatefulSet", "db")
@@ -56,7 +56,7 @@ final class UpgradedWorkloads {
   }
 
   /// Asserts that the controllers that are running now keep the original pods and revisions.
-  void assertNotRolled(UpgradedNode node) throws Exception {
+  void assertNotRolled(UpgradedServer node) throws Exception {
     // A new generation with the same template shows when each controller has reconciled.
     revisionHistoryLimit++;
     String patch = "--patch={\"spec\":{\"revisionHistoryLimit\":" + revisionHistoryLimit + "}}";
@@ -67,13 +67,13 @@ final class UpgradedWorkloads {
     assertThat(podsAndRevisions(node)).isEqualTo(original);
   }
 
-  private static void awaitRollouts(UpgradedNode node) throws Exception {
+  private static void awaitRollouts(UpgradedServer node) throws Exception {
     for (String workload : WORKLOADS) {
       node.kubectlOutput("", "rollout", "status", workload);
     }
   }
 
-  private static String podsAndRevisions(UpgradedNode node) throws Exception {
+  private static String podsAndRevisions(UpgradedServer node) throws Exception {
     return node.kubectlOutput(
         "",
         "get",

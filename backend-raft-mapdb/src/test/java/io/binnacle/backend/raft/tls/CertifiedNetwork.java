@@ -18,14 +18,14 @@ import org.bouncycastle.asn1.x500.style.IETFUtils;
 
 /// A network on this machine, whose members have certificates of their own.
 public final class CertifiedNetwork implements PeerNetwork {
-  private final PeerAuthority authority;
+  private final PeerCa authority;
   private final TestNetwork network;
   private final boolean hasIds;
   private volatile SSLContext tls;
 
   /// @param hasIds whether the certificate gets the member's id, unlike in earlier releases
   public CertifiedNetwork(
-      PeerAuthority authority, String name, int port, Entrance entrance, boolean hasIds)
+      PeerCa authority, String name, int port, Entrance entrance, boolean hasIds)
       throws GeneralSecurityException, IOException {
     this.authority = authority;
     this.hasIds = hasIds;

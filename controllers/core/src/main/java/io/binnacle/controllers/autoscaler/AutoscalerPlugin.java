@@ -17,13 +17,13 @@ public final class AutoscalerPlugin implements Plugin {
             "horizontal-pod-autoscaler-controller",
             List.of("horizontalpodautoscaling"),
             "horizontal-pod-autoscaler",
-            AutoscalerSettings.class,
+            HpaSettings.class,
             AutoscalerPlugin::controller));
   }
 
-  private static Controller controller(AutoscalerSettings settings, PluginContext context)
+  private static Controller controller(HpaSettings settings, PluginContext context)
       throws SpiException {
     settings.check();
-    return new AutoscalerController(settings, context);
+    return new HpaController(settings, context);
   }
 }

@@ -29,7 +29,7 @@ record MetricEvaluation(
     int existing,
     ReplicaCalculation calculation,
     List<ApiResource> served,
-    AutoscalerSettings settings,
+    HpaSettings settings,
     Instant now) {
   private static final String NO_PODS =
       "no pods returned by selector while calculating replica count";

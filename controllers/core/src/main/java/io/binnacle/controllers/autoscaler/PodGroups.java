@@ -26,7 +26,7 @@ record PodGroups(Map<String, Long> values, Set<String> unready, Set<String> miss
       List<ObjectValue> pods,
       Map<String, PodMetric> metrics,
       boolean isCpu,
-      AutoscalerSettings settings,
+      HpaSettings settings,
       Instant now) {
     Map<String, Long> values = new HashMap<>();
     metrics.forEach((pod, metric) -> values.put(pod, metric.milli()));
@@ -54,7 +54,7 @@ record PodGroups(Map<String, Long> values, Set<String> unready, Set<String> miss
   }
 
   private static boolean isStarting(
-      ObjectValue pod, PodMetric metric, AutoscalerSettings settings, Instant now) {
+      ObjectValue pod, PodMetric metric, HpaSettings settings, Instant now) {
     Optional<ObjectValue> ready = Conditions.find(pod, "Ready");
     Optional<Instant> started = Timestamps.parse(pod.text("status", "startTime"));
     if (ready.isEmpty() || started.isEmpty()) {

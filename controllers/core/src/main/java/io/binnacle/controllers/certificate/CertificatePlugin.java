@@ -15,8 +15,7 @@ public final class CertificatePlugin implements Plugin {
   public List<ControllerFactory<?>> controllers() {
     return List.of(
         KubeControllerFactory.of(
-                "certificatesigningrequest-approving-controller",
-                CertificateApprovingController::new)
+                "certificatesigningrequest-approving-controller", CsrApprovingController::new)
             .withAliases(List.of("csrapproving"))
             .withServiceAccount(ACCOUNT),
         new ConfiguredControllerFactory<>(
@@ -24,9 +23,9 @@ public final class CertificatePlugin implements Plugin {
             List.of("csrsigning"),
             ACCOUNT,
             SigningSettings.class,
-            CertificateSigningController::new),
+            CsrSigningController::new),
         KubeControllerFactory.of(
-                "certificatesigningrequest-cleaner-controller", CertificateCleanerController::new)
+                "certificatesigningrequest-cleaner-controller", CsrCleanerController::new)
             .withAliases(List.of("csrcleaner"))
             .withServiceAccount(ACCOUNT),
         new OptionalControllerFactory<>(

@@ -37,7 +37,7 @@ final class KubeletServingApprover implements Controller, RoleOwner {
   private final KubeletServingPolicy policy;
 
   KubeletServingApprover(KubeletServingSettings settings, PluginContext context) {
-    this.requests = context.informer(SigningRequests.RESOURCE);
+    this.requests = context.informer(Csrs.RESOURCE);
     this.pendingByRequester = requests.index(PENDING_REQUESTER);
     this.policy =
         new KubeletServingPolicy(
@@ -54,7 +54,7 @@ final class KubeletServingApprover implements Controller, RoleOwner {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        ChangeTrigger.of(Trigger.self(SigningRequests.RESOURCE)),
+        ChangeTrigger.of(Trigger.self(Csrs.RESOURCE)),
         new ChangeTrigger(
             Nodes.RESOURCE,
             (before, after) ->
@@ -71,10 +71,10 @@ final class KubeletServingApprover implements Controller, RoleOwner {
   }
 
   private static boolean isPending(ObjectValue request) {
-    return SigningRequests.signer(request).equals(Optional.of(Signer.KUBELET_SERVING))
-        && !SigningRequests.isSigned(request)
-        && Stream.of(SigningRequests.APPROVED, SigningRequests.DENIED, SigningRequests.FAILED)
-            .noneMatch(condition -> SigningRequests.hasCondition(request, condition));
+    return Csrs.signer(request).equals(Optional.of(Signer.KUBELET_SERVING))
+        && !Csrs.isSigned(request)
+        && Stream.of(Csrs.APPROVED, Csrs.DENIED, Csrs.FAILED)
+            .noneMatch(condition -> Csrs.hasCondition(request, condition));
   }
 
   @Override
@@ -97,11 +97,11 @@ final class KubeletServingApprover implements Controller, RoleOwner {
     }
     var _ =
         client.update(
-            SigningRequests.RESOURCE,
+            Csrs.RESOURCE,
             "approval",
-            SigningRequests.withCondition(
+            Csrs.withCondition(
                 request,
-                SigningRequests.APPROVED,
+                Csrs.APPROVED,
                 "AutoApproved",
                 "Auto approving kubelet serving certificate for the addresses of its Node."));
     return new Result.Done();

@@ -8,7 +8,7 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.x509.CertificateRequest;
+import io.binnacle.x509.Csr;
 import io.binnacle.x509.DistinguishedName;
 import io.binnacle.x509.SubjectAltName;
 import java.time.Instant;
@@ -75,14 +75,14 @@ final class KubeletServingPolicy {
         || !request.texts("spec", "groups").contains("system:nodes")) {
       return Optional.of("the requester " + user + " is not a node");
     }
-    Optional<CertificateRequest> parsed = SigningRequests.parse(request);
+    Optional<Csr> parsed = Csrs.parse(request);
     if (parsed.isEmpty()) {
       return Optional.of("the request is malformed");
     }
-    CertificateRequest content = parsed.get();
+    Csr content = parsed.get();
     Optional<String> error =
         Signer.KUBELET_SERVING
-            .error(content, SigningRequests.usages(request))
+            .error(content, Csrs.usages(request))
             .or(() -> subjectError(content.subject(), user));
     return error.isPresent()
         ? error

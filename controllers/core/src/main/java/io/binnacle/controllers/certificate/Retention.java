@@ -35,10 +35,9 @@ final class Retention {
   private static Stream<Instant> possibleEnds(ObjectValue request, ObjectValue condition) {
     Optional<Instant> update = Timestamps.parse(condition.text("lastUpdateTime"));
     return switch (condition.text("type").orElse("")) {
-      case SigningRequests.DENIED, SigningRequests.FAILED ->
-          update.map(time -> time.plus(AFTER_DECISION)).stream();
-      case SigningRequests.APPROVED ->
-          SigningRequests.isSigned(request)
+      case Csrs.DENIED, Csrs.FAILED -> update.map(time -> time.plus(AFTER_DECISION)).stream();
+      case Csrs.APPROVED ->
+          Csrs.isSigned(request)
               ? Stream.concat(
                   update.map(time -> time.plus(AFTER_DECISION)).stream(),
                   certificateEnd(request).stream())

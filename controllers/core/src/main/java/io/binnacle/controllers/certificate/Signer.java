@@ -1,7 +1,7 @@
 package io.binnacle.controllers.certificate;
 
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.x509.CertificateRequest;
+import io.binnacle.x509.Csr;
 import io.binnacle.x509.SubjectAltName;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ enum Signer {
   }
 
   /// Returns why the signer refuses a request, in upstream's words; empty if it accepts it.
-  Optional<String> error(CertificateRequest request, Set<String> usages) {
+  Optional<String> error(Csr request, Set<String> usages) {
     return switch (this) {
       case KUBELET_SERVING -> kubeletServingError(request, usages);
       case KUBELET_CLIENT -> kubeletClientError(request, usages);
@@ -48,8 +48,7 @@ enum Signer {
     };
   }
 
-  private static Optional<String> kubeletServingError(
-      CertificateRequest request, Set<String> usages) {
+  private static Optional<String> kubeletServingError(Csr request, Set<String> usages) {
     if (!request.subject().organizations().equals(NODES)) {
       return Optional.of("subject organization is not system:nodes");
     }
@@ -62,8 +61,7 @@ enum Signer {
         .or(() -> nodeNameError(request));
   }
 
-  private static Optional<String> kubeletClientError(
-      CertificateRequest request, Set<String> usages) {
+  private static Optional<String> kubeletClientError(Csr request, Set<String> usages) {
     if (!request.subject().organizations().equals(NODES)) {
       return Optional.of("subject organization is not system:nodes");
     }
@@ -79,14 +77,14 @@ enum Signer {
 
   /// Upstream leaves this to the admission plugin CertificateSubjectRestriction. Such a certificate
   /// bypasses authorization and cannot be revoked, and admission never saw imported requests.
-  private Optional<String> mastersError(CertificateRequest request) {
+  private Optional<String> mastersError(Csr request) {
     return request.subject().organizations().contains(UserInfo.MASTERS)
         ? Optional.of(
             "use of " + signerName + " signer with " + UserInfo.MASTERS + " group is not allowed")
         : Optional.empty();
   }
 
-  private static Set<SubjectAltName.Kind> nameKinds(CertificateRequest request) {
+  private static Set<SubjectAltName.Kind> nameKinds(Csr request) {
     return request.alternativeNames().stream()
         .map(SubjectAltName::kind)
         .collect(Collectors.toSet());
@@ -100,7 +98,7 @@ enum Signer {
         .map(kind -> kind.text() + " subjectAltNames are not allowed");
   }
 
-  private static Optional<String> nodeNameError(CertificateRequest request) {
+  private static Optional<String> nodeNameError(Csr request) {
     return request.subject().commonName().startsWith("system:node:")
         ? Optional.empty()
         : Optional.of("subject common name does not begin with system:node:");

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.certificate.crypto.SigningAuthority;
+import io.binnacle.controllers.certificate.crypto.SigningCa;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
@@ -50,9 +50,8 @@ record SigningSettings(
   /// requests.
   ///
   /// @param serverKeys the directory with the server's own authority
-  Optional<SigningAuthority> authority(Signer signer, Optional<Path> serverKeys)
-      throws SpiException {
-    Optional<SigningAuthority> ownAuthority =
+  Optional<SigningCa> authority(Signer signer, Optional<Path> serverKeys) throws SpiException {
+    Optional<SigningCa> ownAuthority =
         switch (signer) {
           case KUBELET_SERVING ->
               read(
@@ -77,7 +76,7 @@ record SigningSettings(
             clusterSigningKeyFile.or(() -> serverKeys.map(keys -> keys.resolve("ca.key"))));
   }
 
-  private static Optional<SigningAuthority> read(
+  private static Optional<SigningCa> read(
       Signer signer, Optional<Path> certificate, Optional<Path> key) throws SpiException {
     if (certificate.isEmpty() && key.isEmpty()) {
       return Optional.empty();
@@ -86,6 +85,6 @@ record SigningSettings(
       throw SpiException.misconfigured(
           "the signer " + signer.signerName() + " needs both a certificate and a key file");
     }
-    return Optional.of(SigningAuthority.read(certificate.get(), key.get()));
+    return Optional.of(SigningCa.read(certificate.get(), key.get()));
   }
 }

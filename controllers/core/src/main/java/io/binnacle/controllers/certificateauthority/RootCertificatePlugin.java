@@ -14,7 +14,7 @@ public final class RootCertificatePlugin implements Plugin {
             "root-ca-certificate-publisher-controller",
             List.of("root-ca-cert-publisher"),
             "root-ca-cert-publisher",
-            RootCertificatePublisher.Settings.class,
-            RootCertificatePublisher::of));
+            RootCaPublisher.Settings.class,
+            RootCaPublisher::of));
   }
 }

@@ -37,7 +37,7 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer info
   /// Whether garbage collection has yet to delete a claim of an earlier pod with the same name.
   boolean belongToEarlierPod(int ordinal, String podName) {
     return spec.deletesClaimsOfSurplusPods()
-        && existing(ordinal).anyMatch(claim -> ClaimOwners.belongsToEarlierPod(claim, podName));
+        && existing(ordinal).anyMatch(claim -> PvcOwners.belongsToEarlierPod(claim, podName));
   }
 
   /// Returns a message about the claims of a pod that are being deleted; empty if there are none.
@@ -57,7 +57,7 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer info
   /// Creates the missing claims of a pod, which may not exist yet itself. A claim that is rejected
   /// does not prevent the others.
   void create(ObjectValue pod, int ordinal) throws SpiException {
-    ClaimOwners owners = new ClaimOwners(spec, pod, ordinal);
+    PvcOwners owners = new PvcOwners(spec, pod, ordinal);
     List<String> rejections = new ArrayList<>();
     for (ObjectValue template : spec.claimTemplates()) {
       if (find(template, ordinal).isEmpty()) {
@@ -117,7 +117,7 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer info
   /// @return whether any claim has changed
   boolean setOwners(ObjectValue pod, int ordinal) throws SpiException {
     boolean isAnyChanged = false;
-    ClaimOwners owners = new ClaimOwners(spec, pod, ordinal);
+    PvcOwners owners = new PvcOwners(spec, pod, ordinal);
     for (ObjectValue template : spec.claimTemplates()) {
       Optional<ObjectValue> claim = find(template, ordinal);
       if (claim.isEmpty()) {

@@ -32,14 +32,14 @@ final class VolumeBinder implements Controller {
   private static final Duration RETRY_WHEN_QUIET = Duration.ofMinutes(5);
 
   private final StorageObjects objects;
-  private final ClaimBinder binder;
+  private final PvcBinder binder;
   private final VolumeReclaimer reclaimer;
   private final WaitReports reports = new WaitReports();
   private Optional<ReconcileQueue> queue = Optional.empty();
 
   VolumeBinder(VolumeBinderPlugin.Settings settings, PluginContext context) {
     objects = new StorageObjects(context);
-    binder = new ClaimBinder(objects, new VolumeProvisioner(settings, objects));
+    binder = new PvcBinder(objects, new VolumeProvisioner(settings, objects));
     reclaimer =
         new VolumeReclaimer(
             objects, new VolumeRecycler(objects, context.clock()), settings.simulatedVolumes());

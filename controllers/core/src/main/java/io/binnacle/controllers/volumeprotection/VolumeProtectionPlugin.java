@@ -11,7 +11,7 @@ public final class VolumeProtectionPlugin implements Plugin {
   public List<ControllerFactory<?>> controllers() {
     return List.of(
         KubeControllerFactory.of(
-                "persistentvolumeclaim-protection-controller", ClaimProtectionController::new)
+                "persistentvolumeclaim-protection-controller", PvcProtectionController::new)
             .withAliases(List.of("pvc-protection"))
             .withServiceAccount("pvc-protection-controller"),
         KubeControllerFactory.of(

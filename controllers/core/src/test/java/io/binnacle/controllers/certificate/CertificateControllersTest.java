@@ -75,7 +75,7 @@ class CertificateControllersTest {
   private static void create(String name, String signer, byte[] request, String usages) {
     var _ =
         cluster.create(
-            SigningRequests.RESOURCE,
+            Csrs.RESOURCE,
             """
             metadata: {name: %s}
             spec: {signerName: %s, request: %s, usages: [%s], expirationSeconds: 3600}
@@ -84,7 +84,7 @@ class CertificateControllersTest {
   }
 
   private static ObjectValue get(String name) {
-    return cluster.get(SigningRequests.RESOURCE, name);
+    return cluster.get(Csrs.RESOURCE, name);
   }
 
   private static void approve(String name) {
@@ -93,9 +93,9 @@ class CertificateControllersTest {
             cluster
                 .client()
                 .update(
-                    SigningRequests.RESOURCE,
+                    Csrs.RESOURCE,
                     "approval",
-                    SigningRequests.withCondition(get(name), "Approved", "Test", "")));
+                    Csrs.withCondition(get(name), "Approved", "Test", "")));
   }
 
   private static X509Certificate certificateOf(String name) throws Exception {
@@ -111,9 +111,9 @@ class CertificateControllersTest {
   void approvedRequestsAreSigned() throws Exception {
     byte[] request = TestRequest.of("O=developers,CN=jane", List.of());
     create("jane", CLIENT, request, "client auth");
-    remains("it waits for an approval", () -> !SigningRequests.isSigned(get("jane")));
+    remains("it waits for an approval", () -> !Csrs.isSigned(get("jane")));
     approve("jane");
-    eventually("it is signed", () -> SigningRequests.isSigned(get("jane")));
+    eventually("it is signed", () -> Csrs.isSigned(get("jane")));
     X509Certificate certificate = certificateOf("jane");
     assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=jane,O=developers");
     assertThat(certificate.getIssuerX500Principal().getName()).isEqualTo("CN=authority");
@@ -137,7 +137,7 @@ class CertificateControllersTest {
 
     approve(name);
 
-    eventually("it is signed", () -> SigningRequests.isSigned(get(name)));
+    eventually("it is signed", () -> Csrs.isSigned(get(name)));
     assertThat(certificateOf(name).getSubjectX500Principal().getName())
         .isEqualTo("CN=jane,O=interns");
   }
@@ -153,7 +153,7 @@ class CertificateControllersTest {
             "O=system:nodes,CN=system:node:one", List.of("DNS=one.example.com", "IP=10.0.0.1"));
     create("serving", "kubernetes.io/kubelet-serving", request, "digital signature, server auth");
     approve("serving");
-    eventually("it is signed", () -> SigningRequests.isSigned(get("serving")));
+    eventually("it is signed", () -> Csrs.isSigned(get("serving")));
     assertThat(certificateOf("serving").getSigAlgName()).isEqualTo("SHA256withRSA");
     assertThat(certificateOf("serving").getSubjectAlternativeNames())
         .containsExactlyInAnyOrder(List.of(2, "one.example.com"), List.of(7, "10.0.0.1"));
@@ -175,7 +175,7 @@ class CertificateControllersTest {
   void othersSignTheirOwnRequests() throws Exception {
     create("own", "example.com/own", TestRequest.of("CN=web", List.of()), "server auth");
     approve("own");
-    remains("it is left alone", () -> !SigningRequests.isSigned(get("own")));
+    remains("it is left alone", () -> !Csrs.isSigned(get("own")));
   }
 
   @Test
@@ -186,7 +186,7 @@ class CertificateControllersTest {
         "kubernetes.io/kube-apiserver-client-kubelet",
         request,
         "digital signature, client auth");
-    eventually("it is signed", () -> SigningRequests.isSigned(get("kubelet")));
+    eventually("it is signed", () -> Csrs.isSigned(get("kubelet")));
     assertThat(Conditions.find(get("kubelet"), "Approved").flatMap(found -> found.text("message")))
         .isEqualTo(
             Optional.of("Auto approving kubelet client certificate after SubjectAccessReview."));
@@ -199,7 +199,7 @@ class CertificateControllersTest {
     createAsNode("worker", "own-address", "IP=10.0.0.7");
     createAsNode("worker", "service-address", "IP=10.96.0.1");
     createAsNode("worker", "other-node", "DNS=other");
-    assertThat(SigningRequests.isSigned(get("own-address"))).isFalse();
+    assertThat(Csrs.isSigned(get("own-address"))).isFalse();
 
     var _ =
         cluster.patch(
@@ -214,7 +214,7 @@ class CertificateControllersTest {
               - {type: Hostname, address: other}
             """);
 
-    eventually("it is signed", () -> SigningRequests.isSigned(get("own-address")));
+    eventually("it is signed", () -> Csrs.isSigned(get("own-address")));
     assertThat(get("service-address").items("status", "conditions")).isEmpty();
     assertThat(get("other-node").items("status", "conditions")).isEmpty();
     eventually(
@@ -248,7 +248,7 @@ class CertificateControllersTest {
     createAsNode("impostor", "server-name", "DNS=b.example.com");
     createAsNode("impostor", "node-ip", "IP=10.0.0.8");
 
-    eventually("it is signed", () -> SigningRequests.isSigned(get("node-ip")));
+    eventually("it is signed", () -> Csrs.isSigned(get("node-ip")));
     assertThat(get("server-ip").items("status", "conditions")).isEmpty();
     assertThat(get("server-name").items("status", "conditions")).isEmpty();
   }
@@ -268,7 +268,7 @@ class CertificateControllersTest {
     worker.setPipeline(raw -> cluster.handle(raw.withHeaders(headers)));
     var _ =
         worker.create(
-            SigningRequests.RESOURCE,
+            Csrs.RESOURCE,
             "",
             TestCluster.parse(
                 """
@@ -284,7 +284,7 @@ class CertificateControllersTest {
   @Test
   void oldRequestsAreDeleted() throws Exception {
     create("old", "example.com/own", TestRequest.of("CN=web", List.of()), "server auth");
-    ObjectValue denied = SigningRequests.withCondition(get("old"), "Denied", "Test", "");
+    ObjectValue denied = Csrs.withCondition(get("old"), "Denied", "Test", "");
     ObjectValue old =
         denied.with(
             "status",
@@ -296,7 +296,7 @@ class CertificateControllersTest {
                   lastUpdateTime: "2020-01-01T00:00:00Z"
                   lastTransitionTime: "2020-01-01T00:00:00Z"
                 """));
-    TestCluster.call(() -> cluster.client().update(SigningRequests.RESOURCE, "approval", old));
-    eventually("it is deleted", () -> cluster.find(SigningRequests.RESOURCE, "old").isEmpty());
+    TestCluster.call(() -> cluster.client().update(Csrs.RESOURCE, "approval", old));
+    eventually("it is deleted", () -> cluster.find(Csrs.RESOURCE, "old").isEmpty());
   }
 }

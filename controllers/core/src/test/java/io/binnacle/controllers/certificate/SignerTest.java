@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.controllers.certificate.crypto.TestRequest;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
-import io.binnacle.x509.CertificateRequest;
+import io.binnacle.x509.Csr;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,7 @@ class SignerTest {
         TestRequest.of(
             subject.equals("NODE") ? NODE : subject,
             names == null ? List.of() : List.of(names.split(" ", -1)));
-    assertThat(signer.error(CertificateRequest.parse(request), Set.of(usages.split(",", -1))))
+    assertThat(signer.error(Csr.parse(request), Set.of(usages.split(",", -1))))
         .isEqualTo(Optional.ofNullable(error));
   }
 

@@ -36,6 +36,6 @@ class ClaimUseTest {
               ownerReferences: [{apiVersion: v1, kind: Pod, name: pod, uid: %s, controller: true}]
             """
                 .formatted(owner));
-    assertThat(ClaimProtectionController.uses(pod, claim)).isEqualTo(isUsed);
+    assertThat(PvcProtectionController.uses(pod, claim)).isEqualTo(isUsed);
   }
 }

@@ -46,7 +46,7 @@ final class ApiApprovalRules {
 
   /// Returns what the condition `KubernetesAPIApprovalPolicyConformant` reports; empty for groups
   /// that need no approval.
-  static Optional<DefinitionAssessment.Finding> finding(ObjectValue definition) {
+  static Optional<CrdAssessment.Finding> finding(ObjectValue definition) {
     ValidatedField root = ValidatedField.ignoringErrors(definition);
     if (!isProtected(root.field("spec", "group").text())) {
       return Optional.empty();
@@ -55,20 +55,20 @@ final class ApiApprovalRules {
     return Optional.of(
         switch (approval(annotation)) {
           case MISSING ->
-              new DefinitionAssessment.Finding(
+              new CrdAssessment.Finding(
                   /* holds= */ false, "MissingAnnotation", ANNOTATION_REQUIRED + SEE_EXPLANATION);
           case INVALID ->
-              new DefinitionAssessment.Finding(
+              new CrdAssessment.Finding(
                   /* holds= */ false,
                   "InvalidAnnotation",
                   ANNOTATION_REQUIRED
                       + " with either a URL or a reason starting with \"unapproved\""
                       + SEE_EXPLANATION);
           case APPROVED ->
-              new DefinitionAssessment.Finding(
+              new CrdAssessment.Finding(
                   /* holds= */ true, "ApprovedAnnotation", "approved in " + annotation);
           case BYPASSED ->
-              new DefinitionAssessment.Finding(
+              new CrdAssessment.Finding(
                   /* holds= */ false,
                   "UnapprovedAnnotation",
                   "not approved: " + FieldError.quote(annotation));

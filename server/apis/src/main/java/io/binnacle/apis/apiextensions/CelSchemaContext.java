@@ -173,7 +173,7 @@ final class CelSchemaContext {
     for (int i = 0; i < rules.size(); i++) {
       ObjectValue rule = (ObjectValue) rules.get(i);
       boolean optional = rule.get("optionalOldSelf").equals(Optional.of(BoolValue.TRUE));
-      String shown = JsonWriter.text(GoDefinitionStructs.rule(rule));
+      String shown = JsonWriter.text(GoCrdStructs.rule(rule));
       checkRule(
           path + "." + RULES + "[" + i + "]",
           rule,

@@ -31,7 +31,7 @@ record ConversionRules(boolean allowUnsupportedReviews, boolean allowInvalidBund
     boolean allowUnsupportedReviews =
         reviews.size() > 0 && !ReviewVersionRules.hasSupportedVersion(reviews);
     boolean allowInvalidBundle =
-        !InternalDefinition.conditionIsTrue(old, "Established")
+        !InternalCrd.conditionIsTrue(old, "Established")
             || bundleError(conversion.field("webhookClientConfig", "caBundle")).isPresent();
     return new ConversionRules(allowUnsupportedReviews, allowInvalidBundle);
   }

@@ -12,9 +12,9 @@ public final class CustomResourceDefinitionRules implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {
-    ValidatedField internal = object.withValue(InternalDefinition.of(object.object()));
+    ValidatedField internal = object.withValue(InternalCrd.of(object.object()));
     checkName(internal);
-    new DefinitionSpecRules(
+    new CrdSpecRules(
             SchemaValidationOptions.forCreate(), ConversionRules.forCreate(), ObjectValue.empty())
         .check(internal.field("spec"));
     checkStatus(internal);
@@ -24,14 +24,14 @@ public final class CustomResourceDefinitionRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField internal = object.withValue(InternalDefinition.of(object.object()));
-    ObjectValue before = InternalDefinition.of(old);
+    ValidatedField internal = object.withValue(InternalCrd.of(object.object()));
+    ObjectValue before = InternalCrd.of(old);
     ValidatedField spec = internal.field("spec");
-    new DefinitionSpecRules(
+    new CrdSpecRules(
             SchemaValidationOptions.forUpdate(before), ConversionRules.forUpdate(before), before)
         .check(spec);
     ValidatedField oldSpec = ValidatedField.ignoringErrors(before).field("spec");
-    if (InternalDefinition.conditionIsTrue(before, "Established")) {
+    if (InternalCrd.conditionIsTrue(before, "Established")) {
       spec.field("scope").requireUnchangedEnum(oldSpec.field("scope"));
       spec.field("names", "kind").requireUnchanged(oldSpec.field("names", "kind"));
     }
@@ -39,14 +39,14 @@ public final class CustomResourceDefinitionRules implements KindRules {
     spec.field("names", "plural").requireUnchanged(oldSpec.field("names", "plural"));
     checkStatus(internal);
     ApiApprovalRules.checkUpdate(internal, before);
-    if (!InternalDefinition.preservesUnknownFields(before)) {
+    if (!InternalCrd.preservesUnknownFields(before)) {
       forbidPreservingUnknownFields(internal);
     }
   }
 
   @Override
   public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
-    DefinitionNameRules.check(object.field("status", "acceptedNames"));
+    CrdNameRules.check(object.field("status", "acceptedNames"));
   }
 
   private static void checkName(ValidatedField object) {
@@ -60,7 +60,7 @@ public final class CustomResourceDefinitionRules implements KindRules {
   }
 
   private static void checkStatus(ValidatedField object) {
-    DefinitionNameRules.check(object.field("status", "acceptedNames"));
+    CrdNameRules.check(object.field("status", "acceptedNames"));
     ValidatedField storedVersions = object.field("status", "storedVersions");
     if (storedVersions.size() == 0) {
       storedVersions.reportInvalid("must have at least one stored version");

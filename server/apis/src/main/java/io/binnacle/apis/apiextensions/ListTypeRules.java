@@ -89,7 +89,7 @@ final class ListTypeRules {
     Optional<ValidatedField> item = SubSchemas.itemSchema(schema);
     if (item.isEmpty()) {
       items
-          .withValue(GoDefinitionStructs.items(SubSchemas.valueOrEmpty(items)))
+          .withValue(GoCrdStructs.items(SubSchemas.valueOrEmpty(items)))
           .reportInvalid("must only have a single schema if x-kubernetes-list-type is map");
       return;
     }

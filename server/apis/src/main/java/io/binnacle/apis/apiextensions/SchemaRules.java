@@ -144,7 +144,7 @@ final class SchemaRules {
   }
 
   private static void checkRootWithStatus(ValidatedField schema) {
-    for (String member : GoDefinitionStructs.presentFields(schema.object())) {
+    for (String member : GoCrdStructs.presentFields(schema.object())) {
       if (member.equals("Type")) {
         if (!schema.field("type").is("object")) {
           schema
@@ -156,7 +156,7 @@ final class SchemaRules {
         }
       } else if (!ROOT_FIELDS_WITH_STATUS.contains(member)) {
         schema
-            .withValue(GoDefinitionStructs.schema(schema.object()))
+            .withValue(GoCrdStructs.schema(schema.object()))
             .reportInvalid(
                 "only ["
                     + String.join(" ", ROOT_FIELDS_WITH_STATUS)

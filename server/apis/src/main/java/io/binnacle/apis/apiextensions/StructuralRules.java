@@ -220,7 +220,7 @@ final class StructuralRules {
   private static boolean specifiesOnlyNames(ValidatedField metadata) {
     return Set.of("name", "generateName").containsAll(metadata.field("properties").keys())
         && Set.of("Type", "Default", "Properties")
-            .containsAll(GoDefinitionStructs.presentFields(metadata.object()));
+            .containsAll(GoCrdStructs.presentFields(metadata.object()));
   }
 
   /// Checks the schemas in `allOf`, `anyOf`, `oneOf` and `not`, and the pattern.

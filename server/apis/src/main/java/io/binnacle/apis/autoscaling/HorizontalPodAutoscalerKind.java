@@ -36,7 +36,7 @@ public final class HorizontalPodAutoscalerKind {
 
   public static final KindDefinition V1 =
       inVersion("autoscaling/v1")
-          .conversion(new AutoscalerConversion())
+          .conversion(new HpaConversion())
           .strategy(HpaV1Strategy::new)
           .defaults(
               constant("autoscaling.v1.HorizontalPodAutoscalerSpec", "minReplicas", 1),
@@ -54,8 +54,8 @@ public final class HorizontalPodAutoscalerKind {
         .categories("all")
         .statusSubresource()
         .traits(KindTraits.plain().withStatus())
-        .rules(new AutoscalerRules())
-        .table(HorizontalPodAutoscalerKind.class, AutoscalerCells::cells);
+        .rules(new HpaRules())
+        .table(HorizontalPodAutoscalerKind.class, HpaCells::cells);
   }
 
   /// Sets the CPU target of an `autoscaling/v1` autoscaler unless its annotation has other metrics.

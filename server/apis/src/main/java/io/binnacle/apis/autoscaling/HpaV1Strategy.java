@@ -1,7 +1,7 @@
 package io.binnacle.apis.autoscaling;
 
-import static io.binnacle.apis.autoscaling.AutoscalerConversion.SPEC_ANNOTATIONS;
-import static io.binnacle.apis.autoscaling.AutoscalerConversion.STATUS_ANNOTATIONS;
+import static io.binnacle.apis.autoscaling.HpaConversion.SPEC_ANNOTATIONS;
+import static io.binnacle.apis.autoscaling.HpaConversion.STATUS_ANNOTATIONS;
 
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;

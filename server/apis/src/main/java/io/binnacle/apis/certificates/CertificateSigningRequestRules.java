@@ -6,7 +6,7 @@ import io.binnacle.apis.certificates.CertificateSigningRequestStatusRules.Subres
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.x509.CertificateRequest;
+import io.binnacle.x509.Csr;
 import java.security.cert.CertificateParsingException;
 import java.util.HashSet;
 import java.util.List;
@@ -86,7 +86,7 @@ final class CertificateSigningRequestRules implements KindRules {
 
   private static Optional<String> requestError(ObjectValue signingRequest) {
     try {
-      return CertificateRequest.of(signingRequest).signatureError();
+      return Csr.of(signingRequest).signatureError();
     } catch (CertificateParsingException malformed) {
       return Optional.of(String.valueOf(malformed.getMessage()));
     }

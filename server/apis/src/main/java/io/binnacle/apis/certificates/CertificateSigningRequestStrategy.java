@@ -54,8 +54,8 @@ record CertificateSigningRequestStrategy(KindTraits traits) implements Strategy 
   @Override
   public ObjectValue prepareForStatus(ObjectValue object, ObjectValue old, WriteContext context) {
     ObjectValue kept = Strategy.super.prepareForStatus(object, old, context);
-    return CertificateRequestConditions.withTimes(
-        CertificateRequestConditions.withStoredDecisions(kept, old), old, context.now());
+    return CsrConditions.withTimes(
+        CsrConditions.withStoredDecisions(kept, old), old, context.now());
   }
 
   @Override
@@ -69,8 +69,7 @@ record CertificateSigningRequestStrategy(KindTraits traits) implements Strategy 
   private static ObjectValue withApproval(
       ObjectValue object, ObjectValue old, WriteContext context) {
     List<Value> conditions =
-        CertificateRequestConditions.withTimes(object, old, context.now())
-            .items("status", "conditions");
+        CsrConditions.withTimes(object, old, context.now()).items("status", "conditions");
     ObjectValue kept = copyMember(copyMember(object, old, "spec"), old, "status");
     return conditions.isEmpty()
         ? kept.withoutAt("status", "conditions")

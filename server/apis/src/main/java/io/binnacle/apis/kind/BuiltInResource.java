@@ -20,7 +20,7 @@ import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ScaleConversion;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.catalog.StoredDefinition;
+import io.binnacle.kernel.catalog.StoredCrd;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -102,7 +102,7 @@ public final class BuiltInResource implements ServedResource {
   }
 
   @Override
-  public Optional<StoredDefinition> customResourceDefinition() {
+  public Optional<StoredCrd> customResourceDefinition() {
     return Optional.empty();
   }
 

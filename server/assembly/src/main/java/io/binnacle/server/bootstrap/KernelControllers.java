@@ -1,6 +1,5 @@
 package io.binnacle.server.bootstrap;
 
-import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.admissionpolicy.PolicyStatusController;
 import io.binnacle.aggregation.ApiAggregator;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
@@ -12,12 +11,13 @@ import io.binnacle.cluster.join.JoinTokenCleaner;
 import io.binnacle.cluster.presence.IdentityLeaseController;
 import io.binnacle.cluster.presence.LeaseEndpointReconciler;
 import io.binnacle.cluster.presence.MasterLeases.Server;
-import io.binnacle.customresources.DefinitionStatusController;
+import io.binnacle.customresources.CrdStatusController;
 import io.binnacle.customresources.InstanceDeletionController;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.server.lifecycle.LeaderTasks;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.lifecycle.PostStartTasks;
@@ -80,7 +80,7 @@ final class KernelControllers {
         PostStartHook.CUSTOM_RESOURCE_INFORMERS);
     leader.startController(
         "definition-status",
-        new DefinitionStatusController(
+        new CrdStatusController(
             catalog,
             storage.objects(),
             clients.asServer(leader.fence()),

@@ -37,7 +37,7 @@ public final class ServerBootstrap {
   private final DefaultServiceCidr addresses;
   private final SystemObjects systemObjects;
   private final ObjectReconciler reconciler;
-  private final ClientAuthorityPublisher authorities;
+  private final ClientCaPublisher authorities;
 
   /// @param storage an open store
   /// @param port the port of the server, which the Service `kubernetes` names
@@ -51,7 +51,7 @@ public final class ServerBootstrap {
     this.systemObjects = new SystemObjects(components.ranges().getFirst().firstAddress(), port);
     this.reconciler = newReconciler(components::handleAsServer);
     this.authorities =
-        new ClientAuthorityPublisher(
+        new ClientCaPublisher(
             components.keys().certificates().clientAuthorities(),
             components.keys().frontProxy(),
             reconciler,
@@ -67,7 +67,7 @@ public final class ServerBootstrap {
   }
 
   /// Publishes the authorities of client certificates.
-  public ClientAuthorityPublisher authorities() {
+  public ClientCaPublisher authorities() {
     return authorities;
   }
 

@@ -131,7 +131,7 @@ final class ManifestCheck {
     String field = found.find() ? found.group(1) : "";
     Optional<String> unquoted =
         message.endsWith("of type string") && !field.isEmpty()
-            ? UnquotedValue.find(object.value(), field)
+            ? UnquotedFieldFinder.find(object.value(), field)
             : Optional.empty();
     return unquoted
         .map(path -> object.error(path, path + " must be a string; put the value in quotes"))

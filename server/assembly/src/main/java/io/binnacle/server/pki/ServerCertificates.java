@@ -6,7 +6,7 @@ import io.binnacle.server.options.CertificateOptions;
 import io.binnacle.server.options.CertificateOptions.KeyPairPaths;
 import io.binnacle.server.options.CertificateOptions.NamedCertificate;
 import io.binnacle.spi.SpiException;
-import io.binnacle.tls.AuthorityRotation;
+import io.binnacle.tls.CaRotation;
 import io.binnacle.tls.FrontProxyTls;
 import io.binnacle.tls.OutboundTls;
 import io.binnacle.tls.PeerTls;
@@ -122,7 +122,7 @@ public record ServerCertificates(
       throws SpiException {
     // Only a rotation changes the server's own while it runs.
     Supplier<List<X509Certificate>> own =
-        watcher.watch(List.of(AuthorityRotation.file(directory)), pki::readAuthorities);
+        watcher.watch(List.of(CaRotation.file(directory)), pki::readAuthorities);
     if (options.clientAuthorities().isEmpty()) {
       return own;
     }

@@ -1,7 +1,7 @@
 package io.binnacle.server.pki;
 
 import io.binnacle.cluster.doctor.Survey;
-import io.binnacle.cluster.rotation.OldAuthorityClients;
+import io.binnacle.cluster.rotation.OldCaClients;
 import io.binnacle.cluster.rotation.RotationHandler;
 import io.binnacle.cluster.rotation.RotationParticipant;
 import io.binnacle.cluster.rotation.RotationStore;
@@ -22,7 +22,7 @@ public final class ServerRotation {
   private final StorageBackend storage;
   private final RotationStore store;
   private final PkiRotation pki;
-  private final OldAuthorityClients oldClients;
+  private final OldCaClients oldClients;
   private final Clock clock;
 
   /// @param storage need not be started yet
@@ -30,7 +30,7 @@ public final class ServerRotation {
     this.storage = storage;
     this.store = new RotationStore(storage, HostName::get);
     this.pki = new PkiRotation(data, clock);
-    this.oldClients = new OldAuthorityClients(clock);
+    this.oldClients = new OldCaClients(clock);
     this.clock = clock;
   }
 

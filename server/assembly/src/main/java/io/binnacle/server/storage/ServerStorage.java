@@ -8,7 +8,7 @@ import io.binnacle.clients.webhook.WebhookUsers;
 import io.binnacle.cluster.maintenance.EtcdQuota;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ClusterFeatures;
-import io.binnacle.customresources.ServedDefinitions;
+import io.binnacle.customresources.ServedCrds;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.dashboard.DashboardStore;
 import io.binnacle.encryption.Encryption;
@@ -56,7 +56,7 @@ public final class ServerStorage implements AutoCloseable {
   private volatile OperationDispatcher operations;
   private volatile @Nullable ObjectStore objectStore;
   private volatile @Nullable DashboardStore dashboardStore;
-  private volatile @Nullable ServedDefinitions servedDefinitions;
+  private volatile @Nullable ServedCrds servedDefinitions;
 
   /// @param encryption returns the current encryption of stored objects
   public ServerStorage(
@@ -137,11 +137,10 @@ public final class ServerStorage implements AutoCloseable {
     return server.options().controllers().inCluster(defaults);
   }
 
-  private ServedDefinitions serveDefinitions(ObjectStore store)
-      throws SpiException, InterruptedException {
+  private ServedCrds serveDefinitions(ObjectStore store) throws SpiException, InterruptedException {
     LiveCatalog catalog = server.catalog();
-    ServedDefinitions definitions =
-        new ServedDefinitions(
+    ServedCrds definitions =
+        new ServedCrds(
             catalog,
             store,
             new CustomResourceConverterFactory(
@@ -159,8 +158,8 @@ public final class ServerStorage implements AutoCloseable {
   }
 
   /// The CustomResourceDefinitions that this server serves.
-  public ServedDefinitions servedDefinitions() {
-    ServedDefinitions definitions = servedDefinitions;
+  public ServedCrds servedDefinitions() {
+    ServedCrds definitions = servedDefinitions;
     if (definitions == null) {
       throw new IllegalStateException("the store is not open");
     }

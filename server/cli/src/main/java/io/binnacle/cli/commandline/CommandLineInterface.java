@@ -67,7 +67,7 @@ public final class CommandLineInterface {
     if (configuration.text(Setting.LOGGING_FORMAT).equals("json")) {
       ErrorStreamLogging.useJson();
     }
-    ClusterSelection.check(invocation, configuration, environment);
+    ClusterFlagCheck.check(invocation, configuration, environment);
     return invocation.command().run(configuration, invocation.arguments(), environment);
   }
 

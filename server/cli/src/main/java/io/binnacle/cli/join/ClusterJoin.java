@@ -20,8 +20,8 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.tls.AuthorityDiscovery;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaDiscovery;
+import io.binnacle.tls.CaHash;
 import io.binnacle.tls.SharedPkiFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -110,14 +110,14 @@ public final class ClusterJoin {
   public Entrance join(JoinTarget target, String authorityHash, Applicant applicant)
       throws SpiException {
     String authority =
-        AuthorityDiscovery.fetchAuthority(target.host(), target.port(), authorityHash, TIMEOUT);
+        CaDiscovery.fetchAuthority(target.host(), target.port(), authorityHash, TIMEOUT);
     ApiResponse response = sendRequest(target, authority, applicant, nodeKey());
     if (refusesToken(response) && wasAccepted(authorityHash)) {
       return recordedEntrance();
     }
     ObjectValue responseBody = requireAccepted(response, target);
     Map<String, String> files = texts(responseBody, "files");
-    if (!AuthorityHash.ofAll(files.getOrDefault("pki/ca.crt", "")).contains(authorityHash)) {
+    if (!CaHash.ofAll(files.getOrDefault("pki/ca.crt", "")).contains(authorityHash)) {
       throw new JoinException(
           "--join: "
               + target.url()
@@ -167,7 +167,7 @@ public final class ClusterJoin {
     Path authority = data.resolve("pki").resolve("ca.crt");
     try {
       return Files.exists(data.resolve(FILE))
-          && AuthorityHash.ofAll(Files.readString(authority, StandardCharsets.ISO_8859_1))
+          && CaHash.ofAll(Files.readString(authority, StandardCharsets.ISO_8859_1))
               .contains(authorityHash);
     } catch (IOException e) {
       throw new JoinException(authority + ": cannot be read: " + FileErrors.reason(e), e);

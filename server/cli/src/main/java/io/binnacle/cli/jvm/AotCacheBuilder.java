@@ -21,7 +21,7 @@ final class AotCacheBuilder {
   static final String WORK_SUFFIX = ".new";
 
   // A name instead of a class literal: envtest depends on the command line, which uses this class.
-  private static final String SHORT_LIVED_TRAINING = "io.binnacle.cli.envtest.EnvtestTraining";
+  private static final String SHORT_LIVED_TRAINING = "io.binnacle.cli.envtest.EnvtestAotTraining";
 
   private static final int FEW_PROCESSORS = 2;
   private static final int STATUS_AFTER_SIGTERM = 143;

@@ -1,7 +1,7 @@
 package io.binnacle.cli.jvm;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.binnacle.launcher.Installation;
+import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.launcher.ServerJvm;
 import java.io.File;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class CacheTraining {
     ServerJvm jvm = new ServerJvm(List.of(), System.getenv());
     boolean hasShell = File.separatorChar == '/';
     if (cache.isEmpty()
-        || Installation.provides(new File(cache))
+        || BundledRuntime.provides(new File(cache))
         || !hasShell
         || !jvm.mayAddOptions()) {
       return;

@@ -1,7 +1,7 @@
 package io.binnacle.cli.jvm;
 
 import io.binnacle.cli.process.JarLocation;
-import io.binnacle.launcher.Installation;
+import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.launcher.Launcher;
 import io.binnacle.launcher.ServerJvm;
 import java.io.File;
@@ -65,7 +65,7 @@ public final class JvmReplacement {
         return;
       }
       // Later options win: these override the start script's, and the user's override these.
-      int position = 1 + userOptions.indexOf(Installation.LAST_SCRIPT_OPTION) + 1;
+      int position = 1 + userOptions.indexOf(BundledRuntime.LAST_SCRIPT_OPTION) + 1;
       command.add(position, ServerJvm.cacheProperty(cache).getBytes(StandardCharsets.UTF_8));
       for (int i = 0; i < chosen.size(); i++) {
         command.add(position + i, chosen.get(i).getBytes(StandardCharsets.UTF_8));

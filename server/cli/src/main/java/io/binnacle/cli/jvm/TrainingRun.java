@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// The main class of the process whose JVM writes the AOT cache. It starts a server and sends it
-/// the [TrainingRequests], so that the JVM records which classes and methods are used, and how
+/// the [AotTrainingRequests], so that the JVM records which classes and methods are used, and how
 /// often.
 public final class TrainingRun {
   private static final long LIMIT_MINUTES = 10;
@@ -55,7 +55,7 @@ public final class TrainingRun {
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
       try (ApiClient client = ApiClient.of(kubeconfig)) {
-        TrainingRequests.send(client, rounds);
+        AotTrainingRequests.send(client, rounds);
       }
     } catch (SpiException | IOException | InterruptedException | RuntimeException e) {
       System.err.println("the training requests failed: " + e);

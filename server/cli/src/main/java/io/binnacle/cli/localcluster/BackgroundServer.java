@@ -6,7 +6,7 @@ import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cli.process.JarLocation;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
-import io.binnacle.launcher.Installation;
+import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.launcher.ServerJvm;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
@@ -106,7 +106,7 @@ record BackgroundServer(LocalCluster cluster) {
     // The token comes first, since Java reads only the start of a long command line.
     command.add(tokenOption(token));
     if (new ServerJvm(definition.jvmOptions(), System.getenv()).mayAddOptions()) {
-      command.addAll(Installation.scriptOptions(JarLocation.file().toFile(), javaHome.toFile()));
+      command.addAll(BundledRuntime.scriptOptions(JarLocation.file().toFile(), javaHome.toFile()));
     }
     command.addAll(definition.jvmOptions());
     command.addAll(List.of("-jar", JarLocation.file().toString()));

@@ -4,7 +4,7 @@ import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.launcher.Installation;
+import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.server.manifests.StartupManifests;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ public final class CreateSettings {
   /// Returns the options of this JVM that suit a server, such as `-Xmx`. An agent's port would be
   /// in use, and the launcher's process ID would make the server exit with this command.
   private static List<String> jvmOptions() {
-    return Installation.userOptions(ManagementFactory.getRuntimeMXBean().getInputArguments())
+    return BundledRuntime.userOptions(ManagementFactory.getRuntimeMXBean().getInputArguments())
         .stream()
         .filter(option -> option.startsWith("-X") || option.startsWith("-D"))
         .filter(option -> !option.startsWith("-Dbinnacle.launcher."))

@@ -1,6 +1,6 @@
 package io.binnacle.cli.process;
 
-import io.binnacle.launcher.Installation;
+import io.binnacle.launcher.BundledRuntime;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
@@ -154,7 +154,7 @@ public final class HeapMonitor {
         + " MiB is full"
         + data
         + "; restart with a larger heap: "
-        + (Installation.hasStartedThisJvm()
+        + (BundledRuntime.hasStartedThisJvm()
             ? "BINNACLE_JAVA_OPTIONS=-Xmx" + 2 * heap + "m binnacle ..."
             : "java -Xmx" + 2 * heap + "m -jar binnacle.jar ...");
   }

@@ -12,7 +12,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaHash;
 import io.binnacle.tls.FrontProxyTls;
 import io.binnacle.tls.PeerSettings;
 import io.binnacle.tls.PeerTls;
@@ -112,7 +112,7 @@ class ClusterJoinTest {
     return new ClusterJoin(directory.resolve(node), new Random(1))
         .join(
             new JoinTarget("127.0.0.1", server.address().getPort()),
-            AuthorityHash.of(Files.readString(keys().resolve("ca.crt"))),
+            CaHash.of(Files.readString(keys().resolve("ca.crt"))),
             new ClusterJoin.Applicant(
                 "abcdef.0123456789abcdef", node, "127.0.0.1:2381", true, storeOnly));
   }

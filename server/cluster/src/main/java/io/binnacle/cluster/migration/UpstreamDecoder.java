@@ -93,8 +93,8 @@ final class UpstreamDecoder {
       }
     } else {
       document = unstructured(value);
-      if (document.text("apiVersion").orElse("").equals(DefinitionUpgrade.OLD_VERSION)) {
-        document = DefinitionUpgrade.toV1(document);
+      if (document.text("apiVersion").orElse("").equals(CrdUpgrade.OLD_VERSION)) {
+        document = CrdUpgrade.toV1(document);
       }
       version =
           version(

@@ -4,7 +4,7 @@ import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.tls.AuthorityRotation;
+import io.binnacle.tls.CaRotation;
 import io.binnacle.tls.EtcdPki;
 import io.binnacle.tls.RotationPhase;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ public enum DerivedKey {
   /// @param directory `DATA/pki`
   public void requireAvailable(Path directory) throws SpiException {
     if (!Files.exists(directory.resolve(file))
-        && AuthorityRotation.read(directory)
+        && CaRotation.read(directory)
             .filter(rotation -> rotation.phase() == RotationPhase.STARTED)
             .isPresent()) {
       throw SpiException.misconfigured(

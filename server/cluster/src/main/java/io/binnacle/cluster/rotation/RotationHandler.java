@@ -42,7 +42,7 @@ public final class RotationHandler {
 
   private final RotationStore store;
   private final PkiRotation pki;
-  private final OldAuthorityClients oldClients;
+  private final OldCaClients oldClients;
   private final ServerClocks serverClocks;
   private final Clock clock;
   private final RandomGenerator random;
@@ -57,7 +57,7 @@ public final class RotationHandler {
   public RotationHandler(
       RotationStore store,
       PkiRotation pki,
-      OldAuthorityClients oldClients,
+      OldCaClients oldClients,
       ServerClocks serverClocks,
       Clock clock,
       RandomGenerator random) {

@@ -4,7 +4,7 @@ import io.binnacle.files.FileWatcher;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.tls.AuthorityRotation;
+import io.binnacle.tls.CaRotation;
 import io.binnacle.tls.KeyPairFiles;
 import io.binnacle.tls.PkiRotation;
 import io.binnacle.tls.RotationPhase;
@@ -33,7 +33,7 @@ public final class RotationParticipant {
   private final RotationStore store;
   private final PkiRotation pki;
   private final FileWatcher watcher;
-  private final OldAuthorityClients oldClients;
+  private final OldCaClients oldClients;
   private final Publisher publisher;
   private final Clock clock;
 
@@ -62,7 +62,7 @@ public final class RotationParticipant {
       RotationStore store,
       PkiRotation pki,
       FileWatcher watcher,
-      OldAuthorityClients oldClients,
+      OldCaClients oldClients,
       Publisher publisher,
       Clock clock) {
     this.store = store;
@@ -97,7 +97,7 @@ public final class RotationParticipant {
   void step() throws SpiException, InterruptedException {
     long revision = store.localRevision();
     if (revision != followedRevision) {
-      Optional<AuthorityRotation> own = pki.current();
+      Optional<CaRotation> own = pki.current();
       if (revision == 0 && own.isEmpty()) {
         followedRevision = revision;
       } else {
@@ -111,7 +111,7 @@ public final class RotationParticipant {
     }
   }
 
-  private void follow(Optional<AuthorityRotation> own, RotationStore.Stored stored)
+  private void follow(Optional<CaRotation> own, RotationStore.Stored stored)
       throws SpiException, InterruptedException {
     if (own.isPresent()
         && stored.record().filter(record -> record.isReachableFrom(own.get())).isEmpty()
@@ -148,8 +148,7 @@ public final class RotationParticipant {
   }
 
   /// Brings the files into the record's phase; returns false if they have no part in its rotation.
-  private boolean enter(Optional<AuthorityRotation> own, RotationRecord record)
-      throws SpiException {
+  private boolean enter(Optional<CaRotation> own, RotationRecord record) throws SpiException {
     if (own.isEmpty()) {
       boolean hasItsAuthority =
           KeyPairFiles.pem(pki.signingAuthority()).equals(record.signingAuthority());

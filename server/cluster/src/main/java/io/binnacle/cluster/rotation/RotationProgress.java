@@ -5,7 +5,7 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaHash;
 import io.binnacle.tls.RotationPhase;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -101,8 +101,8 @@ record RotationProgress(RotationRecord record, List<NodeProgress> nodes) {
     return ObjectValue.builder()
         .put("phase", record.phase().text())
         .put("since", record.since().truncatedTo(ChronoUnit.SECONDS).toString())
-        .put("oldAuthority", AuthorityHash.of(record.oldAuthority()))
-        .put("newAuthority", AuthorityHash.of(record.newAuthority()))
+        .put("oldAuthority", CaHash.of(record.oldAuthority()))
+        .put("newAuthority", CaHash.of(record.newAuthority()))
         .put("nodes", new ListValue(nodes.stream().<Value>map(NodeProgress::toJson).toList()))
         .build();
   }

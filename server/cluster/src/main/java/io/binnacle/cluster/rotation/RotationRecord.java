@@ -2,7 +2,7 @@ package io.binnacle.cluster.rotation;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.tls.AuthorityRotation;
+import io.binnacle.tls.CaRotation;
 import io.binnacle.tls.KeyPairFiles;
 import io.binnacle.tls.PkiRotation;
 import io.binnacle.tls.RotationPhase;
@@ -31,8 +31,7 @@ record RotationRecord(
     derivedKeys = Set.copyOf(derivedKeys);
   }
 
-  static RotationRecord of(AuthorityRotation rotation, PkiRotation pki, Instant now)
-      throws SpiException {
+  static RotationRecord of(CaRotation rotation, PkiRotation pki, Instant now) throws SpiException {
     return new RotationRecord(
         rotation.id(),
         rotation.phase(),
@@ -52,7 +51,7 @@ record RotationRecord(
   }
 
   /// Returns whether a node that is in a rotation can go on to this phase, or is in it.
-  boolean isReachableFrom(AuthorityRotation rotation) {
+  boolean isReachableFrom(CaRotation rotation) {
     return id.equals(rotation.id()) && rotation.phase().leadsTo(phase);
   }
 

@@ -43,8 +43,8 @@ class RotationTest {
   private final Metrics metrics = new Metrics();
   private final Map<String, Boolean> running = new TreeMap<>();
   private ReferenceStore store = newStore();
-  private TestNode a;
-  private TestNode b;
+  private RotatingServer a;
+  private RotatingServer b;
 
   private static ReferenceStore newStore() {
     ReferenceStore started = new ReferenceStore(System::nanoTime, Duration.ZERO);
@@ -64,13 +64,13 @@ class RotationTest {
     metrics.close();
   }
 
-  private TestNode start(String name) throws Exception {
+  private RotatingServer start(String name) throws Exception {
     running.put(name, true);
-    return new TestNode(
+    return new RotatingServer(
         folder.resolve(name), new FakeMember(name, store, running), clock, metrics.meters("file"));
   }
 
-  private TestNode join(String name, TestNode by) throws Exception {
+  private RotatingServer join(String name, RotatingServer by) throws Exception {
     SharedPkiFiles.write(folder.resolve(name).resolve("pki"), SharedPkiFiles.read(by.pki));
     return start(name);
   }
@@ -112,7 +112,7 @@ class RotationTest {
         .collect(Collectors.joining());
   }
 
-  private void assertAcceptEachOther(TestNode one, TestNode other) throws Exception {
+  private void assertAcceptEachOther(RotatingServer one, RotatingServer other) throws Exception {
     assertThat(one.connectsTo(other)).isTrue();
     assertThat(one.accepts(other.certificates("admin"))).isTrue();
     assertThat(other.accepts(one.certificates("admin"))).isTrue();
@@ -142,7 +142,7 @@ class RotationTest {
 
   @Test
   void nodesThatAreOnePhaseApartAcceptEachOtherAndTheOldAuthoritiesEnd() throws Exception {
-    TestNode removed = join("removed", a);
+    RotatingServer removed = join("removed", a);
     running.remove("removed");
     String oldAuthority = KeyPairFiles.pem(a.certificates("ca").getFirst());
     for (String phase : List.of("start", "switch", "finish")) {
@@ -223,7 +223,7 @@ class RotationTest {
   void nodesJoinInEveryPhase() throws Exception {
     for (String phase : List.of("start", "switch", "finish")) {
       allEnter(phase);
-      TestNode joined = join(phase, b);
+      RotatingServer joined = join(phase, b);
       assertAcceptEachOther(joined, a);
       joined.catchUp();
       assertThat(readyNodes(a.status())).contains(phase);
@@ -300,7 +300,7 @@ class RotationTest {
     store.close();
     store = newStore();
     running.clear();
-    TestNode restored = start("a");
+    RotatingServer restored = start("a");
     restored.catchUp();
     assertThat(restored.status().text("phase")).contains("switched");
     var _ = restored.order("finish");
@@ -312,7 +312,7 @@ class RotationTest {
   void aRestoredRotationOfOtherAuthoritiesIsIgnored() throws Exception {
     allEnter("start");
     running.clear();
-    TestNode restored = start("restored");
+    RotatingServer restored = start("restored");
     Map<String, String> before = SharedPkiFiles.read(restored.pki);
     restored.catchUp();
     assertThat(SharedPkiFiles.read(restored.pki)).isEqualTo(before);

@@ -57,7 +57,7 @@ class StoredRotationTest {
           store.commit(
               Commit.create(Bytes.utf8("/binnacle/rotation"), Bytes.utf8(sample("record.json"))));
       FakeMember member = new FakeMember("a", store, Map.of("a", true));
-      new TestNode(data, member, Clock.fixed(STARTED, ZoneOffset.UTC), metrics.meters("file"))
+      new RotatingServer(data, member, Clock.fixed(STARTED, ZoneOffset.UTC), metrics.meters("file"))
           .catchUp();
 
       assertThat(Files.readString(pki.resolve("rotation.json"))).isEqualTo(sample("rotation.json"));

@@ -18,7 +18,7 @@ final class Cluster implements AutoCloseable {
 
   private final Path folder;
   private final Path jar;
-  private final List<ClusterNode> nodes = new ArrayList<>();
+  private final List<ClusterServer> nodes = new ArrayList<>();
 
   /// @param folder gets a directory for each node
   Cluster(Path folder, Path jar) {
@@ -27,14 +27,14 @@ final class Cluster implements AutoCloseable {
   }
 
   void start() throws IOException, InterruptedException, GeneralSecurityException {
-    ClusterNode first = add("a");
+    ClusterServer first = add("a");
     first.start("--init");
     add("b").join(first);
     add("c").join(first);
   }
 
-  private ClusterNode add(String name) throws IOException {
-    ClusterNode node = new ClusterNode(name, folder.resolve(name), jar, freePort(), freePort());
+  private ClusterServer add(String name) throws IOException {
+    ClusterServer node = new ClusterServer(name, folder.resolve(name), jar, freePort(), freePort());
     nodes.add(node);
     return node;
   }
@@ -45,16 +45,16 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  List<ClusterNode> nodes() {
+  List<ClusterServer> nodes() {
     return List.copyOf(nodes);
   }
 
   /// Waits until the first node knows a leader, and returns that.
-  ClusterNode leader() throws IOException, InterruptedException {
+  ClusterServer leader() throws IOException, InterruptedException {
     long deadline = System.nanoTime() + LEADER_TIMEOUT.toNanos();
     while (System.nanoTime() - deadline < 0) {
       Optional<String> name = nodes.getFirst().leader();
-      for (ClusterNode node : nodes) {
+      for (ClusterServer node : nodes) {
         if (name.equals(Optional.of(node.name()))) {
           return node;
         }
@@ -66,6 +66,6 @@ final class Cluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(ClusterNode::close);
+    nodes.forEach(ClusterServer::close);
   }
 }

@@ -72,7 +72,7 @@ public final class FailoverBenchmark {
   }
 
   private static void settle(Cluster cluster, int round) throws IOException, InterruptedException {
-    for (ClusterNode node : cluster.nodes()) {
+    for (ClusterServer node : cluster.nodes()) {
       write(node, "before-" + round + "-" + node.name(), System.nanoTime());
     }
     // After this time the followers know the commit index, and no message is in flight.
@@ -85,16 +85,16 @@ public final class FailoverBenchmark {
   /// @return nanoseconds from the fault to each refusal
   private static List<Long> loseQuorum(Cluster cluster, int round)
       throws IOException, InterruptedException, GeneralSecurityException {
-    ClusterNode survivor = cluster.nodes().get(round % cluster.nodes().size());
-    List<ClusterNode> lost = cluster.nodes().stream().filter(node -> node != survivor).toList();
-    for (ClusterNode node : lost) {
+    ClusterServer survivor = cluster.nodes().get(round % cluster.nodes().size());
+    List<ClusterServer> lost = cluster.nodes().stream().filter(node -> node != survivor).toList();
+    for (ClusterServer node : lost) {
       node.kill();
       node.awaitEnd();
     }
     long killed = System.nanoTime();
     List<Long> nanos = new ArrayList<>();
     while (true) {
-      ClusterNode.Answer answer = survivor.send("POST", MAPS, configMap("alone-" + round));
+      ClusterServer.Answer answer = survivor.send("POST", MAPS, configMap("alone-" + round));
       if (answer.status() < 500) {
         throw new IOException("no refusal by " + survivor.name() + " alone: " + answer);
       }
@@ -104,7 +104,7 @@ public final class FailoverBenchmark {
       }
       TimeUnit.SECONDS.sleep(answer.retryAfterSeconds().getAsLong());
     }
-    for (ClusterNode node : lost) {
+    for (ClusterServer node : lost) {
       node.start();
     }
     return nanos;
@@ -114,8 +114,9 @@ public final class FailoverBenchmark {
   private static List<Long> loseLeader(
       Cluster cluster, Fault fault, int round, ExecutorService clients)
       throws IOException, InterruptedException, ExecutionException, GeneralSecurityException {
-    ClusterNode leader = cluster.leader();
-    List<ClusterNode> survivors = cluster.nodes().stream().filter(node -> node != leader).toList();
+    ClusterServer leader = cluster.leader();
+    List<ClusterServer> survivors =
+        cluster.nodes().stream().filter(node -> node != leader).toList();
     long lost = System.nanoTime();
     if (fault == Fault.FREEZE) {
       leader.signal("STOP");
@@ -123,7 +124,7 @@ public final class FailoverBenchmark {
       leader.kill();
     }
     List<Future<Long>> writes = new ArrayList<>();
-    for (ClusterNode node : survivors) {
+    for (ClusterServer node : survivors) {
       String name = "after-" + round + "-" + node.name();
       writes.add(clients.submit(() -> write(node, name, lost)));
     }
@@ -144,10 +145,10 @@ public final class FailoverBenchmark {
   /// Repeats a write until it is acknowledged.
   ///
   /// @return the nanoseconds since `began`
-  private static long write(ClusterNode node, String name, long began)
+  private static long write(ClusterServer node, String name, long began)
       throws IOException, InterruptedException {
     String map = configMap(name);
-    ClusterNode.Answer answer = node.send("POST", MAPS, map);
+    ClusterServer.Answer answer = node.send("POST", MAPS, map);
     // 409: an earlier attempt, whose response was lost, has succeeded.
     while (answer.status() != 201 && answer.status() != 409) {
       if (System.nanoTime() - began > RECOVERY_TIMEOUT.toNanos()) {

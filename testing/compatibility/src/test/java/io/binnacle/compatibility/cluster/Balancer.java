@@ -20,13 +20,13 @@ final class Balancer implements AutoCloseable {
   /// The names of the nodes in `haproxy.cfg`, in the order of their addresses.
   private static final List<String> SERVERS = List.of("a", "b", "c");
 
-  private final NodeNetwork network;
+  private final ServerNetwork network;
   private final int host;
   private final Path directory;
   private final Process haproxy;
   private final Process keepalived;
 
-  Balancer(NodeNetwork network, int host, Path directory) throws IOException {
+  Balancer(ServerNetwork network, int host, Path directory) throws IOException {
     this.network = network;
     this.host = host;
     this.directory = Files.createDirectories(directory);
@@ -46,7 +46,7 @@ final class Balancer implements AutoCloseable {
   }
 
   /// The address of `keepalived.conf`.
-  static String virtualAddress(NodeNetwork network) {
+  static String virtualAddress(ServerNetwork network) {
     return network.subnet() + "100";
   }
 

@@ -2,7 +2,7 @@ package io.binnacle.compatibility.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.compatibility.cluster.NodeClient.Answer;
+import io.binnacle.compatibility.cluster.ServerClient.Answer;
 import io.binnacle.compatibility.cluster.Watcher.Seen;
 import io.binnacle.distribution.server.Forwarder;
 import io.binnacle.testing.Tier;
@@ -46,7 +46,7 @@ class ClientWatchIT {
   @BeforeEach
   void reviveTheDead() throws Exception {
     violations = new Violations();
-    for (Node node : nodes()) {
+    for (Server node : nodes()) {
       if (!node.alive()) {
         node.launch();
         node.awaitReady();
@@ -61,9 +61,9 @@ class ClientWatchIT {
 
   @Test
   void watchesOfAFollowerOutliveTheLeader() throws Exception {
-    Node leader = leader();
-    Node watched = others(leader).getFirst();
-    Node written = others(leader).getLast();
+    Server leader = leader();
+    Server watched = others(leader).getFirst();
+    Server written = others(leader).getLast();
     Workload workload = new Workload("led-", List.of(written), violations);
     long start = revision(written);
     try (Watcher reference = new Watcher(List.of(written), 0, start, violations, 0);
@@ -97,9 +97,9 @@ class ClientWatchIT {
 
   @Test
   void clientsOfADeadNodeGoOnAtAnother() throws Exception {
-    List<Node> followers = others(leader());
-    Node dead = followers.getFirst();
-    Node next = followers.getLast();
+    List<Server> followers = others(leader());
+    Server dead = followers.getFirst();
+    Server next = followers.getLast();
     Workload workload = new Workload("left-", List.of(next), violations);
     long start = revision(next);
     try (Watcher reference = new Watcher(List.of(next), 0, start, violations, 0);
@@ -149,19 +149,19 @@ class ClientWatchIT {
     }
   }
 
-  private List<Node> nodes() {
+  private List<Server> nodes() {
     return cluster.orElseThrow().nodes();
   }
 
-  private Node leader() throws InterruptedException {
+  private Server leader() throws InterruptedException {
     return cluster.orElseThrow().leader();
   }
 
-  private List<Node> others(Node than) {
+  private List<Server> others(Server than) {
     return nodes().stream().filter(node -> node != than).toList();
   }
 
-  private static long revision(Node node) {
+  private static long revision(Server node) {
     Answer list = node.client().list("?limit=1");
     assertThat(list.ok()).as("%s", list).isTrue();
     return list.revision();
@@ -170,7 +170,7 @@ class ClientWatchIT {
   /// Writes an object, and waits until clients have seen it.
   ///
   /// @return its revision
-  private static long write(Node node, String name, FollowingClient... clients) throws Exception {
+  private static long write(Server node, String name, FollowingClient... clients) throws Exception {
     Answer written = node.client().create(name, name);
     assertThat(written.ok()).as("%s", written).isTrue();
     for (FollowingClient client : clients) {

@@ -24,11 +24,11 @@ final class Cluster implements AutoCloseable {
   private static final Pattern LEADER =
       Pattern.compile("\"name\":\"([^\"]+)\",\"role\":\"leader\"");
 
-  private final List<Node> nodes = new ArrayList<>();
-  private final Optional<NodeNetwork> network;
+  private final List<Server> nodes = new ArrayList<>();
+  private final Optional<ServerNetwork> network;
   private Optional<ExternalDatabase> database = Optional.empty();
 
-  private Cluster(Optional<NodeNetwork> network) {
+  private Cluster(Optional<ServerNetwork> network) {
     this.network = network;
   }
 
@@ -38,10 +38,10 @@ final class Cluster implements AutoCloseable {
     Path home = directory.resolve("n1");
     // On the port that it got first, also after a restart.
     cluster.nodes.add(
-        new Node(
+        new Server(
             "n1",
             home,
-            Node.Parts.none(),
+            Server.Parts.none(),
             List.of(),
             List.of(
                 "dev",
@@ -68,7 +68,7 @@ final class Cluster implements AutoCloseable {
 
   /// As [#withEtcd], on the store `etcd` or `postgres`.
   static Cluster onDatabase(String store, int size, Path directory) throws Exception {
-    NodeNetwork network = network(size);
+    ServerNetwork network = network(size);
     ExternalDatabase database;
     try {
       database = new ExternalDatabase(store, network, directory);
@@ -91,29 +91,29 @@ final class Cluster implements AutoCloseable {
   /// Several nodes on the first hosts of a network, which the cluster closes.
   ///
   /// @param more arguments of every node
-  static Cluster on(NodeNetwork network, int size, Path directory, String... more)
+  static Cluster on(ServerNetwork network, int size, Path directory, String... more)
       throws Exception {
     return start(network, size, directory, Cluster::parts, more);
   }
 
   /// Several nodes with room for much data. Their disks and clocks cannot be harmed. Needs root.
   static Cluster large(int size, Path directory, String... more) throws Exception {
-    Node.Parts parts = new Node.Parts(Optional.empty(), Optional.empty(), 1536);
+    Server.Parts parts = new Server.Parts(Optional.empty(), Optional.empty(), 1536);
     return start(network(size), size, directory, (_, _) -> parts, more);
   }
 
   private interface PartsFactory {
-    Node.Parts create(Path home, String name) throws IOException;
+    Server.Parts create(Path home, String name) throws IOException;
   }
 
   private static Cluster start(
-      NodeNetwork network, int size, Path directory, PartsFactory factory, String... more)
+      ServerNetwork network, int size, Path directory, PartsFactory factory, String... more)
       throws Exception {
     Cluster cluster = new Cluster(Optional.of(network));
     for (int i = 0; i < size; i++) {
       String name = "n" + (i + 1);
       Path home = directory.resolve(name);
-      Node.Parts parts = factory.create(home, network.name(i));
+      Server.Parts parts = factory.create(home, network.name(i));
       List<String> prefix = new ArrayList<>();
       // Control groups are out of sight where the network is another.
       parts.disk().ifPresent(disk -> prefix.addAll(disk.commandPrefix()));
@@ -136,24 +136,24 @@ final class Cluster implements AutoCloseable {
                   "--peer-port",
                   PEER_PORT));
       arguments.addAll(List.of(more));
-      cluster.nodes.add(new Node(name, home, parts, prefix, arguments));
+      cluster.nodes.add(new Server(name, home, parts, prefix, arguments));
     }
     return cluster.started();
   }
 
-  private static Node.Parts parts(Path home, String name) throws IOException {
+  private static Server.Parts parts(Path home, String name) throws IOException {
     Files.createDirectories(home);
-    NodeClock clock = NodeClock.at(home.resolve("clock"));
-    return new Node.Parts(
-        Optional.of(NodeDisk.mount(home.resolve("data"), name)),
+    ServerClock clock = ServerClock.at(home.resolve("clock"));
+    return new Server.Parts(
+        Optional.of(ServerDisk.mount(home.resolve("data"), name)),
         Optional.of(clock),
-        Node.Parts.SMALL_HEAP);
+        Server.Parts.SMALL_HEAP);
   }
 
   /// A network of so many hosts.
-  static NodeNetwork network(int size) {
+  static ServerNetwork network(int size) {
     try {
-      return NodeNetwork.of(size);
+      return ServerNetwork.of(size);
     } catch (IOException e) {
       throw new AssertionError("network namespaces for the nodes need root and iproute2", e);
     }
@@ -161,7 +161,7 @@ final class Cluster implements AutoCloseable {
 
   private Cluster started() throws Exception {
     try {
-      Node first = nodes.getFirst();
+      Server first = nodes.getFirst();
       if (network.isEmpty()) {
         first.launch();
         first.awaitReady();
@@ -169,11 +169,11 @@ final class Cluster implements AutoCloseable {
       }
       first.launch("--init");
       first.awaitReady();
-      for (Node node : nodes.subList(1, nodes.size())) {
+      for (Server node : nodes.subList(1, nodes.size())) {
         // A token lets one node join.
         node.launch(joining(first));
       }
-      for (Node node : nodes.subList(1, nodes.size())) {
+      for (Server node : nodes.subList(1, nodes.size())) {
         node.awaitReady();
       }
       return this;
@@ -184,7 +184,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /// What a node is told that is to join by another one.
-  static String[] joining(Node by) throws Exception {
+  static String[] joining(Server by) throws Exception {
     String[] words = by.run("member", "token", "--data-dir", by.data().toString()).split(" ", -1);
     return new String[] {
       "--join", by.client().address(), "--token", words[0], "--ca-hash", words[1]
@@ -192,15 +192,15 @@ final class Cluster implements AutoCloseable {
   }
 
   /// Lets a node that has ended join anew, as an operator does whose node lost its data.
-  void rejoin(Node node) throws Exception {
-    Node by = nodes.stream().filter(other -> other != node).findFirst().orElseThrow();
+  void rejoin(Server node) throws Exception {
+    Server by = nodes.stream().filter(other -> other != node).findFirst().orElseThrow();
     by.run("member", "remove", node.name(), "--data-dir", by.data().toString());
     node.forget();
     node.launch(joining(by));
     node.awaitReady();
   }
 
-  List<Node> nodes() {
+  List<Server> nodes() {
     return List.copyOf(nodes);
   }
 
@@ -215,10 +215,10 @@ final class Cluster implements AutoCloseable {
   }
 
   /// The node that leads, as one of them says. Waits for it.
-  Node leader() throws InterruptedException {
+  Server leader() throws InterruptedException {
     long deadline = System.nanoTime() + LED_WITHIN.toNanos();
     while (true) {
-      for (Node node : nodes) {
+      for (Server node : nodes) {
         Matcher leader = LEADER.matcher(node.client().send("GET", "/binnacle/members", "").body());
         if (leader.find()) {
           return node(leader.group(1));
@@ -231,12 +231,12 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  private Node node(String name) {
+  private Server node(String name) {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
   }
 
   /// The way the nodes reach each other, when there are several.
-  Optional<NodeNetwork> network() {
+  Optional<ServerNetwork> network() {
     return network;
   }
 
@@ -247,7 +247,7 @@ final class Cluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(Node::close);
+    nodes.forEach(Server::close);
     database.ifPresent(ExternalDatabase::close);
     if (network.isPresent()) {
       network.get().close();

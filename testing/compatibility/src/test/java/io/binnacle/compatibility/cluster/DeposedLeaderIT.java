@@ -39,8 +39,8 @@ class DeposedLeaderIT {
   void createsNoExtraPod(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
       throws Exception {
     try (Cluster cluster = Cluster.of(3, directory, "--controllers", "*")) {
-      Node leader = cluster.leader();
-      NodeClient client =
+      Server leader = cluster.leader();
+      ServerClient client =
           cluster.nodes().stream()
               .filter(node -> node != leader)
               .findFirst()
@@ -83,7 +83,7 @@ class DeposedLeaderIT {
   }
 
   /// An unresponsive server counts as running them.
-  private static boolean runsControllers(Node node) {
+  private static boolean runsControllers(Server node) {
     return !node.client()
         .send("GET", "/metrics", "")
         .body()

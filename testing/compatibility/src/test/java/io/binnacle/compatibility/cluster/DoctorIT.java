@@ -50,19 +50,19 @@ class DoctorIT {
       """;
 
   @TempDir private Path folder;
-  private final List<Node> nodes = new ArrayList<>();
+  private final List<Server> nodes = new ArrayList<>();
 
   @AfterEach
   void stop() {
-    nodes.forEach(Node::close);
+    nodes.forEach(Server::close);
   }
 
   @Test
   void threeServers() throws Exception {
-    NodeClock clockOfC = NodeClock.at(folder.resolve("clock"));
-    Node a = start(node("a", List.of()), "--init");
-    Node b = start(node("b", List.of()), Cluster.joining(a));
-    Node c = start(node("c", clockOfC.commandPrefix()), Cluster.joining(a));
+    ServerClock clockOfC = ServerClock.at(folder.resolve("clock"));
+    Server a = start(node("a", List.of()), "--init");
+    Server b = start(node("b", List.of()), Cluster.joining(a));
+    Server c = start(node("c", clockOfC.commandPrefix()), Cluster.joining(a));
     assertThat(doctor(a, 0)).contains("checked a, b, c: no problems");
 
     aWrongClockIsReportedAndStopsTheSwitch(a, b, clockOfC);
@@ -101,7 +101,7 @@ class DoctorIT {
     assertThat(doctor(b, 4)).contains("the store is damaged");
   }
 
-  private void aWrongClockIsReportedAndStopsTheSwitch(Node a, Node b, NodeClock clockOfC)
+  private void aWrongClockIsReportedAndStopsTheSwitch(Server a, Server b, ServerClock clockOfC)
       throws Exception {
     assertThat(run(a, "certs", "rotate", "start").status()).isZero();
     clockOfC.jump(Duration.ofMinutes(-2));
@@ -122,7 +122,7 @@ class DoctorIT {
     assertThat(run(a, "certs", "rotate", "switch").status()).isZero();
   }
 
-  private void brokenExtensionsAreReportedByEveryServer(Node a, Node b) throws Exception {
+  private void brokenExtensionsAreReportedByEveryServer(Server a, Server b) throws Exception {
     assertThat(b.client().send("POST", API_SERVICES, API_SERVICE).ok()).isTrue();
     assertThat(b.client().send("POST", WEBHOOKS, WEBHOOK).ok()).isTrue();
     String templates = "/api/v1/namespaces/default/podtemplates?dryRun=All";
@@ -147,7 +147,7 @@ class DoctorIT {
   @Test
   void failuresOfBackupsAndOfTheirHook() throws Exception {
     Path backups = Files.createFile(folder.resolve("backups"));
-    Node a =
+    Server a =
         start(
             node("a", List.of()),
             "--init",
@@ -163,8 +163,8 @@ class DoctorIT {
 
   @Test
   void theDirectoryOfARemovedMember() throws Exception {
-    Node a = start(node("a", List.of()), "--init");
-    Node b = start(node("b", List.of()), Cluster.joining(a));
+    Server a = start(node("a", List.of()), "--init");
+    Server b = start(node("b", List.of()), Cluster.joining(a));
     assertThat(run(a, "member", "remove", "b").status()).isZero();
     assertThat(b.endsWithin(WITHIN)).isTrue();
 
@@ -172,13 +172,13 @@ class DoctorIT {
     assertThat(doctor(a, 0)).contains("checked a: no problems");
   }
 
-  private Node node(String name, List<String> prefix) throws IOException {
+  private Server node(String name, List<String> prefix) throws IOException {
     Path home = folder.resolve(name);
-    Node node =
-        new Node(
+    Server node =
+        new Server(
             name,
             home,
-            Node.Parts.none(),
+            Server.Parts.none(),
             prefix,
             List.of(
                 "server",
@@ -190,13 +190,13 @@ class DoctorIT {
     return node;
   }
 
-  private static Node start(Node node, String... flags) throws Exception {
+  private static Server start(Server node, String... flags) throws Exception {
     node.launch(flags);
     node.awaitReady();
     return node;
   }
 
-  private static void damageLog(Node node) throws IOException {
+  private static void damageLog(Server node) throws IOException {
     try (Stream<Path> files = Files.walk(node.data().resolve("store"))) {
       for (Path log :
           files.filter(file -> file.getFileName().toString().startsWith("log_")).toList()) {
@@ -207,7 +207,7 @@ class DoctorIT {
     }
   }
 
-  private String doctor(Node node, int status, String... flags) throws Exception {
+  private String doctor(Server node, int status, String... flags) throws Exception {
     ProcessResult ended =
         run(node, Stream.concat(Stream.of("doctor"), Stream.of(flags)).toArray(String[]::new));
     System.out.println(ended.out());
@@ -215,8 +215,8 @@ class DoctorIT {
     return ended.out();
   }
 
-  private ProcessResult run(Node node, String... words) throws Exception {
-    List<String> command = new ArrayList<>(Node.command(List.of()));
+  private ProcessResult run(Server node, String... words) throws Exception {
+    List<String> command = new ArrayList<>(Server.command(List.of()));
     command.addAll(List.of(words));
     command.add("--data-dir=" + node.data());
     return ProcessResult.of(command, folder, Map.of(), "", WITHIN);

@@ -32,7 +32,7 @@ final class ExternalDatabase implements AutoCloseable {
   private boolean hasPostgresCrashed;
 
   /// @param store `etcd` or `postgres`
-  ExternalDatabase(String store, NodeNetwork network, Path directory) throws Exception {
+  ExternalDatabase(String store, ServerNetwork network, Path directory) throws Exception {
     bridge = InetAddress.ofLiteral(network.bridgeAddress());
     if (store.equals("etcd")) {
       etcd = Optional.of(EtcdCluster.start(directory.resolve("etcd"), ETCD_MEMBERS));

@@ -29,7 +29,7 @@ enum Fault {
   DATABASE;
 
   /// Whether the machine lets us.
-  boolean possible(Cluster cluster, Node victim) {
+  boolean possible(Cluster cluster, Server victim) {
     boolean several = cluster.network().isPresent();
     boolean isExternal = cluster.database().isPresent();
     return switch (this) {
@@ -39,7 +39,7 @@ enum Fault {
       case UNPLUG, POWER_LOSS, DATABASE -> isExternal;
       case TEAR_LOG -> !isExternal;
       case ISOLATE, CUT_ONE_WAY, CUT_PAIR, FLIP_ENTRY, FLIP_SNAPSHOT -> several && !isExternal;
-      case SLOW_DISK -> !isExternal && victim.disk().filter(NodeDisk::canBeSlow).isPresent();
+      case SLOW_DISK -> !isExternal && victim.disk().filter(ServerDisk::canBeSlow).isPresent();
       case FULL_DISK -> !isExternal && several && victim.disk().isPresent();
     };
   }

@@ -2,7 +2,7 @@ package io.binnacle.compatibility.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.compatibility.cluster.NodeClient.Answer;
+import io.binnacle.compatibility.cluster.ServerClient.Answer;
 import io.binnacle.testing.FaultTally;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class FaultRun {
 
   private void run(Duration time, int clientsPerNode, FaultTally tally) throws Exception {
     long seed = tally.seed();
-    List<Node> nodes = cluster.nodes();
+    List<Server> nodes = cluster.nodes();
     Nemesis nemesis = new Nemesis(cluster, seed, violations);
     long began = System.nanoTime();
     createEvent(nodes.getFirst());
@@ -105,7 +105,7 @@ final class FaultRun {
   }
 
   /// An object that a lease of an hour keeps.
-  private static void createEvent(Node node) {
+  private static void createEvent(Server node) {
     String event =
         """
         {"apiVersion":"v1","kind":"Event","metadata":{"name":"leased"},
@@ -123,7 +123,7 @@ final class FaultRun {
   /// A lease may end late, never early, whatever clocks and leaders did.
   private void judgeLeases(Duration age) {
     if (age.compareTo(LEASED) < 0) {
-      for (Node node : cluster.nodes()) {
+      for (Server node : cluster.nodes()) {
         Answer found = answered(() -> node.client().send("GET", EVENTS, ""));
         if (!found.body().contains("\"name\":\"leased\"")) {
           violations.add("what a lease of an hour keeps is not there after " + age + ": " + found);
@@ -191,7 +191,7 @@ final class FaultRun {
       return;
     }
     String exact = "?resourceVersionMatch=Exact&resourceVersion=" + latest.revision();
-    for (Node node : cluster.nodes()) {
+    for (Server node : cluster.nodes()) {
       // The node may not have come so far; a consistent list makes it.
       answered(() -> node.client().list("?limit=1"));
       Answer same = answered(() -> node.client().list(exact));

@@ -3,7 +3,7 @@ package io.binnacle.compatibility.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.GoProgram;
-import io.binnacle.compatibility.cluster.NodeClient.Shown;
+import io.binnacle.compatibility.cluster.ServerClient.Shown;
 import io.binnacle.compatibility.cluster.Watcher.Seen;
 import java.io.IOException;
 import java.nio.file.Files;

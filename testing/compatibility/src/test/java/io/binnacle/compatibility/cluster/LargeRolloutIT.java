@@ -2,7 +2,7 @@ package io.binnacle.compatibility.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.compatibility.cluster.NodeClient.Answer;
+import io.binnacle.compatibility.cluster.ServerClient.Answer;
 import io.binnacle.testing.Polling;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
@@ -38,8 +38,8 @@ class LargeRolloutIT {
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
     try (Cluster cluster =
         Cluster.large(3, directory, "--controllers", "*", "--scheduler", "--nodes", "" + NODES)) {
-      Node acting = cluster.leader();
-      NodeClient client =
+      Server acting = cluster.leader();
+      ServerClient client =
           cluster.nodes().stream()
               .filter(node -> node != acting)
               .findFirst()
@@ -87,7 +87,7 @@ class LargeRolloutIT {
   }
 
   /// Retries, since a busy cluster may leave the outcome of a request unknown.
-  private static void create(NodeClient client, String path, String object) throws Exception {
+  private static void create(ServerClient client, String path, String object) throws Exception {
     Polling.eventually(
         TIMEOUT,
         () -> {
@@ -96,7 +96,7 @@ class LargeRolloutIT {
         });
   }
 
-  private static String read(NodeClient client, String path) throws Exception {
+  private static String read(ServerClient client, String path) throws Exception {
     AtomicReference<String> body = new AtomicReference<>("");
     Polling.eventually(
         TIMEOUT,
@@ -108,7 +108,7 @@ class LargeRolloutIT {
     return Objects.requireNonNull(body.get());
   }
 
-  private static int podCount(NodeClient client) throws Exception {
+  private static int podCount(ServerClient client) throws Exception {
     Matcher remaining = REMAINING.matcher(read(client, "/api/v1/pods?limit=1"));
     return remaining.find() ? Integer.parseInt(remaining.group(1)) + 1 : 0;
   }

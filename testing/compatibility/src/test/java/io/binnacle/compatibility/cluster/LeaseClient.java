@@ -31,7 +31,10 @@ final class LeaseClient implements AutoCloseable {
   LeaseClient(String address, SSLContext credentials) {
     this.address = address;
     this.http =
-        HttpClient.newBuilder().sslContext(credentials).connectTimeout(NodeClient.PATIENCE).build();
+        HttpClient.newBuilder()
+            .sslContext(credentials)
+            .connectTimeout(ServerClient.PATIENCE)
+            .build();
   }
 
   /// @return the lease's id
@@ -59,7 +62,7 @@ final class LeaseClient implements AutoCloseable {
     // A request's own timeout ends with the headers, which a stream sends before its message.
     var response = http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
     try {
-      byte[] body = response.get(NodeClient.PATIENCE.toNanos(), TimeUnit.NANOSECONDS).body();
+      byte[] body = response.get(ServerClient.PATIENCE.toNanos(), TimeUnit.NANOSECONDS).body();
       if (body.length <= PREFIX_BYTES) {
         throw new IOException(method + " has ended without a message");
       }

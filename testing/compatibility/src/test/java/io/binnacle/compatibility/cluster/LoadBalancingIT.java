@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.GoProgram;
 import io.binnacle.compatibility.Tool;
-import io.binnacle.compatibility.cluster.NodeClient.Answer;
 import io.binnacle.compatibility.cluster.Probe.Outcome;
 import io.binnacle.compatibility.cluster.ProbeProgram.Use;
+import io.binnacle.compatibility.cluster.ServerClient.Answer;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
@@ -64,7 +64,7 @@ class LoadBalancingIT {
   private final List<Probe> probes = new ArrayList<>();
   private Path directory = Path.of("unset");
   private Optional<Cluster> cluster = Optional.empty();
-  private Optional<Node> writer = Optional.empty();
+  private Optional<Server> writer = Optional.empty();
   private int written;
 
   @BeforeAll
@@ -76,7 +76,7 @@ class LoadBalancingIT {
     for (ProbeProgram program : ProbeProgram.values()) {
       var _ = program.command(given);
     }
-    NodeNetwork network = Cluster.network(CLIENT_HOST + 1);
+    ServerNetwork network = Cluster.network(CLIENT_HOST + 1);
     String names = NAME + "," + Balancer.virtualAddress(network);
     cluster = Optional.of(Cluster.on(network, NODES, given, "--tls-san", names));
   }
@@ -91,7 +91,7 @@ class LoadBalancingIT {
     for (int host = 0; host < CLIENT_HOST; host++) {
       network().plugIn(host);
     }
-    for (Node node : nodes()) {
+    for (Server node : nodes()) {
       if (!node.alive()) {
         node.launch();
         node.awaitReady();
@@ -107,11 +107,11 @@ class LoadBalancingIT {
 
   @Test
   void aKubeconfigNamesEachNode() throws Exception {
-    Node first = nodes().getFirst();
+    Server first = nodes().getFirst();
     String file = Files.copy(first.kubeconfig(), directory.resolve("all.kubeconfig")).toString();
     first.run("kubeconfig", "add-nodes", file, "--data-dir", first.data().toString());
     String kubectl = GoProgram.KUBECTL.path().toString();
-    for (Node node : nodes()) {
+    for (Server node : nodes()) {
       String context = "--context=admin@binnacle/" + node.name();
       assertThat(
               Shell.output(
@@ -305,11 +305,11 @@ class LoadBalancingIT {
     return (nodes().indexOf(writer.get()) + 1) % NODES;
   }
 
-  private List<Node> nodes() {
+  private List<Server> nodes() {
     return cluster.orElseThrow().nodes();
   }
 
-  private NodeNetwork network() {
+  private ServerNetwork network() {
     return cluster.orElseThrow().network().orElseThrow();
   }
 

@@ -35,7 +35,7 @@ final class Nemesis {
   private final Violations violations;
   private final List<String> done = new ArrayList<>();
   private final List<Fault> next = new ArrayList<>();
-  private final List<Node> dead = new ArrayList<>();
+  private final List<Server> dead = new ArrayList<>();
 
   Nemesis(Cluster cluster, long seed, Violations violations) {
     this.cluster = cluster;
@@ -48,7 +48,7 @@ final class Nemesis {
     return done;
   }
 
-  private Fault choose(Node victim) {
+  private Fault choose(Server victim) {
     while (true) {
       if (next.isEmpty()) {
         next.addAll(List.of(Fault.values()));
@@ -63,15 +63,15 @@ final class Nemesis {
 
   /// Harms once, for a while, and returns when a write succeeded on every node afterwards.
   void round() throws Exception {
-    List<Node> nodes = cluster.nodes();
+    List<Server> nodes = cluster.nodes();
     int victim = random.nextInt(nodes.size());
     int other = (victim + 1 + random.nextInt(Math.max(1, nodes.size() - 1))) % nodes.size();
     harm(choose(nodes.get(victim)), victim, other);
   }
 
   private void harm(Fault fault, int victim, int other) throws Exception {
-    List<Node> nodes = cluster.nodes();
-    Node harmed = nodes.get(victim);
+    List<Server> nodes = cluster.nodes();
+    Server harmed = nodes.get(victim);
     // The servers of a database change their leader only after five seconds.
     int longestMillis = cluster.database().isPresent() ? 10_000 : 4_000;
     Duration time = Duration.ofMillis(100 + random.nextInt(longestMillis - 100));
@@ -110,7 +110,7 @@ final class Nemesis {
     awaitWrites();
   }
 
-  private void kill(Node node) {
+  private void kill(Server node) {
     node.kill();
     dead.add(node);
   }
@@ -119,7 +119,7 @@ final class Nemesis {
     done.add(done.removeLast() + ", " + more);
   }
 
-  private void jump(Node node) throws IOException {
+  private void jump(Server node) throws IOException {
     Duration jump = JUMPS.get(random.nextInt(JUMPS.size()));
     say("by " + jump);
     node.clock().orElseThrow().jump(jump);
@@ -127,12 +127,12 @@ final class Nemesis {
 
   /// Takes the space, and writes until the node cannot: it must refuse writes and say why, and may
   /// then end, to be started again when there is space.
-  private void fill(Node node, Node by) throws Exception {
+  private void fill(Server node, Server by) throws Exception {
     node.disk().orElseThrow().fill();
     long began = System.nanoTime();
     while (node.alive() && System.nanoTime() - began < FULL_WITHIN.toNanos()) {
       writeLarge(by);
-      NodeClient.Answer answer = node.client().create("full-" + random.nextLong(1L << 60), "x");
+      ServerClient.Answer answer = node.client().create("full-" + random.nextLong(1L << 60), "x");
       if (answer.status() >= 500 && answer.body().contains("space")) {
         say("refuses");
         if (node.endsWithin(ENDS_WITHIN)) {
@@ -152,7 +152,7 @@ final class Nemesis {
   }
 
   /// Replaces one object by another, as large as one may be.
-  private void writeLarge(Node by) {
+  private void writeLarge(Server by) {
     String value = Long.toHexString(random.nextLong()) + "x".repeat(LARGE_BYTES);
     String body =
         """
@@ -164,15 +164,15 @@ final class Nemesis {
     }
   }
 
-  private void tear(Node node) throws IOException {
+  private void tear(Server node) throws IOException {
     kill(node);
-    new NodeLog(node.data()).tear(random);
+    new ServerLog(node.data()).tear(random);
   }
 
   /// What is in the log and was told of must not be left out in silence.
-  private void flipEntry(Node node) throws Exception {
+  private void flipEntry(Server node) throws Exception {
     node.kill();
-    Path file = new NodeLog(node.data()).flipEntry(random);
+    Path file = new ServerLog(node.data()).flipEntry(random);
     node.launch();
     if (!node.awaitRefusal()) {
       violations.add(node.name() + " starts with a turned bit in " + file);
@@ -184,10 +184,10 @@ final class Nemesis {
   }
 
   /// The one before it and the log have what a damaged snapshot held; whoever lacks them refuses.
-  private void flipSnapshot(Node node) throws Exception {
+  private void flipSnapshot(Server node) throws Exception {
     awaitSnapshot(node);
     node.kill();
-    Path file = new NodeLog(node.data()).flipSnapshot(random);
+    Path file = new ServerLog(node.data()).flipSnapshot(random);
     node.launch();
     if (node.awaitRefusal()) {
       if (!node.log().contains(String.valueOf(file.getFileName()))) {
@@ -198,10 +198,10 @@ final class Nemesis {
   }
 
   /// The clients write too little for a node to make a snapshot by itself.
-  private static void awaitSnapshot(Node node) throws Exception {
+  private static void awaitSnapshot(Server node) throws Exception {
     long began = System.nanoTime();
-    while (!new NodeLog(node.data()).hasSnapshot()) {
-      NodeClient.Answer answer = node.client().send("POST", "/binnacle/defragment", "");
+    while (!new ServerLog(node.data()).hasSnapshot()) {
+      ServerClient.Answer answer = node.client().send("POST", "/binnacle/defragment", "");
       if (System.nanoTime() - began > HEALS_WITHIN.toNanos()) {
         throw new AssertionError(node.name() + " makes no snapshot: " + answer);
       }
@@ -209,12 +209,12 @@ final class Nemesis {
     }
   }
 
-  private void rejoin(Node node) throws Exception {
+  private void rejoin(Server node) throws Exception {
     say("refused, joins anew");
     cluster.rejoin(node);
   }
 
-  private NodeNetwork network() {
+  private ServerNetwork network() {
     return cluster.network().orElseThrow();
   }
 
@@ -229,7 +229,7 @@ final class Nemesis {
       }
       cluster.database().get().heal();
     }
-    for (Node node : cluster.nodes()) {
+    for (Server node : cluster.nodes()) {
       node.resume();
       if (node.disk().isPresent()) {
         node.disk().get().heal();
@@ -238,10 +238,10 @@ final class Nemesis {
         node.clock().get().jump(Duration.ZERO);
       }
     }
-    for (Node node : dead) {
+    for (Server node : dead) {
       node.launch();
     }
-    for (Node node : dead) {
+    for (Server node : dead) {
       node.awaitReady();
     }
     say("up after " + (System.nanoTime() - began) / 1_000_000 + " ms");
@@ -256,10 +256,10 @@ final class Nemesis {
   }
 
   /// Returns whether a write succeeded in time.
-  private boolean awaitWrite(Node node) {
+  private boolean awaitWrite(Server node) {
     long began = System.nanoTime();
     while (true) {
-      NodeClient.Answer answer = node.client().create("heal-" + random.nextLong(1L << 60), "x");
+      ServerClient.Answer answer = node.client().create("heal-" + random.nextLong(1L << 60), "x");
       if (answer.ok()) {
         return true;
       }

@@ -2,7 +2,7 @@ package io.binnacle.compatibility.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.compatibility.cluster.NodeClient.Answer;
+import io.binnacle.compatibility.cluster.ServerClient.Answer;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
@@ -63,11 +63,11 @@ class QuorumIT {
       int round = 0;
       while (rounds.test(round)) {
         round++;
-        Node leader = cluster.leader();
+        Server leader = cluster.leader();
         int led = cluster.nodes().indexOf(leader);
-        Node sleeper =
+        Server sleeper =
             which == Sleeper.LEADER ? leader : cluster.nodes().get((led + 1 + round % 2) % 3);
-        Node other = cluster.nodes().get((cluster.nodes().indexOf(sleeper) + 1) % 3);
+        Server other = cluster.nodes().get((cluster.nodes().indexOf(sleeper) + 1) % 3);
         sleeper.pause();
         String value = Integer.toString(round);
         awaitWrite(other, value);
@@ -96,7 +96,7 @@ class QuorumIT {
 
   @Test
   void whoIsAloneReadsItsOwnAndWritesNothing() throws Exception {
-    Node left = cluster.nodes().getFirst();
+    Server left = cluster.nodes().getFirst();
     awaitWrite(left, "before");
     cluster.nodes().get(1).kill();
     cluster.nodes().get(2).kill();
@@ -123,7 +123,7 @@ class QuorumIT {
     }
   }
 
-  private static Answer awaitRead(Node node) {
+  private static Answer awaitRead(Server node) {
     long deadline = System.nanoTime() + WITHIN.toNanos();
     Answer answer = node.client().get("slept");
     while (!answer.ok()) {
@@ -136,7 +136,7 @@ class QuorumIT {
   }
 
   /// Writes through a node as soon as there is a majority.
-  private static void awaitWrite(Node node, String value) {
+  private static void awaitWrite(Server node, String value) {
     long deadline = System.nanoTime() + WITHIN.toNanos();
     Answer answer = write(node, value);
     while (!answer.ok()) {
@@ -147,7 +147,7 @@ class QuorumIT {
     }
   }
 
-  private static Answer write(Node node, String value) {
+  private static Answer write(Server node, String value) {
     Answer updated = node.client().update("slept", 0, value);
     return updated.status() == 404 ? node.client().create("slept", value) : updated;
   }

@@ -2,7 +2,7 @@ package io.binnacle.compatibility.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.compatibility.cluster.NodeClient.Answer;
+import io.binnacle.compatibility.cluster.ServerClient.Answer;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
@@ -34,8 +34,8 @@ class RolloutIT {
       throws Exception {
     try (Cluster cluster =
         Cluster.of(3, directory, "--controllers", "*", "--scheduler", "--nodes", "2")) {
-      Node acting = cluster.leader();
-      NodeClient client =
+      Server acting = cluster.leader();
+      ServerClient client =
           cluster.nodes().stream()
               .filter(node -> node != acting)
               .findFirst()
@@ -72,7 +72,7 @@ class RolloutIT {
         .formatted(REPLICAS, version);
   }
 
-  private static boolean hasStatus(NodeClient client, String text) {
+  private static boolean hasStatus(ServerClient client, String text) {
     Answer found = client.send("GET", DEPLOYMENTS + "/web", "");
     int status = found.body().lastIndexOf("\"status\":{");
     return found.ok() && status >= 0 && found.body().substring(status).contains(text);

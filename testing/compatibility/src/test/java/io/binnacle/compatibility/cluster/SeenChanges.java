@@ -1,6 +1,6 @@
 package io.binnacle.compatibility.cluster;
 
-import io.binnacle.compatibility.cluster.NodeClient.Shown;
+import io.binnacle.compatibility.cluster.ServerClient.Shown;
 import io.binnacle.compatibility.cluster.Watcher.Seen;
 import java.util.Collection;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.binnacle.compatibility.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.compatibility.cluster.NodeClient.Shown;
+import io.binnacle.compatibility.cluster.ServerClient.Shown;
 import io.binnacle.compatibility.cluster.Watcher.Seen;
 import java.util.LinkedHashMap;
 import java.util.List;

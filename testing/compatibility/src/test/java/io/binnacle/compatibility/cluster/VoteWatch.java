@@ -25,15 +25,15 @@ final class VoteWatch implements AutoCloseable {
   /// @param candidate who got the vote; empty when nobody did
   private record Vote(long term, String candidate) {}
 
-  VoteWatch(List<Node> nodes, Violations violations) {
+  VoteWatch(List<Server> nodes, Violations violations) {
     this.violations = violations;
     this.thread = Thread.ofVirtual().name("votes").start(() -> watch(nodes));
   }
 
-  private void watch(List<Node> nodes) {
+  private void watch(List<Server> nodes) {
     try {
       while (!closed) {
-        for (Node node : nodes) {
+        for (Server node : nodes) {
           look(node.name(), node.data());
         }
         Thread.sleep(POLL_MILLIS);

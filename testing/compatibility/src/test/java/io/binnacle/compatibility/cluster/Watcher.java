@@ -1,6 +1,6 @@
 package io.binnacle.compatibility.cluster;
 
-import io.binnacle.compatibility.cluster.NodeClient.Shown;
+import io.binnacle.compatibility.cluster.ServerClient.Shown;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +20,7 @@ final class Watcher implements AutoCloseable {
   private static final Pattern TYPE = Pattern.compile("^\\{\"type\":\"([A-Z]+)\"");
 
   private final String name;
-  private final List<Node> nodes;
+  private final List<Server> nodes;
   private final Violations violations;
   private final Random random;
   private final List<Seen> events = new ArrayList<>();
@@ -36,7 +36,7 @@ final class Watcher implements AutoCloseable {
   ///
   /// @param first the index of the node to begin with
   /// @param after the revision after which to begin
-  Watcher(List<Node> nodes, int first, long after, Violations violations, long seed) {
+  Watcher(List<Server> nodes, int first, long after, Violations violations, long seed) {
     this.nodes = List.copyOf(nodes);
     this.violations = violations;
     this.random = new Random(seed);

@@ -1,8 +1,8 @@
 package io.binnacle.compatibility.cluster;
 
-import io.binnacle.compatibility.cluster.NodeClient.Answer;
-import io.binnacle.compatibility.cluster.NodeClient.Shown;
 import io.binnacle.compatibility.cluster.RegisterHistory.Action;
+import io.binnacle.compatibility.cluster.ServerClient.Answer;
+import io.binnacle.compatibility.cluster.ServerClient.Shown;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ final class Workload {
   private static final int OBJECTS = 4;
 
   private final String prefix;
-  private final List<Node> nodes;
+  private final List<Server> nodes;
   private final Violations violations;
   private final long began = System.nanoTime();
   private final Map<String, RegisterHistory> histories = new ConcurrentHashMap<>();
@@ -36,7 +36,7 @@ final class Workload {
   private volatile boolean over;
 
   /// @param prefix what the objects' names begin with, such as no other object's does
-  Workload(String prefix, List<Node> nodes, Violations violations) {
+  Workload(String prefix, List<Server> nodes, Violations violations) {
     this.prefix = prefix;
     this.nodes = List.copyOf(nodes);
     this.violations = violations;
@@ -45,7 +45,7 @@ final class Workload {
   /// Starts clients, each of one node.
   void start(int clientsPerNode, long seed) {
     Random seeds = new Random(seed);
-    for (Node node : nodes) {
+    for (Server node : nodes) {
       for (int i = 0; i < clientsPerNode; i++) {
         String who = node.name() + "/" + i;
         Random random = new Random(seeds.nextLong());
@@ -96,11 +96,11 @@ final class Workload {
         });
   }
 
-  private void work(Node node, String who, Random random) {
+  private void work(Server node, String who, Random random) {
     Map<String, Long> seenLocally = new HashMap<>();
-    NodeClient before = node.client();
+    ServerClient before = node.client();
     while (!over) {
-      NodeClient client = node.client();
+      ServerClient client = node.client();
       if (client != before) {
         // A node that starts again may know less at first.
         seenLocally.clear();
@@ -138,7 +138,7 @@ final class Workload {
     return histories.computeIfAbsent(name, _ -> new RegisterHistory());
   }
 
-  private Answer read(NodeClient client, String who, String name) {
+  private Answer read(ServerClient client, String who, String name) {
     long invoked = System.nanoTime();
     Answer answer = client.get(name);
     long returned = System.nanoTime();
@@ -150,7 +150,7 @@ final class Workload {
     return answer;
   }
 
-  private void replace(NodeClient client, String who, String name) {
+  private void replace(ServerClient client, String who, String name) {
     Answer found = read(client, who, name);
     String value = "v" + values.incrementAndGet();
     if (found.ok()) {
@@ -165,13 +165,13 @@ final class Workload {
     }
   }
 
-  private void overwrite(NodeClient client, String who, String name) {
+  private void overwrite(ServerClient client, String who, String name) {
     String value = "v" + values.incrementAndGet();
     long invoked = System.nanoTime();
     settle(client.update(name, 0, value), who, name, value, invoked, new Action.Write(value));
   }
 
-  private void delete(NodeClient client, String who, String name) {
+  private void delete(ServerClient client, String who, String name) {
     long invoked = System.nanoTime();
     settle(client.delete(name), who, name, "", invoked, new Action.Write(""));
   }
@@ -194,7 +194,7 @@ final class Workload {
     }
   }
 
-  private void list(NodeClient client) {
+  private void list(ServerClient client) {
     long least = newest.get();
     Answer answer = client.list("?limit=1");
     if (answer.ok() && answer.revision() < least) {
@@ -208,7 +208,7 @@ final class Workload {
     }
   }
 
-  private void readLocally(NodeClient client, String name, Map<String, Long> seen) {
+  private void readLocally(ServerClient client, String name, Map<String, Long> seen) {
     Answer answer = client.getLocal(name);
     if (answer.ok()) {
       long revision = answer.shown().revision();

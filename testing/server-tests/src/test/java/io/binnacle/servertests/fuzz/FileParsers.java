@@ -27,9 +27,9 @@ import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Checkout;
-import io.binnacle.tls.AuthorityRotation;
+import io.binnacle.tls.CaRotation;
 import io.binnacle.x509.CaBundleCheck;
-import io.binnacle.x509.CertificateRequest;
+import io.binnacle.x509.Csr;
 import io.binnacle.x509.IssuedCertificateCheck;
 import io.binnacle.x509.KeyPairCheck;
 import java.io.IOException;
@@ -168,7 +168,7 @@ final class FileParsers {
   }
 
   private static Object rotation(byte[] input) throws Throwable {
-    return AuthorityRotation.read(directoryWith("rotation.json", input));
+    return CaRotation.read(directoryWith("rotation.json", input));
   }
 
   /// Most inputs are damaged inside their base64.
@@ -196,7 +196,7 @@ final class FileParsers {
 
   private static Object certificateRequest(byte[] input) {
     try {
-      CertificateRequest request = CertificateRequest.parse(input);
+      Csr request = Csr.parse(input);
       return List.of(
           request.subject().commonName(), request.alternativeNames(), request.signatureError());
     } catch (CertificateParsingException malformed) {

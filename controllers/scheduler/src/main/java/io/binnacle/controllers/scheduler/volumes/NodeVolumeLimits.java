@@ -42,7 +42,7 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
 
   private Set<CsiVolume> volumes(PodInfo pod) {
     Set<CsiVolume> volumes = new HashSet<>();
-    for (ClaimReference reference : ClaimReference.of(pod)) {
+    for (PvcReference reference : PvcReference.of(pod)) {
       objects.claims().get(reference.key()).flatMap(this::volumeOf).ifPresent(volumes::add);
     }
     volumes.addAll(inlineVolumes(pod));
@@ -127,7 +127,7 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
   }
 
   private static boolean mayHaveVolumes(PodInfo pod) {
-    return !ClaimReference.of(pod).isEmpty() || !inlineVolumes(pod).isEmpty();
+    return !PvcReference.of(pod).isEmpty() || !inlineVolumes(pod).isEmpty();
   }
 
   @Override

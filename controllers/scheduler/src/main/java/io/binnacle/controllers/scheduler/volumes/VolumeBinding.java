@@ -44,12 +44,12 @@ public final class VolumeBinding implements SchedulingPlugin {
 
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
-    List<ClaimReference> references = ClaimReference.of(pod);
+    List<PvcReference> references = PvcReference.of(pod);
     if (references.isEmpty()) {
       return PreFilterResult.skip();
     }
     List<ObjectValue> claims = new ArrayList<>();
-    for (ClaimReference reference : references) {
+    for (PvcReference reference : references) {
       Optional<ObjectValue> claim = claim(reference.key());
       Optional<String> rejectionReason = reference.rejectionReason(claim, pod);
       if (rejectionReason.isPresent()) {
@@ -173,7 +173,7 @@ public final class VolumeBinding implements SchedulingPlugin {
               && VolumeObjects.RESOURCES.contains(resource)
               && !resource.equals(VolumeObjects.ATTACHMENTS)
               && (!resource.equals(VolumeObjects.CLAIMS)
-                  || ClaimReference.isUsedBy(pod, ObjectMeta.key(after.get())));
+                  || PvcReference.isUsedBy(pod, ObjectMeta.key(after.get())));
     };
   }
 }

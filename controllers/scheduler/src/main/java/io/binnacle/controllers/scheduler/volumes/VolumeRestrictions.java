@@ -37,7 +37,7 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Set<ObjectKey> exclusive = new HashSet<>();
-    for (ClaimReference reference : ClaimReference.of(pod)) {
+    for (PvcReference reference : PvcReference.of(pod)) {
       Optional<ObjectValue> claim = objects.claims().get(reference.key());
       if (claim.isEmpty() && !reference.isEphemeral()) {
         return new PreFilterResult.Rejected(
@@ -64,9 +64,7 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
 
   private static int uses(PodInfo pod, Set<ObjectKey> claims) {
     return (int)
-        ClaimReference.of(pod).stream()
-            .filter(reference -> claims.contains(reference.key()))
-            .count();
+        PvcReference.of(pod).stream().filter(reference -> claims.contains(reference.key())).count();
   }
 
   /// @param users how often other pods use the exclusive claims
@@ -124,7 +122,7 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
       case ClusterChange.OfObject(var resource, var _, var after) ->
           resource.equals(VolumeObjects.CLAIMS)
               && after
-                  .filter(claim -> ClaimReference.isUsedBy(pod, ObjectMeta.key(claim)))
+                  .filter(claim -> PvcReference.isUsedBy(pod, ObjectMeta.key(claim)))
                   .isPresent();
     };
   }

@@ -46,7 +46,7 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<Zone> zones = new ArrayList<>();
-    for (ClaimReference reference : ClaimReference.of(pod)) {
+    for (PvcReference reference : PvcReference.of(pod)) {
       if (reference.isEphemeral()) {
         continue; // As in kube-scheduler, only the node affinity of such a volume counts.
       }

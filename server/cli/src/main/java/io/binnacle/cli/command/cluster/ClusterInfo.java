@@ -4,7 +4,7 @@ import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaHash;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -34,12 +34,11 @@ record ClusterInfo(ObjectValue configMap) {
       throws SpiException {
     KubeconfigEntry cluster = cluster().orElseThrow(ClusterInfo::incomplete);
     String server = cluster.text("server").orElse("");
-    List<String> published =
-        AuthorityHash.ofAll(cluster.inlineData("certificate-authority").orElse(""));
+    List<String> published = CaHash.ofAll(cluster.inlineData("certificate-authority").orElse(""));
     if (!server.startsWith(SCHEME) || published.isEmpty()) {
       throw incomplete();
     }
-    List<String> known = trusted.map(AuthorityHash::ofAll).orElse(List.of());
+    List<String> known = trusted.map(CaHash::ofAll).orElse(List.of());
     List<String> pinned =
         trusted.isEmpty() ? published : published.stream().filter(known::contains).toList();
     if (pinned.isEmpty()) {

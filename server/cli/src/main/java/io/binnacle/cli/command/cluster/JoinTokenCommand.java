@@ -17,7 +17,7 @@ import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaHash;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -60,7 +60,7 @@ public final class JoinTokenCommand implements Command {
                           ErrorKind.CALLER,
                           "--kubeconfig: the kubeconfig has no CA certificate, which is needed for"
                               + " the CA hash"));
-      String hash = AuthorityHash.of(authority);
+      String hash = CaHash.of(authority);
       JoinToken token =
           TokenSecrets.create(
               random, candidate -> store(client, candidate.toSecret(clock.instant().plus(ttl))));

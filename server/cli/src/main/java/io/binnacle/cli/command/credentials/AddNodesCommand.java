@@ -2,7 +2,7 @@ package io.binnacle.cli.command.credentials;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
-import io.binnacle.cli.client.NodeContexts;
+import io.binnacle.cli.client.ServerContexts;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.OutputFile;
@@ -46,8 +46,8 @@ public final class AddNodesCommand {
     Path file = arguments.path(FILE.name());
     // A missing file is reported when it is read.
     Path target = Files.exists(file) ? editable(file) : file;
-    NodeContexts contexts = NodeContexts.of(file);
-    NodeContexts.Result result;
+    ServerContexts contexts = ServerContexts.of(file);
+    ServerContexts.Result result;
     try (ApiClient client = TargetServer.client(configuration, environment)) {
       result = contexts.add(findNodes(client, environment));
     }

@@ -13,7 +13,7 @@ import io.binnacle.server.encryption.OfflineEncryption;
 import io.binnacle.server.options.ObjectFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaHash;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +96,7 @@ final class RestoreCheck {
       return;
     }
     if (!expectedHashes.isEmpty()
-        && Collections.disjoint(expectedHashes, AuthorityHash.ofAll(ca.get().utf8()))) {
+        && Collections.disjoint(expectedHashes, CaHash.ofAll(ca.get().utf8()))) {
       warnings.add(
           "missing: the CA that the cluster had"
               + expected

@@ -8,7 +8,7 @@ import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -89,8 +89,8 @@ final class RestoredFiles {
     if (saved != null
         && Files.exists(existing)
         && Collections.disjoint(
-            AuthorityHash.ofAll(saved.utf8()),
-            AuthorityHash.ofAll(Bytes.wrap(Files.readAllBytes(existing)).utf8()))) {
+            CaHash.ofAll(saved.utf8()),
+            CaHash.ofAll(Bytes.wrap(Files.readAllBytes(existing)).utf8()))) {
       throw SpiException.misconfigured(
           existing
               + ": is not the CA in the backup; restore into an empty directory, or keep these keys"

@@ -13,7 +13,7 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaHash;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ record SnapshotNeeds(List<String> caHashes, Map<String, Long> undecryptable) {
   private static List<String> caHashes(Bytes configMap) {
     try {
       return JsonReader.read(configMap.unsafeArray()) instanceof ObjectValue object
-          ? AuthorityHash.ofAll(object.text("data", "client-ca-file").orElse(""))
+          ? CaHash.ofAll(object.text("data", "client-ca-file").orElse(""))
           : List.of();
     } catch (MalformedException notJson) {
       return List.of();

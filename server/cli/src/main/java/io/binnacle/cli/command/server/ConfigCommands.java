@@ -117,8 +117,8 @@ public final class ConfigCommands {
       PluginRegistry plugins,
       CommandEnvironment environment)
       throws SpiException {
-    if (ManifestTrial.startsEmpty(configuration, options)) {
-      ManifestTrial.run(configuration, options, plugins);
+    if (ManifestDryRun.startsEmpty(configuration, options)) {
+      ManifestDryRun.run(configuration, options, plugins);
     } else {
       environment
           .out()

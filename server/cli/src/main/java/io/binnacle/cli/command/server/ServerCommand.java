@@ -18,7 +18,7 @@ import io.binnacle.server.options.AdvertisedAddress;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaHash;
 import io.binnacle.tls.PeerSettings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -134,7 +134,7 @@ public final class ServerCommand implements Command {
         throw error(configuration, required, "is required with --join");
       }
     }
-    if (!AuthorityHash.isWellFormed(configuration.text(Setting.CA_HASH))) {
+    if (!CaHash.isWellFormed(configuration.text(Setting.CA_HASH))) {
       throw error(
           configuration,
           Setting.CA_HASH,

@@ -6,7 +6,7 @@ import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.envtest.flags.KnownFlags;
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.launcher.AotCache;
-import io.binnacle.launcher.Installation;
+import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.launcher.ServerJvm;
 import java.io.File;
 import java.io.IOException;
@@ -114,7 +114,7 @@ public final class AssetsFolder {
     boolean isEtcd = program.equals("etcd");
     Path cache = isEtcd ? cache(java, jar) : Path.of("");
     return JarResource.text(AssetsFolder.class, "start-java.sh")
-        .replace("@CACHE_IS_INSTALLED@", Boolean.toString(Installation.provides(cache.toFile())))
+        .replace("@CACHE_IS_INSTALLED@", Boolean.toString(BundledRuntime.provides(cache.toFile())))
         .replace("@PROGRAM@", program)
         .replace("@CLASS@", isEtcd ? ETCD_CLASS : API_SERVER_CLASS)
         .replace("@CACHE_OPTIONS@", String.join(" ", AotCache.PORTABLE_OPTIONS))

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.cluster.join.JoinToken;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.tls.AuthorityHash;
+import io.binnacle.tls.CaHash;
 import io.binnacle.tls.Pki;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -71,15 +71,15 @@ class NodeTokenCommandTest {
     assertThat(info.joinCommand("a.b", Optional.of(first + second), warnings::add))
         .isEqualTo(
             "kubeadm join lb:443 --token a.b --discovery-token-ca-cert-hash "
-                + AuthorityHash.of(first)
+                + CaHash.of(first)
                 + " --discovery-token-ca-cert-hash "
-                + AuthorityHash.of(second));
+                + CaHash.of(second));
     assertThat(warnings).isEmpty();
 
     assertThat(info.joinCommand("a.b", Optional.of(first), warnings::add))
-        .contains(AuthorityHash.of(first))
-        .doesNotContain(AuthorityHash.of(second));
-    assertThat(warnings).singleElement().asString().contains(AuthorityHash.of(second));
+        .contains(CaHash.of(first))
+        .doesNotContain(CaHash.of(second));
+    assertThat(warnings).singleElement().asString().contains(CaHash.of(second));
 
     String other = Pki.open(directory.resolve("c"), List.of(), CLOCK).clientAuthorityPem();
     assertThatThrownBy(() -> info.joinCommand("a.b", Optional.of(other), warnings::add))

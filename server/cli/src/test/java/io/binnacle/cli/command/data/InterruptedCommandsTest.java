@@ -119,7 +119,7 @@ class InterruptedCommandsTest {
     DurableDirectory.make(folder.resolve("remains/store"), ReadAccess.OWNER);
     Files.writeString(folder.resolve("remains/store.name"), "raft-mapdb\n");
     Files.writeString(folder.resolve("remains/store/restore.tmp"), "BNCL");
-    try (StoreOnlyNode a = StoreOnlyNode.start(folder, "a", ReservedPorts.next(), "--init")) {
+    try (StoreOnlyMember a = StoreOnlyMember.start(folder, "a", ReservedPorts.next(), "--init")) {
       a.addMember("b").close();
     }
   }

@@ -37,8 +37,8 @@ class RecoverCommandTest {
   @Test
   void itIsDoneOnceOnTheMemberThatWasLookedAt() throws Exception {
     int portOfA = ReservedPorts.next();
-    try (StoreOnlyNode a = StoreOnlyNode.start(folder, "a", portOfA, "--init");
-        StoreOnlyNode _ = a.addMember("b")) {
+    try (StoreOnlyMember a = StoreOnlyMember.start(folder, "a", portOfA, "--init");
+        StoreOnlyMember _ = a.addMember("b")) {
       assertRefused(recover("b"), ExitStatus.FAILURE, "in use by process");
     }
 

@@ -1,0 +1,157 @@
+package io.binnacle.server.pki;
+
+import io.binnacle.files.PemFile;
+import io.binnacle.server.lifecycle.BackgroundTasks;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Leadership;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.tls.CaHash;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps a server with another authority away from a shared store. Such a server would refuse the
+/// clients and tokens of the others, and give its own authority to pods as soon as it leads.
+/// Members of a replicated store need no such check: without the keys they cannot connect.
+///
+/// The leader keeps the hashes of its authorities in the store, and every other server compares
+/// them with its own at its start. A server that starts alone leads, so a store remains usable
+/// after its keys are lost. Thread-safe.
+public final class SharedStoreCa {
+  private static final Logger LOG = LoggerFactory.getLogger(SharedStoreCa.class);
+  private static final Bytes KEY = Bytes.utf8("/binnacle/authority-of-leader");
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration PUBLISH_INTERVAL = Duration.ofSeconds(2);
+
+  private final StorageBackend storage;
+  private final Path file;
+
+  /// The authorities of a server. Stored as lines: the name, then the hashes.
+  private record Authorities(String server, List<String> hashes) {
+    static Authorities parse(Bytes value) {
+      List<String> lines = List.of(value.utf8().split("\n", -1));
+      return new Authorities(lines.getFirst(), lines.subList(1, lines.size()));
+    }
+
+    Bytes value() {
+      return Bytes.utf8(server + "\n" + String.join("\n", hashes));
+    }
+
+    boolean hasNoneOf(Authorities other) {
+      return Collections.disjoint(hashes, other.hashes);
+    }
+  }
+
+  private SharedStoreCa(StorageBackend storage, Path dataDirectory) {
+    this.storage = storage;
+    this.file = dataDirectory.resolve("pki").resolve("ca.crt");
+  }
+
+  /// Checks this server's authority, and publishes it from then on whenever this server leads. Does
+  /// nothing unless the started store is shared. Waits for a leader.
+  ///
+  /// @throws StartException when the leader has another authority
+  public static void enforce(StorageBackend storage, Path dataDirectory, BackgroundTasks background)
+      throws SpiException, InterruptedException {
+    if (storage.leadership().isPresent() && storage.membership().isEmpty()) {
+      SharedStoreCa authority = new SharedStoreCa(storage, dataDirectory);
+      while (!authority.tryCheck()) {
+        Thread.sleep(POLL_INTERVAL);
+      }
+      background.start("shared-store-authority", authority::publishWhileLeader);
+    }
+  }
+
+  /// Returns false while the leader or its authorities are unknown.
+  private boolean tryCheck() throws SpiException {
+    Leadership leadership = storage.leadership().orElseThrow();
+    Authorities own = own(leadership);
+    try {
+      // While the store is full, there may be no leader, or one that cannot publish.
+      StorageHealth health = storage.health();
+      if (health.readable() && !health.writable() && published().filter(own::hasNoneOf).isEmpty()) {
+        return true;
+      }
+      if (leadership.isLeader()) {
+        publish(own);
+        return true;
+      }
+      Optional<Authorities> ofLeader =
+          published().filter(found -> leadership.leader().equals(Optional.of(found.server())));
+      if (ofLeader.filter(own::hasNoneOf).isPresent()) {
+        throw new StartException(
+            ErrorKind.CALLER,
+            file
+                + ": the server \""
+                + ofLeader.get().server()
+                + "\" uses this store with a different CA; to get its keys, start with --join and"
+                + " an empty --data-dir");
+      }
+      return ofLeader.isPresent();
+    } catch (StorageException e) {
+      if (e.reason() == StorageException.Code.NO_SPACE) {
+        // This server leads, and publishes its authorities when there is space again.
+        return true;
+      }
+      if (e.kind() != ErrorKind.UNAVAILABLE && e.kind() != ErrorKind.INDETERMINATE) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private void publishWhileLeader() throws InterruptedException {
+    while (true) {
+      Thread.sleep(PUBLISH_INTERVAL);
+      Leadership leadership = storage.leadership().orElseThrow();
+      try {
+        if (leadership.isLeader()) {
+          publish(own(leadership));
+        }
+      } catch (SpiException e) {
+        LOG.atDebug().setCause(e).log("cannot publish the leader's CA; retrying");
+      }
+    }
+  }
+
+  private void publish(Authorities own) throws StorageException {
+    Optional<Authorities> before = published();
+    if (before.equals(Optional.of(own))) {
+      return;
+    }
+    Change put = new Change.Put(KEY, own.value(), 0);
+    var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+    if (before.filter(own::hasNoneOf).isPresent()) {
+      LOG.atWarn()
+          .addKeyValue("formerLeader", before.get().server())
+          .addKeyValue("file", file)
+          .log("the store was used with a different CA; servers that have that CA must join again");
+    }
+  }
+
+  private Optional<Authorities> published() throws StorageException {
+    return storage
+        .store()
+        .read(KEY, ReadOptions.latest())
+        .entry()
+        .map(entry -> Authorities.parse(entry.value()));
+  }
+
+  /// Reads the file each time, since it can be replaced while the server runs.
+  private Authorities own(Leadership leadership) throws SpiException {
+    return new Authorities(leadership.self(), CaHash.ofAll(PemFile.read(file).certificates()));
+  }
+}

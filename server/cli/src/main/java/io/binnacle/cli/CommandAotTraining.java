@@ -1,0 +1,44 @@
+package io.binnacle.cli;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.commandline.CommandLineInterface;
+import io.binnacle.cli.jvm.JvmReplacement;
+import io.binnacle.cli.process.JarLocation;
+import io.binnacle.launcher.Launcher;
+import io.binnacle.server.lifecycle.StartException;
+import java.util.List;
+import java.util.Map;
+
+/// The main class of the process whose JVM writes the AOT cache for commands other than servers. It
+/// runs the usual ones on a named cluster.
+public final class CommandAotTraining {
+  private static final List<String> COMMANDS =
+      List.of("--help", "cluster list", "status", "history node/hollow-0");
+
+  private CommandAotTraining() {}
+
+  /// @param arguments an empty directory, which is the home directory of the commands
+  public static void main(String[] arguments) throws Exception {
+    CommandLineInterface commands =
+        new CommandLineInterface(
+            new CommandEnvironment(
+                System.out, System.err, Map.of("HOME", arguments[0]), JarLocation.folder()),
+            (_, _) -> {
+              throw StartException.stopped();
+            });
+    JvmReplacement.rehearse();
+    boolean succeeded = commands.run("cluster", "create") == 0;
+    try {
+      for (String command : COMMANDS) {
+        succeeded &= commands.run(command.split(" ", -1)) == 0;
+      }
+    } finally {
+      succeeded &= commands.run("cluster", "delete") == 0;
+    }
+    if (!succeeded) {
+      // A normal exit would write an incomplete cache.
+      Runtime.getRuntime().halt(1);
+    }
+    Launcher.main(new String[] {"version"});
+  }
+}

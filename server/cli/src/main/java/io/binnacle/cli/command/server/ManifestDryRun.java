@@ -1,0 +1,107 @@
+package io.binnacle.cli.command.server;
+
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.ConfigurationFile;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.logging.ErrorStreamLogging;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cli.settings.ServerSettings;
+import io.binnacle.files.DurableDirectory;
+import io.binnacle.files.FileErrors;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.BinnacleServer;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.options.ServerEnvironment;
+import io.binnacle.server.options.ServerOptions;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Loads `--manifests` into a temporary server, for the mistakes that show only in a cluster: a
+/// missing Namespace or CRD, or a rejection by admission. That server has no port, and none of the
+/// settings that would write to the user's files.
+final class ManifestDryRun {
+  private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
+
+  /// The stores that are empty if the data directory is.
+  private static final Set<String> LOCAL_STORES =
+      Set.of(Setting.STORE.defaultValue(), "h2", EnabledExtensions.MEMORY);
+
+  /// The settings that decide whether an object is accepted.
+  private static final List<Setting> KEPT =
+      List.of(
+          Setting.ENABLE_ADMISSION_PLUGINS,
+          Setting.DISABLE_ADMISSION_PLUGINS,
+          Setting.ADMISSION_CONTROL_CONFIG_FILE,
+          Setting.SERVICE_CLUSTER_IP_RANGE,
+          Setting.SERVICE_NODE_PORT_RANGE);
+
+  private ManifestDryRun() {}
+
+  /// Whether the server would start with no objects. In any other cluster, manifests can depend on
+  /// objects that a temporary server lacks.
+  static boolean startsEmpty(Configuration configuration, ServerOptions options)
+      throws StartException {
+    return LOCAL_STORES.contains(options.storage().name())
+        && !configuration.isSet(Setting.JOIN)
+        && (configuration.isTrue(Setting.EPHEMERAL)
+            || !DataDirectory.hasStore(options.dataDirectory()));
+  }
+
+  /// @throws SpiException with the message that startup would fail with
+  static void run(Configuration configuration, ServerOptions options, PluginRegistry plugins)
+      throws SpiException {
+    if (!configuration.isSet(Setting.LOG_LEVEL)) {
+      ErrorStreamLogging.setLevel("warn");
+    }
+    Configuration temporary = temporaryConfiguration(configuration, options);
+    try {
+      Path data = Files.createTempDirectory("binnacle-");
+      try {
+        EnabledExtensions extensions = EnabledExtensions.of(temporary);
+        BinnacleServer.start(
+                ServerSettings.of(
+                    temporary, data, Optional.empty(), extensions, plugins, options.manifests()),
+                plugins,
+                ServerEnvironment.ofProcess().withoutListening())
+            .close();
+      } finally {
+        DurableDirectory.deleteTree(data);
+      }
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          "cannot use a temporary directory to check the manifests: " + FileErrors.reason(e),
+          e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw StartException.stopped();
+    }
+  }
+
+  private static Configuration temporaryConfiguration(
+      Configuration configuration, ServerOptions options) throws SpiException {
+    Map<Setting, String> flags = new EnumMap<>(Setting.class);
+    KEPT.stream()
+        .filter(configuration::isSet)
+        .forEach(setting -> flags.put(setting, configuration.text(setting)));
+    flags.put(Setting.EPHEMERAL, "true");
+    if (options.controllers().includes(SERVICE_ACCOUNTS)) {
+      flags.put(Setting.CONTROLLERS, SERVICE_ACCOUNTS);
+    }
+    ExtensionPoint<?> admission = ExtensionPoint.ADMISSION;
+    ObjectValue sections = ObjectValue.of(admission.key(), configuration.sections(admission));
+    return Configuration.of(
+        flags, Map.of(), Optional.of(ConfigurationFile.of(configuration.fileName(), sections)));
+  }
+}

@@ -1,0 +1,33 @@
+package io.binnacle.cli.commandline;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.NamedClusters;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.spi.SpiException;
+
+/// Rejects a flag that seems to select a cluster where it does not. Every command accepts all
+/// settings, and would otherwise act on the default data directory.
+final class ClusterFlagCheck {
+  private ClusterFlagCheck() {}
+
+  static void check(
+      Invocation invocation, Configuration configuration, CommandEnvironment environment)
+      throws SpiException {
+    CommandSettings used = invocation.listedSettings();
+    if (used.lists(Setting.CONTEXT)) {
+      return;
+    }
+    if (configuration.isFlag(Setting.CONTEXT)) {
+      throw new ConfigurationException(
+          Setting.CONTEXT.flag(),
+          "has no effect here; select the cluster with "
+              + (used.lists(Setting.DATA_DIR) ? Setting.DATA_DIR : Setting.NAME).flag());
+    }
+    boolean startsServer = used.lists(Setting.BIND_ADDRESS);
+    if (used.lists(Setting.DATA_DIR) && !startsServer) {
+      NamedClusters.rejectNameFlag(configuration, environment);
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package io.binnacle.customresources;
+
+import io.binnacle.controllermanager.client.LoopbackClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.OptionalLong;
+
+/// Updates the status of CustomResourceDefinitions in the server's own name.
+record CrdStatusWriter(LoopbackClient client) {
+  static String uid(ObjectValue definition) {
+    return definition.text("metadata", "uid").orElse("");
+  }
+
+  /// Updates a definition through `/status`.
+  ///
+  /// @return the revision of the update; empty if the definition was changed or deleted since it
+  ///   was read
+  OptionalLong update(ObjectValue definition) throws ApiFailure {
+    try {
+      // An update through `/status` keeps the stored spec, whatever the body has.
+      ObjectValue written =
+          client.updateReturningMetadata(
+              ServedCrds.DEFINITIONS, "status", definition.without("spec"));
+      return OptionalLong.of(
+          Long.parseLong(written.text("metadata", "resourceVersion").orElseThrow()));
+    } catch (ApiFailure refused) {
+      if (refused.status().code() == 404 || refused.status().code() == 409) {
+        return OptionalLong.empty();
+      }
+      throw refused;
+    }
+  }
+}

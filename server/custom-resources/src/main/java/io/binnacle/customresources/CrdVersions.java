@@ -1,0 +1,220 @@
+package io.binnacle.customresources;
+
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.apimachinery.name.ApiVersionOrder;
+import io.binnacle.apimachinery.schema.Field;
+import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.customresources.conversion.CustomResourceConverter;
+import io.binnacle.kernel.catalog.StoredCrd;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.resource.StorageTraits;
+import io.binnacle.kernel.resource.SubresourceDefinition;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.structural.StructuralSchema;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The versions of one CustomResourceDefinition, with their schemas and the conversion between
+/// them. Immutable and thread-safe.
+final class CrdVersions {
+  private static final List<String> VERBS =
+      List.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
+  private static final List<String> SUBRESOURCE_VERBS = List.of("get", "patch", "update");
+
+  /// The time limit of a conversion, the same as upstream's. The requests to webhooks contain it.
+  private static final Duration CONVERSION_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final GroupVersionKind SCALE = new GroupVersionKind("autoscaling", "v1", "Scale");
+
+  /// A type with the fields that objects of all kinds have: `apiVersion`, `kind` and `metadata`.
+  private static final StructSchema ANY_OBJECT = anyObject();
+
+  private final StoredCrd customResourceDefinition;
+  private final ObjectValue spec;
+  private final ObjectValue names;
+  private final CustomResourceConverter converter;
+  private final Map<String, Lazy<StructuralSchema>> schemas = new LinkedHashMap<>();
+  private final String storageVersion;
+
+  CrdVersions(StoredCrd definition, CustomResourceConverter converter) {
+    this.customResourceDefinition = definition;
+    ObjectValue withoutSchemas = definition.withoutSchemas();
+    this.spec = withoutSchemas.object("spec").orElse(ObjectValue.empty());
+    this.names = withoutSchemas.object("status", "acceptedNames").orElse(ObjectValue.empty());
+    this.converter = converter;
+    boolean preserve = spec.flag("preserveUnknownFields");
+    String storage = "";
+    for (ObjectValue version : all()) {
+      String name = version.text("name").orElse("");
+      schemas.put(
+          name,
+          new Lazy<>(() -> StructuralSchema.of(openApiSchema(definition.read(), name), preserve)));
+      storage = version.flag("storage") ? name : storage;
+    }
+    this.storageVersion = storage;
+  }
+
+  private static ObjectValue openApiSchema(ObjectValue definition, String version) {
+    return versions(definition.object("spec").orElse(ObjectValue.empty())).stream()
+        .filter(item -> item.text("name").orElse("").equals(version))
+        .findFirst()
+        .flatMap(item -> item.object("schema", "openAPIV3Schema"))
+        .orElse(ObjectValue.empty());
+  }
+
+  private static StructSchema anyObject() {
+    List<Field> fields =
+        BuiltInSchemas.all().get("io.k8s.api.core.v1.Namespace").fields().stream()
+            .filter(field -> List.of("apiVersion", "kind", "metadata").contains(field.name()))
+            .toList();
+    return new StructSchema(
+        "io.k8s.apimachinery.pkg.apis.meta.v1.PartialObjectMetadata",
+        /* atomic= */ false,
+        () -> fields);
+  }
+
+  StoredCrd customResourceDefinition() {
+    return customResourceDefinition;
+  }
+
+  /// Returns the spec without schemas.
+  ObjectValue spec() {
+    return spec;
+  }
+
+  String group() {
+    return spec.text("group").orElse("");
+  }
+
+  /// Converts objects to a group and version.
+  ///
+  /// @throws ApiException if a webhook fails to convert them
+  List<ObjectValue> convert(List<ObjectValue> objects, String apiVersion) {
+    return converter.convert(objects, apiVersion, Deadline.after(CONVERSION_TIMEOUT));
+  }
+
+  /// Returns the items of `spec.versions`, without their schemas.
+  List<ObjectValue> all() {
+    return versions(spec);
+  }
+
+  private static List<ObjectValue> versions(ObjectValue spec) {
+    List<ObjectValue> versions = new ArrayList<>();
+    for (Value version : spec.items("versions")) {
+      if (version instanceof ObjectValue object) {
+        versions.add(object);
+      }
+    }
+    return versions;
+  }
+
+  /// Returns the items of `spec.versions` that are served.
+  List<ObjectValue> served() {
+    return all().stream().filter(version -> version.flag("served")).toList();
+  }
+
+  /// Returns whether a group and version is one of the definition's.
+  boolean has(String apiVersion) {
+    return schemas.containsKey(nameOf(apiVersion))
+        && apiVersion.equals(apiVersion(nameOf(apiVersion)));
+  }
+
+  private static String nameOf(String apiVersion) {
+    return apiVersion.substring(apiVersion.indexOf('/') + 1);
+  }
+
+  private String apiVersion(String version) {
+    return group() + "/" + version;
+  }
+
+  /// Returns the group and version in which objects are stored.
+  String storageApiVersion() {
+    return apiVersion(storageVersion);
+  }
+
+  /// Returns the schema of a version.
+  Lazy<StructuralSchema> schema(String version) {
+    Lazy<StructuralSchema> schema = schemas.get(version);
+    if (schema == null) {
+      throw new IllegalArgumentException("no version " + version);
+    }
+    return schema;
+  }
+
+  /// Returns the schema of a group and version for which [#has] returns true.
+  StructuralSchema schemaOf(String apiVersion) {
+    return schema(nameOf(apiVersion)).get();
+  }
+
+  /// Returns names, scope and subresources of a version.
+  ///
+  /// @param version the item of `spec.versions`
+  ResourceDefinition resourceDefinition(ObjectValue version) {
+    String name = version.text("name").orElse("");
+    String plural = names.text("plural").orElse("");
+    GroupVersionKind kind = new GroupVersionKind(group(), name, names.text("kind").orElse(""));
+    List<SubresourceDefinition> subresources = new ArrayList<>();
+    if (version.object("subresources", "status").isPresent()) {
+      subresources.add(subresource("status", kind, kind));
+    }
+    if (version.object("subresources", "scale").isPresent()) {
+      subresources.add(subresource("scale", SCALE, kind));
+    }
+    return new ResourceDefinition(
+        new GroupVersionResource(group(), name, plural),
+        kind,
+        new GroupVersionKind(group(), name, names.text("listKind").orElse("")),
+        names.text("singular").orElse(""),
+        spec.text("scope").orElse("").equals("Namespaced"),
+        VERBS,
+        texts("shortNames"),
+        texts("categories"),
+        subresources,
+        ANY_OBJECT,
+        group() + "/" + plural,
+        StorageTraits.DEFAULT);
+  }
+
+  /// @param type the kind that requests and responses have
+  /// @param parent the kind of the resource
+  private static SubresourceDefinition subresource(
+      String name, GroupVersionKind type, GroupVersionKind parent) {
+    return new SubresourceDefinition(name, type, !type.equals(parent), SUBRESOURCE_VERBS);
+  }
+
+  private List<String> texts(String member) {
+    return names.items(member).stream().map(name -> ((TextValue) name).text()).toList();
+  }
+
+  /// Returns the warning for requests to a version; empty if it is not deprecated.
+  Optional<String> deprecationWarning(ObjectValue version) {
+    if (!version.flag("deprecated")) {
+      return Optional.empty();
+    }
+    Optional<String> declared = version.text("deprecationWarning");
+    if (declared.isPresent()) {
+      return declared;
+    }
+    String name = version.text("name").orElse("");
+    String kind = names.text("kind").orElse("");
+    String newer =
+        served().stream()
+            .filter(other -> !other.flag("deprecated"))
+            .map(other -> other.text("name").orElse(""))
+            .filter(other -> ApiVersionOrder.NEWEST_LAST.compare(name, other) < 0)
+            .max(ApiVersionOrder.NEWEST_LAST)
+            .map(other -> "; use " + apiVersion(other) + " " + kind)
+            .orElse("");
+    return Optional.of(apiVersion(name) + " " + kind + " is deprecated" + newer);
+  }
+}

@@ -1,0 +1,60 @@
+package io.binnacle.tls;
+
+import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.x509.Certificates;
+import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The hash by which a joining node verifies the cluster's CA: `sha256:` and the SHA-256 of the
+/// certificate's SubjectPublicKeyInfo, as in kubeadm's `--discovery-token-ca-cert-hash`.
+public final class CaHash {
+  private static final Pattern FORM = Pattern.compile("sha256:[0-9a-f]{64}");
+
+  private CaHash() {}
+
+  /// Returns whether a text has this format.
+  public static boolean isWellFormed(String text) {
+    return FORM.matcher(text).matches();
+  }
+
+  public static String of(X509Certificate authority) {
+    return "sha256:" + Sha256.hex(authority.getPublicKey().getEncoded());
+  }
+
+  /// @param authority the CA certificate as PEM
+  public static String of(String authority) throws SpiException {
+    try {
+      return of(Pem.parseCertificate(authority));
+    } catch (GeneralSecurityException e) {
+      throw failed(e);
+    }
+  }
+
+  /// Returns the hashes of all certificates in a text, such as `ca.crt` during a rotation; none if
+  /// it is not PEM.
+  public static List<String> ofAll(String authorities) {
+    try {
+      return ofAll(Certificates.parse(authorities));
+    } catch (GeneralSecurityException notPem) {
+      return List.of();
+    }
+  }
+
+  public static List<String> ofAll(Collection<? extends Certificate> authorities) {
+    return authorities.stream().map(authority -> of((X509Certificate) authority)).toList();
+  }
+
+  private static SpiException failed(GeneralSecurityException cause) {
+    return new SpiException(
+        ErrorKind.INTERNAL,
+        "CERTIFICATE",
+        "cannot hash the CA's public key: " + cause.getMessage(),
+        cause);
+  }
+}

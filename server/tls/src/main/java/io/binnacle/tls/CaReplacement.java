@@ -1,0 +1,58 @@
+package io.binnacle.tls;
+
+import io.binnacle.files.ReadAccess;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.KeyDecoder;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+
+/// One authority of the cluster, and the one that replaces it.
+///
+/// @param name the name of their files, without `.crt` and `.key`
+record CaReplacement(String name, X509Certificate old, CertificateAndKey successor) {
+
+  static CaReplacement of(String name, ObjectValue json) throws GeneralSecurityException {
+    X509Certificate successor = Pem.parseCertificate(json.text("new").orElse(""));
+    return new CaReplacement(
+        name,
+        Pem.parseCertificate(json.text("old").orElse("")),
+        new CertificateAndKey(successor, KeyDecoder.privateKey(json.text("newKey").orElse(""))));
+  }
+
+  ObjectValue toJson() throws SpiException {
+    return ObjectValue.builder()
+        .put("old", KeyPairFiles.pem(old))
+        .put("new", KeyPairFiles.pem(successor.certificate()))
+        .put("newKey", Pem.privateKey(successor.pair()))
+        .build();
+  }
+
+  /// Returns the authorities that are trusted in a phase, the one that signs first.
+  List<X509Certificate> trusted(RotationPhase phase) {
+    return switch (phase) {
+      case STARTED -> List.of(old, successor.certificate());
+      case SWITCHED -> List.of(successor.certificate(), old);
+      case FINISHED -> List.of(successor.certificate());
+      case CANCELED -> List.of(old);
+    };
+  }
+
+  /// Writes all trusted authorities into the certificate's file, from which pods and kubelets get
+  /// them, and the key of the first one into the key's.
+  void writeFiles(Path directory, RotationPhase phase) throws SpiException {
+    KeyPairFiles files = KeyPairFiles.of(directory, name);
+    if (phase.signsWithNew()) {
+      Pem.update(files.key(), Pem.privateKey(successor.pair()), ReadAccess.OWNER);
+    }
+    Pem.update(files.certificate(), KeyPairFiles.pem(trusted(phase)), ReadAccess.EVERYBODY);
+  }
+
+  /// Omits the key, so that it is not logged.
+  @Override
+  public String toString() {
+    return "CaReplacement[" + name + "]";
+  }
+}

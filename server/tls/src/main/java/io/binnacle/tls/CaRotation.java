@@ -1,0 +1,145 @@
+package io.binnacle.tls;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// A rotation of the cluster's authorities in one of its phases, as `DATA/pki/rotation.json` has it
+/// while the rotation lasts. That one file decides; [PkiRotation] makes all others agree with it.
+/// Immutable.
+public final class CaRotation {
+  static final String FILE = "rotation.json";
+
+  private final String id;
+  private final RotationPhase phase;
+  private final List<CaReplacement> replacements;
+  private final X509Certificate crossCertificate;
+
+  /// @param replacements that of `ca`, then that of `peer-ca` where there is one
+  /// @param crossCertificate the new `ca`, signed by the old one
+  CaRotation(
+      String id,
+      RotationPhase phase,
+      List<CaReplacement> replacements,
+      X509Certificate crossCertificate) {
+    this.id = id;
+    this.phase = phase;
+    this.replacements = List.copyOf(replacements);
+    this.crossCertificate = crossCertificate;
+  }
+
+  /// Returns the file, which exists only during a rotation.
+  ///
+  /// @param directory `DATA/pki`
+  public static Path file(Path directory) {
+    return directory.resolve(FILE);
+  }
+
+  /// Returns the rotation that a node is in.
+  ///
+  /// @param directory `DATA/pki`
+  /// @throws SpiException naming the file, if it is damaged
+  public static Optional<CaRotation> read(Path directory) throws SpiException {
+    Path file = file(directory);
+    Optional<String> text = Pem.readIfExists(file);
+    try {
+      return text.isPresent() ? Optional.of(parse(text.get())) : Optional.empty();
+    } catch (GeneralSecurityException | MalformedException e) {
+      throw SpiException.misconfigured(
+          file + ": is damaged (" + e.getMessage() + "); copy it from another server");
+    }
+  }
+
+  static CaRotation parse(String text) throws GeneralSecurityException, MalformedException {
+    ObjectValue json =
+        JsonReader.read(text.getBytes(StandardCharsets.UTF_8)) instanceof ObjectValue object
+            ? object
+            : ObjectValue.empty();
+    RotationPhase phase =
+        json.text("phase")
+            .flatMap(RotationPhase::parse)
+            .orElseThrow(() -> new GeneralSecurityException("it has no valid phase"));
+    List<CaReplacement> replacements = new ArrayList<>();
+    for (String name : List.of(Pki.AUTHORITY, PeerTls.AUTHORITY)) {
+      if (name.equals(Pki.AUTHORITY) || json.has(name)) {
+        replacements.add(CaReplacement.of(name, json.object(name).orElse(ObjectValue.empty())));
+      }
+    }
+    return new CaRotation(
+        json.text("id").orElse(""),
+        phase,
+        replacements,
+        Pem.parseCertificate(json.text("crossCertificate").orElse("")));
+  }
+
+  /// Returns the content of the file, which has the new keys.
+  String text() throws SpiException {
+    ObjectValue.Builder json = ObjectValue.builder().put("id", id).put("phase", phase.text());
+    for (CaReplacement replacement : replacements) {
+      json.put(replacement.name(), replacement.toJson());
+    }
+    return JsonWriter.text(
+        json.put("crossCertificate", KeyPairFiles.pem(crossCertificate)).build());
+  }
+
+  /// Returns the authorities that a node trusts, the one that signs first. Outside a rotation that
+  /// is the first certificate of the authority's file alone: others there may be its issuers.
+  ///
+  /// @param name the name of the authority's files
+  static List<X509Certificate> trusted(Path directory, String name) throws SpiException {
+    Optional<CaRotation> rotation = read(directory);
+    if (rotation.isPresent()) {
+      for (CaReplacement replacement : rotation.get().replacements) {
+        if (replacement.name().equals(name)) {
+          return replacement.trusted(rotation.get().phase);
+        }
+      }
+    }
+    return List.of(Pem.readCertificate(KeyPairFiles.of(directory, name).certificate()));
+  }
+
+  /// Returns the certificate by which those who trust only the old `ca` can verify a certificate of
+  /// the new one; empty for any other certificate, and once the old one is dropped.
+  Optional<X509Certificate> crossCertificateFor(X509Certificate leaf) {
+    return !phase.hasEnded()
+            && leaf.getIssuerX500Principal().equals(crossCertificate.getSubjectX500Principal())
+        ? Optional.of(crossCertificate)
+        : Optional.empty();
+  }
+
+  /// Tells rotations apart; the names of the new authorities end with it.
+  public String id() {
+    return id;
+  }
+
+  public RotationPhase phase() {
+    return phase;
+  }
+
+  public CaRotation withPhase(RotationPhase newPhase) {
+    return new CaRotation(id, newPhase, replacements, crossCertificate);
+  }
+
+  List<CaReplacement> replacements() {
+    return replacements;
+  }
+
+  /// Returns the certificate of the old `ca`.
+  public X509Certificate oldAuthority() {
+    return replacements.getFirst().old();
+  }
+
+  /// Returns the certificate of the new `ca`.
+  public X509Certificate newAuthority() {
+    return replacements.getFirst().successor().certificate();
+  }
+}
