@@ -51,7 +51,7 @@ final class ClusterFixture implements StorageFixture {
   private StorageBackend follower() {
     try {
       Cluster.await(() -> NAMES.stream().map(cluster::member).allMatch(ClusterFixture::hasQuorum));
-      return cluster.member(cluster.follower());
+      return new LeaderAwaitingBackend(cluster.member(cluster.follower()));
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }

@@ -48,7 +48,9 @@ public final class LastIndexFile {
   }
 
   public void start() {
-    Thread.ofVirtual().name("raft-last-index").start(this::run);
+    // A virtual thread would hold its carrier while a slow disk creates and renames the file, and
+    // delay the pings and read confirmations that wait for a carrier.
+    Thread.ofPlatform().daemon().name("raft-last-index").start(this::run);
   }
 
   public void close() {
