@@ -1,7 +1,7 @@
 package io.binnacle.server;
 
+import io.binnacle.manifests.ManifestLoader;
 import io.binnacle.server.context.ServerContext;
-import io.binnacle.server.manifests.ManifestLoader;
 import io.binnacle.server.request.RequestComponents;
 import io.binnacle.spi.SpiException;
 

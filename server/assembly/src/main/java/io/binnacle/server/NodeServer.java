@@ -2,8 +2,8 @@ package io.binnacle.server;
 
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.server.options.ServerOptions;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;

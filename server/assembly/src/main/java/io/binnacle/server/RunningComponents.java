@@ -1,11 +1,11 @@
 package io.binnacle.server;
 
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.options.ServerEnvironment;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.server.context.ServerContext;
 import io.binnacle.server.lifecycle.ServerLifecycle;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.server.options.ServerEnvironment;
-import io.binnacle.server.options.ServerOptions;
 import io.binnacle.server.storage.ServerStorage;
 import io.binnacle.spi.SpiException;
 import java.net.URI;

@@ -2,9 +2,9 @@ package io.binnacle.server;
 
 import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.encryption.Encryption;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.server.context.ServerContext;
 import io.binnacle.server.encryption.ConfiguredEncryption;
-import io.binnacle.server.options.ServerOptions;
 import io.binnacle.server.pki.ServerRotation;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.server.storage.FeatureSettings;

@@ -10,7 +10,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
-import io.binnacle.server.options.ControllerOptions;
+import io.binnacle.options.ControllerOptions;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.value.ObjectValue;
 import java.net.InetAddress;

@@ -4,8 +4,8 @@ import static io.binnacle.server.SharedStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.registry.StorageKeys;
-import io.binnacle.server.options.EtcdEndpoint;
-import io.binnacle.server.options.EtcdEndpointOptions;
+import io.binnacle.options.EtcdEndpoint;
+import io.binnacle.options.EtcdEndpointOptions;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.value.Bytes;

@@ -2,8 +2,8 @@ package io.binnacle.server;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.audit.AuditOptions;
-import io.binnacle.server.options.ControllerOptions;
-import io.binnacle.server.options.EncryptionOptions;
+import io.binnacle.options.ControllerOptions;
+import io.binnacle.options.EncryptionOptions;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.cluster.release.Feature;
 import io.binnacle.cluster.release.ThisRelease;
-import io.binnacle.server.lifecycle.BackgroundTasks;
+import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.server.pki.SharedStoreCa;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.ReadOptions;

@@ -3,8 +3,8 @@ package io.binnacle.server;
 import static io.binnacle.server.SharedStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.cluster.maintenance.StorageHealthChecks;
 import io.binnacle.server.MemberServer.Answer;
-import io.binnacle.server.health.StorageHealthChecks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;

@@ -45,6 +45,9 @@ class ArchitectureTest {
               "dashboard",
               "aggregation",
               "cluster",
+              "manifests",
+              "options",
+              "doctor",
               "server",
               "cli")
           .map(name -> "io.binnacle." + name + "..")
@@ -81,7 +84,7 @@ class ArchitectureTest {
                       slice
                           .getNamePart(1)
                           .matches(
-                              "(backend.raft|kernel|apimachinery|server|clients|kinds|apis|cluster|customresources|controllermanager|observability|dashboard|cli)\\b.*")))
+                              "(backend.raft|kernel|apimachinery|server|clients|kinds|apis|cluster|options|customresources|controllermanager|observability|dashboard|cli)\\b.*")))
           .should()
           .beFreeOfCycles()
           .because("each package can be understood with those below it");

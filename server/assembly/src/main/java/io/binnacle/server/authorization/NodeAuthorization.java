@@ -1,11 +1,11 @@
 package io.binnacle.server.authorization;
 
+import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.options.NodeAuthorizationOptions;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.server.authorization.ConfiguredAuthorizers.AuthorizerSource;
-import io.binnacle.server.lifecycle.StoreRetries;
-import io.binnacle.server.options.NodeAuthorizationOptions;
-import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.storage.Store;

@@ -8,7 +8,7 @@ import io.binnacle.encryption.EncryptionMetrics;
 import io.binnacle.encryption.EncryptionProvider;
 import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.kernel.metrics.Metrics;
-import io.binnacle.server.options.ObjectFile;
+import io.binnacle.options.ObjectFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;

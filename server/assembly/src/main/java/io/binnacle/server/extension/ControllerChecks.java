@@ -1,7 +1,7 @@
 package io.binnacle.server.extension;
 
 import io.binnacle.kernel.plugin.ExtensionChoice;
-import io.binnacle.server.options.ControllerOptions;
+import io.binnacle.options.ControllerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.Informer;

@@ -11,7 +11,7 @@ import io.binnacle.files.PemFile;
 import io.binnacle.files.TextFile;
 import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.server.options.ObjectFile;
+import io.binnacle.options.ObjectFile;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.FileLoader;
 import io.binnacle.spi.Meters;

@@ -1,5 +1,6 @@
 package io.binnacle.server.health;
 
+import io.binnacle.cluster.maintenance.StorageHealthChecks;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.kernel.health.HealthCheck;
 import io.binnacle.kernel.health.HealthEndpoint;

@@ -2,6 +2,7 @@ package io.binnacle.server.lifecycle;
 
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.controllermanager.ServerControllerRunner;
+import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.time.ServerTime;
 import java.util.function.BooleanSupplier;
 

@@ -1,7 +1,7 @@
 package io.binnacle.server.pki;
 
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.server.options.ServerOptions;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.spi.Meters;
 import io.binnacle.tls.CertificateExpiry;
 import io.binnacle.tls.CertificateRenewal;

@@ -2,9 +2,9 @@ package io.binnacle.server.pki;
 
 import io.binnacle.files.FileWatcher;
 import io.binnacle.files.PemFile;
-import io.binnacle.server.options.CertificateOptions;
-import io.binnacle.server.options.CertificateOptions.KeyPairPaths;
-import io.binnacle.server.options.CertificateOptions.NamedCertificate;
+import io.binnacle.options.CertificateOptions;
+import io.binnacle.options.CertificateOptions.KeyPairPaths;
+import io.binnacle.options.CertificateOptions.NamedCertificate;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.CaRotation;
 import io.binnacle.tls.FrontProxyTls;

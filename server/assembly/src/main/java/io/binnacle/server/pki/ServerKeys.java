@@ -2,8 +2,8 @@ package io.binnacle.server.pki;
 
 import io.binnacle.apis.token.TokenSigner;
 import io.binnacle.files.FileWatcher;
-import io.binnacle.server.options.ServerNames;
-import io.binnacle.server.options.ServerOptions;
+import io.binnacle.options.ServerNames;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.FrontProxyTls;
 import io.binnacle.tls.OutboundTls;

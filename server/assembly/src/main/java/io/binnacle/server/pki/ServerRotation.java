@@ -8,7 +8,7 @@ import io.binnacle.cluster.rotation.RotationStore;
 import io.binnacle.files.FileWatcher;
 import io.binnacle.files.HostName;
 import io.binnacle.kernel.request.PathHandler;
-import io.binnacle.server.lifecycle.BackgroundTasks;
+import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tls.PkiRotation;
 import java.nio.file.Path;

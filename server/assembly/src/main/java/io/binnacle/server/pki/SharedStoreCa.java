@@ -1,7 +1,7 @@
 package io.binnacle.server.pki;
 
 import io.binnacle.files.PemFile;
-import io.binnacle.server.lifecycle.BackgroundTasks;
+import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;

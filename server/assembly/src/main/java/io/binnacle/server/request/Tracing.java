@@ -1,10 +1,10 @@
 package io.binnacle.server.request;
 
+import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.observability.tracing.SpanExporter;
 import io.binnacle.observability.tracing.TracingConfiguration;
-import io.binnacle.server.lifecycle.BackgroundTasks;
-import io.binnacle.server.options.ObjectFile;
+import io.binnacle.options.ObjectFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.cluster.release.Feature;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.server.lifecycle.StoreRetries;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Consistency;

@@ -6,7 +6,7 @@ import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.controllermanager.StoreLeadership;
 import io.binnacle.controllermanager.fence.TermKey;
 import io.binnacle.files.HostName;
-import io.binnacle.server.options.ServerOptions;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 

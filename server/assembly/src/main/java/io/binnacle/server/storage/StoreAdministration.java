@@ -1,9 +1,9 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.cluster.release.ClusterDefault;
-import java.util.ArrayList;
 import io.binnacle.cluster.join.JoinHandler;
 import io.binnacle.cluster.maintenance.EtcdQuota;
+import io.binnacle.cluster.maintenance.StoreRetries;
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.kernel.audit.AuditTrail;
@@ -11,10 +11,10 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.server.context.ServerContext;
-import io.binnacle.server.lifecycle.StoreRetries;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package io.binnacle.server.storage;
 
 import io.binnacle.cluster.join.StoredJoinTokens;
+import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.server.lifecycle.StoreRetries;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.KeyRange;

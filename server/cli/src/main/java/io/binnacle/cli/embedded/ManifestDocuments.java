@@ -2,9 +2,9 @@ package io.binnacle.cli.embedded;
 
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.Manifest;
-import io.binnacle.server.manifests.ManifestException;
-import io.binnacle.server.manifests.ManifestObject;
-import io.binnacle.server.manifests.ManifestReader;
+import io.binnacle.manifests.ManifestException;
+import io.binnacle.manifests.ManifestObject;
+import io.binnacle.manifests.ManifestReader;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -14,7 +14,7 @@ import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.RequestInfo;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.time.ControlledTime;
-import io.binnacle.server.options.ServerEnvironment;
+import io.binnacle.options.ServerEnvironment;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;

@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.etcd.keyspace.ApiObjects;
 import io.binnacle.etcd.server.EtcdOptions;
 import io.binnacle.etcd.server.EtcdServer;
-import io.binnacle.server.options.EtcdEndpoint;
+import io.binnacle.options.EtcdEndpoint;
 import io.binnacle.spi.SpiException;
 import java.net.InetSocketAddress;
 import java.net.URI;

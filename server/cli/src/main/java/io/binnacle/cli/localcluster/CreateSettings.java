@@ -5,7 +5,7 @@ import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.launcher.BundledRuntime;
-import io.binnacle.server.manifests.StartupManifests;
+import io.binnacle.manifests.StartupManifests;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.EnumMap;

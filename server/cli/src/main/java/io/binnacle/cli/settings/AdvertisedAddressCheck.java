@@ -5,7 +5,7 @@ import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.server.options.AdvertisedAddress;
+import io.binnacle.options.AdvertisedAddress;
 import java.util.Optional;
 import java.util.function.Function;
 

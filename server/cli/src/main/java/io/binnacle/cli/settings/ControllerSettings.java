@@ -10,7 +10,7 @@ import io.binnacle.kernel.plugin.PluginException;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.plugin.Suggestion;
 import io.binnacle.kinds.node.HollowNodes;
-import io.binnacle.server.options.ControllerOptions;
+import io.binnacle.options.ControllerOptions;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

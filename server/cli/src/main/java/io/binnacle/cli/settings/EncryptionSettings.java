@@ -5,7 +5,7 @@ import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
-import io.binnacle.server.options.EncryptionOptions;
+import io.binnacle.options.EncryptionOptions;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.util.Optional;

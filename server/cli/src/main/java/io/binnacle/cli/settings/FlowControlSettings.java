@@ -2,7 +2,7 @@ package io.binnacle.cli.settings;
 
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
-import io.binnacle.server.options.FlowControlOptions;
+import io.binnacle.options.FlowControlOptions;
 import io.binnacle.spi.SpiException;
 
 /// Reads the limits on requests from the configuration.

@@ -3,7 +3,7 @@ package io.binnacle.cli.settings;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.server.options.KubeletOptions;
+import io.binnacle.options.KubeletOptions;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.server.options.ResourceOptions;
+import io.binnacle.options.ResourceOptions;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 

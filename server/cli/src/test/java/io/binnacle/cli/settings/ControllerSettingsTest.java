@@ -10,7 +10,7 @@ import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.options.ControllerOptions;
+import io.binnacle.options.ControllerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

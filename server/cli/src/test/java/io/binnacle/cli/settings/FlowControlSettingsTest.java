@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
-import io.binnacle.server.options.FlowControlOptions;
+import io.binnacle.options.FlowControlOptions;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import io.binnacle.cli.configuration.ConfigurationFile;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.options.ServerOptions;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.util.List;

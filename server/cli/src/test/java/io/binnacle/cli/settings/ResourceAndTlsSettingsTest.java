@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.httpserver.TlsPolicy;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.server.options.ResourceOptions;
+import io.binnacle.options.ResourceOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -18,7 +18,7 @@ import io.binnacle.files.PemFile;
 import io.binnacle.files.TextFile;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.observability.tracing.TracingConfiguration;
-import io.binnacle.server.authorization.AuthorizationConfiguration;
+import io.binnacle.options.authorization.AuthorizationConfiguration;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
@@ -107,7 +107,7 @@ final class FileParsers {
   }
 
   static ObjectValue object(byte[] input) throws Throwable {
-    return (ObjectValue) call("server.options.ObjectFile.parse", "input", input);
+    return (ObjectValue) call("options.ObjectFile.parse", "input", input);
   }
 
   private static Object configuration(byte[] input) throws Throwable {

@@ -14,7 +14,7 @@ import io.binnacle.cluster.join.MemberName;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.options.AdvertisedAddress;
+import io.binnacle.options.AdvertisedAddress;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;

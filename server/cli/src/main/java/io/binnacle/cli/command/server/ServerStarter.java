@@ -1,8 +1,8 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.server.options.ServerOptions;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,0 @@
-/// Reads manifests and applies those of `--manifests` at startup, including objects that were
-/// exported from another cluster.
-@NullMarked
-package io.binnacle.server.manifests;
-
-import org.jspecify.annotations.NullMarked;

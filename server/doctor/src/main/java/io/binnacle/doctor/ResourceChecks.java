@@ -1,0 +1,165 @@
+package io.binnacle.doctor;
+
+import io.binnacle.cluster.doctor.Check;
+import io.binnacle.cluster.doctor.FileChecks;
+import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.cluster.maintenance.BackupSchedule;
+import io.binnacle.cluster.maintenance.ScheduledBackups;
+import io.binnacle.cluster.maintenance.StorageHealthChecks;
+import io.binnacle.cluster.maintenance.StorageQuota;
+import io.binnacle.options.ServerOptions;
+import io.binnacle.spi.storage.Leadership;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageStatus;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Checks the heap, the storage quota, the files and the scheduled backups of a running server.
+/// Thread-safe.
+///
+/// @param memoryShortage whether the server rejects new data because its heap is full
+/// @param backups empty without a schedule, and until it has started
+
+public record ResourceChecks(
+    StorageBackend storage,
+    ServerOptions options,
+    StorageQuota quota,
+    Supplier<Optional<ScheduledBackups>> backups,
+    BooleanSupplier memoryShortage) {
+  /// Writes are rejected from 80%.
+  private static final int HEAP_WARNING_PERCENT = 70;
+
+  private static final int QUOTA_WARNING_PERCENT = 80;
+  private static final long MEBIBYTE = 1 << 20;
+
+  List<Finding> findings(Instant now) {
+    List<Finding> findings = new ArrayList<>();
+    heap(memoryShortage.getAsBoolean(), liveHeapBytes(), Runtime.getRuntime().maxMemory())
+        .ifPresent(findings::add);
+    lag().ifPresent(findings::add);
+    Optional<StorageStatus> status = status();
+    status
+        .flatMap(known -> quota(quota.usedBytes(known), quota.bytes(), options.isStoreOnly()))
+        .ifPresent(findings::add);
+    if (!options.ephemeral()) {
+      // The files of a shared store are on other machines.
+      boolean isShared = storage.leadership().isPresent() && storage.membership().isEmpty();
+      long storeBytes = isShared ? 0 : status.map(StorageStatus::bytesOnDisk).orElse(0L);
+      List<Path> certificates = new ArrayList<>(options.certificates().certificateFiles());
+      certificates.addAll(options.kubelets().certificateFiles());
+      findings.addAll(FileChecks.of(options.dataDirectory(), storeBytes, certificates, now));
+      findings.addAll(backupFindings(now));
+    }
+    return findings;
+  }
+
+  private Optional<StorageStatus> status() {
+    try {
+      return Optional.of(storage.maintenance().status());
+    } catch (StorageException reportedByTheStoreCheck) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Finding> lag() {
+    Duration lag = storage.health().lag();
+    return lag.compareTo(StorageHealthChecks.LARGEST_LAG) <= 0
+        ? Optional.empty()
+        : Optional.of(
+            Check.LAG
+                .warning(
+                    "the server is %d s behind the leader, so it is not ready"
+                        .formatted(lag.toSeconds()),
+                    "check that server's disk latency, CPU and network")
+                .about("time"));
+  }
+
+  static Optional<Finding> heap(boolean isFull, long liveBytes, long maxBytes) {
+    long mebibytes = maxBytes / MEBIBYTE;
+    String remedy = "restart the server with a larger heap, such as -Xmx" + 2 * mebibytes + "m";
+    if (isFull) {
+      return Optional.of(
+          Check.HEAP.critical(
+              "the heap of " + mebibytes + " MiB is full, so writes that add data are rejected",
+              remedy));
+    }
+    long percent = liveBytes * 100 / maxBytes;
+    return percent < HEAP_WARNING_PERCENT
+        ? Optional.empty()
+        : Optional.of(
+            Check.HEAP.warning(
+                "%d%% of the heap of %d MiB is in use after garbage collection"
+                    .formatted(percent, mebibytes),
+                remedy));
+  }
+
+  /// What the last collection of each pool has left, which costs no collection to find out.
+  private static long liveHeapBytes() {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .flatMap(pool -> Stream.ofNullable(pool.getCollectionUsage()))
+        .mapToLong(MemoryUsage::getUsed)
+        .sum();
+  }
+
+  static Optional<Finding> quota(long usedBytes, long quotaBytes, boolean isStoreOnly) {
+    long percent = quotaBytes == 0 ? 0 : usedBytes * 100 / quotaBytes;
+    if (percent < QUOTA_WARNING_PERCENT) {
+      return Optional.empty();
+    }
+    String remedy =
+        isStoreOnly
+            ? "delete keys, or raise --etcd-quota together with the heap size"
+            : "delete objects, or raise --storage-quota together with the heap size";
+    return Optional.of(
+        usedBytes >= quotaBytes
+            ? Check.QUOTA.critical("the store has reached its quota and rejects new data", remedy)
+            : Check.QUOTA.warning("the store has used " + percent + "% of its quota", remedy));
+  }
+
+  private List<Finding> backupFindings(Instant now) {
+    Optional<BackupSchedule> schedule = options.maintenance().backups();
+    if (schedule.isEmpty()) {
+      return List.of(Check.BACKUP.info("scheduled backups are disabled", "set --backup-dir"));
+    }
+    List<Finding> findings = new ArrayList<>();
+    Optional<ScheduledBackups> running = backups.get();
+    running
+        .flatMap(ScheduledBackups::lastBackupFailure)
+        .map(
+            cause ->
+                Check.BACKUP
+                    .warning(
+                        "the last scheduled backup failed: " + cause,
+                        "fix the cause; the server retries every minute")
+                    .about("failure"))
+        .ifPresent(findings::add);
+    running
+        .flatMap(ScheduledBackups::lastHookFailure)
+        .map(
+            cause ->
+                Check.BACKUP_HOOK.warning(
+                    "the backup hook failed: " + cause,
+                    "fix the program in --backup-hook; the server retries it"))
+        .ifPresent(findings::add);
+    // Only the leader follows the backup directory.
+    if (storage.leadership().map(Leadership::isLeader).orElse(true)) {
+      running
+          .flatMap(ScheduledBackups::newestBackup)
+          .flatMap(newest -> FileChecks.backupAge(newest, schedule.get().interval(), now))
+          .ifPresent(findings::add);
+    }
+    return findings;
+  }
+}

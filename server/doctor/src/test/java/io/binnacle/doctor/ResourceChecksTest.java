@@ -1,0 +1,31 @@
+package io.binnacle.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.cluster.doctor.Severity;
+import org.junit.jupiter.api.Test;
+
+class ResourceChecksTest {
+  private static final long MEBIBYTE = 1 << 20;
+
+  @Test
+  void theHeapIsAWarningBeforeWritesAreRejected() {
+    assertThat(ResourceChecks.heap(false, 69 * MEBIBYTE, 100 * MEBIBYTE)).isEmpty();
+    assertThat(ResourceChecks.heap(false, 70 * MEBIBYTE, 100 * MEBIBYTE).map(Finding::severity))
+        .contains(Severity.WARNING);
+    Finding full = ResourceChecks.heap(true, 0, 100 * MEBIBYTE).orElseThrow();
+    assertThat(full.severity()).isEqualTo(Severity.CRITICAL);
+    assertThat(full.remedy()).contains("-Xmx200m");
+  }
+
+  @Test
+  void theQuotaIsAWarningBeforeItIsReached() {
+    assertThat(ResourceChecks.quota(500, 0, false)).as("no quota").isEmpty();
+    assertThat(ResourceChecks.quota(79, 100, false)).isEmpty();
+    assertThat(ResourceChecks.quota(80, 100, false).map(Finding::severity))
+        .contains(Severity.WARNING);
+    assertThat(ResourceChecks.quota(100, 100, true).map(Finding::severity))
+        .contains(Severity.CRITICAL);
+  }
+}

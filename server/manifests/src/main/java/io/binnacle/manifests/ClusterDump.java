@@ -1,0 +1,156 @@
+package io.binnacle.manifests;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Adapts the objects of another cluster to one that lacks its machines and backends. Leaves
+/// objects that were not exported as they are. Confined to one thread.
+final class ClusterDump {
+  private static final Set<String> LEADER_LEASES =
+      Set.of(
+          "kube-controller-manager",
+          "kube-scheduler",
+          "cloud-controller-manager",
+          "binnacle-hollow-nodes");
+
+  private final List<ManifestObject> written;
+  private final Consumer<String> warnings;
+  private final Set<String> aggregatedGroups = new HashSet<>();
+
+  private ClusterDump(List<ManifestObject> written, Consumer<String> warnings) {
+    this.written = written;
+    this.warnings = warnings;
+    for (ManifestObject object : written) {
+      if (object.isExported() && isAggregatedApi(object)) {
+        aggregatedGroups.add(object.value().text("spec", "group").orElse(""));
+      }
+    }
+  }
+
+  /// Returns the objects to load.
+  static List<ManifestObject> adapt(List<ManifestObject> written, Consumer<String> warnings) {
+    ClusterDump dump = new ClusterDump(written, warnings);
+    List<ManifestObject> objects = new ArrayList<>();
+    for (ManifestObject object : written) {
+      if (dump.isComputed(object)) {
+        continue;
+      }
+      if (!object.isExported()) {
+        objects.add(object);
+      } else if (isAggregatedApi(object) || isWebhookConfiguration(object)) {
+        warnings.accept(object + " is skipped: its backend belongs to the original cluster");
+      } else if (!belongsToServers(object)) {
+        objects.add(object.with(dump.adapted(object)));
+      }
+    }
+    List<ManifestObject> nodes = HollowCopies.missingNodes(objects);
+    if (!nodes.isEmpty()) {
+      warnings.accept(
+          "the manifests lack %d of the Nodes that their Pods run on, such as %s; hollow nodes take their place"
+              .formatted(nodes.size(), FieldError.quote(nodes.getFirst().name())));
+    }
+    objects.addAll(nodes);
+    return objects;
+  }
+
+  private static boolean isWebhookConfiguration(ManifestObject object) {
+    return object.is("MutatingWebhookConfiguration.admissionregistration.k8s.io")
+        || object.is("ValidatingWebhookConfiguration.admissionregistration.k8s.io");
+  }
+
+  private static boolean isAggregatedApi(ManifestObject object) {
+    return object.is("APIService.apiregistration.k8s.io")
+        && object.value().object("spec", "service").isPresent();
+  }
+
+  /// Whether `kubectl get` prints the object although the API server does not store it.
+  private boolean isComputed(ManifestObject object) {
+    String group = object.type().group();
+    return object.is("ComponentStatus")
+        || group.equals("metrics.k8s.io")
+        || (aggregatedGroups.contains(group) && !BuiltInApis.catalog().isBuiltIn(group));
+  }
+
+  /// Whether the object describes the original control plane; this one has its own.
+  private static boolean belongsToServers(ManifestObject object) {
+    ObjectValue labels = object.value().object("metadata", "labels").orElse(ObjectValue.empty());
+    return switch (object.groupKind()) {
+      case "APIService.apiregistration.k8s.io", "IPAddress.networking.k8s.io" -> true;
+      case "Service", "Endpoints", "EndpointSlice.discovery.k8s.io" ->
+          object.namespace().equals("default") && object.name().equals("kubernetes");
+      case "Lease.coordination.k8s.io" ->
+          object.namespace().equals("kube-system")
+              && (LEADER_LEASES.contains(object.name())
+                  || labels.has("apiserver.kubernetes.io/identity"));
+      default -> false;
+    };
+  }
+
+  private ObjectValue adapted(ManifestObject object) {
+    if (object.isCrd()) {
+      return withoutConversionWebhook(object, withoutDeletion(object));
+    }
+    return switch (object.groupKind()) {
+      case "Node" -> HollowCopies.node(object.value());
+      case "Pod" -> HollowCopies.pod(object.value());
+      default -> object.value();
+    };
+  }
+
+  /// A CRD that is being deleted would be gone before its objects are loaded.
+  private ObjectValue withoutDeletion(ManifestObject crd) {
+    ObjectValue value = crd.value();
+    if (!Metadata.isBeingDeleted(value)) {
+      return value;
+    }
+    warnings.accept(crd + " was being deleted; it is loaded without its deletionTimestamp");
+    List<Value> conditions =
+        value.objects("status", "conditions").stream()
+            .filter(condition -> !condition.hasTextAt("Terminating", "type"))
+            .map(Value.class::cast)
+            .toList();
+    return value
+        .withoutAt("metadata", "deletionTimestamp")
+        .withoutAt("metadata", "deletionGracePeriodSeconds")
+        .withAt(new ListValue(conditions), "status", "conditions");
+  }
+
+  /// Stores the objects in the version in which they were exported, which needs no conversion.
+  private ObjectValue withoutConversionWebhook(ManifestObject crd, ObjectValue value) {
+    if (!value.hasTextAt("Webhook", "spec", "conversion", "strategy")) {
+      return value;
+    }
+    warnings.accept(
+        crd + " is loaded without its conversion webhook, which belongs to the original cluster");
+    ObjectValue unconverted =
+        value.withAt(ObjectValue.of("strategy", Value.of("None")), "spec", "conversion");
+    String kind =
+        value.text("spec", "names", "kind").orElse("")
+            + "."
+            + value.text("spec", "group").orElse("");
+    return written.stream()
+        .filter(object -> object.is(kind))
+        .findFirst()
+        .map(object -> withStorageVersion(unconverted, object.type().version()))
+        .orElse(unconverted);
+  }
+
+  private static ObjectValue withStorageVersion(ObjectValue crd, String name) {
+    List<Value> versions =
+        crd.objects("spec", "versions").stream()
+            .<Value>map(
+                version -> version.with("storage", Value.of(version.hasTextAt(name, "name"))))
+            .toList();
+    return crd.withAt(new ListValue(versions), "spec", "versions")
+        .withAt(ListValue.of(Value.of(name)), "status", "storedVersions");
+  }
+}

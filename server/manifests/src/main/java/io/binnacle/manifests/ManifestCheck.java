@@ -1,0 +1,201 @@
+package io.binnacle.manifests;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.cluster.migration.ImportValidation;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Finds the mistakes in manifests that show without a cluster. Confined to one thread.
+final class ManifestCheck {
+  private static final Pattern ILL_TYPED_FIELD = Pattern.compile("struct field \\w*\\.(\\S+)");
+
+  private final ResourceCatalog builtIn = BuiltInApis.catalog();
+  private final ImportValidation validation =
+      new ImportValidation(Instant.EPOCH, new SecureRandom());
+
+  /// By the kind that they define.
+  private final Map<String, ObjectValue> crds = new HashMap<>();
+
+  private final Map<ObjectId, ManifestObject> applied = new HashMap<>();
+  private final Set<ObjectId> exported = new HashSet<>();
+
+  private final Map<String, ManifestObject> byUid = new HashMap<>();
+
+  private ManifestCheck() {}
+
+  /// @param objects in the order in which they are loaded
+  static void run(List<ManifestObject> objects) throws ManifestException {
+    ManifestCheck check = new ManifestCheck();
+    for (ManifestObject object : objects) {
+      check.check(object);
+    }
+  }
+
+  private void check(ManifestObject object) throws ManifestException {
+    Optional<ServedResource> resource =
+        builtIn.ofKind(object.type()).flatMap(found -> builtIn.findServed(found.address()));
+    String group = object.type().group();
+    // The group of a CRD has a dot.
+    if (resource.isEmpty()
+        && !crds.containsKey(object.groupKind())
+        && (builtIn.isBuiltIn(group) || !group.contains("."))) {
+      throw unknownKind(object, builtIn);
+    }
+    if (object.name().isEmpty() && Metadata.text(object.value(), "generateName").isEmpty()) {
+      throw object.error("metadata.name", "metadata.name is required and must be a string");
+    }
+    ObjectValue crd = crds.get(object.groupKind());
+    if (resource.isPresent()) {
+      checkBuiltIn(object, resource.get());
+    } else if (crd != null) {
+      checkCustom(object, crd);
+    } else {
+      // The cluster or a plugin may have the CRD.
+      var _ = needsValidation(object, /* isNamespaced= */ true);
+    }
+  }
+
+  static ManifestException unknownKind(ManifestObject object, ResourceCatalog catalog) {
+    GroupVersionKind type = object.type();
+    List<GroupVersionKind> served = catalog.all().stream().map(ResourceDefinition::kind).toList();
+    String problem = "there is no such kind in " + type.apiVersion();
+    Optional<GroupVersionKind> moved =
+        served.stream().filter(other -> other.kind().equals(type.kind())).findFirst();
+    if (moved.isPresent()) {
+      return object.error(
+          "apiVersion", problem + "; did you mean " + moved.get().apiVersion() + "?");
+    }
+    List<String> kinds =
+        served.stream()
+            .filter(other -> other.group().equals(type.group()))
+            .map(GroupVersionKind::kind)
+            .toList();
+    return object.error(
+        "kind",
+        problem
+            + (kinds.isEmpty()
+                ? "; is its CRD among the manifests?"
+                : Suggestion.of(type.kind(), kinds)));
+  }
+
+  private void checkBuiltIn(ManifestObject object, ServedResource resource)
+      throws ManifestException {
+    if (!resource.definition().isStored()) {
+      throw object.error("kind", "objects of this kind are not stored");
+    }
+    boolean isNamespaced = resource.definition().namespaced();
+    NormalizedObject decoded;
+    try {
+      decoded = resource.decode(asCreated(object, isNamespaced));
+    } catch (IllTypedException e) {
+      throw illTyped(object, String.valueOf(e.getMessage()));
+    }
+    // Another version of Kubernetes may have exported fields that this one lacks.
+    if (!object.isExported() && !decoded.unknownFields().isEmpty()) {
+      String field = decoded.unknownFields().getFirst();
+      throw object.error(field, "unknown field " + FieldError.quote(field));
+    }
+    if (needsValidation(object, isNamespaced)) {
+      throwIfAny(object, validation.ofNewBuiltIn(resource, decoded.object()));
+      if (object.isCrd()) {
+        ObjectValue spec = decoded.object().object("spec").orElseThrow();
+        crds.put(
+            spec.text("names", "kind").orElseThrow() + "." + spec.text("group").orElseThrow(),
+            decoded.object());
+      }
+    }
+  }
+
+  private static ManifestException illTyped(ManifestObject object, String message) {
+    Matcher found = ILL_TYPED_FIELD.matcher(message);
+    String field = found.find() ? found.group(1) : "";
+    Optional<String> unquoted =
+        message.endsWith("of type string") && !field.isEmpty()
+            ? UnquotedFieldFinder.find(object.value(), field)
+            : Optional.empty();
+    return unquoted
+        .map(path -> object.error(path, path + " must be a string; put the value in quotes"))
+        .orElseGet(() -> object.error(field, message));
+  }
+
+  private void checkCustom(ManifestObject object, ObjectValue crd) throws ManifestException {
+    boolean isNamespaced = !crd.hasTextAt("Cluster", "spec", "scope");
+    if (needsValidation(object, isNamespaced)) {
+      throwIfAny(object, validation.ofCustom(crd, asCreated(object, isNamespaced)));
+    }
+  }
+
+  /// Records an object, and returns whether the rules for new objects apply to it. They do not if
+  /// it was exported, or changes an object that was.
+  private boolean needsValidation(ManifestObject object, boolean isNamespaced)
+      throws ManifestException {
+    ObjectId id = ObjectId.of(object, isNamespaced);
+    if (object.isExported()) {
+      ManifestObject twin = byUid.putIfAbsent(Metadata.uid(object.value()), object);
+      // An Event has the same UID in both of its groups.
+      if (twin != null && !ObjectId.of(twin, isNamespaced).key().equals(id.key())) {
+        throw object.error(
+            "metadata.uid",
+            "has the UID of "
+                + twin
+                + " at "
+                + twin.place()
+                + "; remove metadata.uid from the copy");
+      }
+      exported.add(id);
+      return false;
+    }
+    ManifestObject earlier = object.name().isEmpty() ? null : applied.putIfAbsent(id, object);
+    if (earlier != null && !earlier.value().equals(object.value())) {
+      throw object.error("", "is already defined differently at " + earlier.place());
+    }
+    return !exported.contains(id);
+  }
+
+  /// Returns the object with the metadata that a server sets before it validates.
+  private static ObjectValue asCreated(ManifestObject object, boolean isNamespaced) {
+    ObjectValue value = object.forApply();
+    if (object.name().isEmpty()) {
+      value = Metadata.withGeneratedName(value, new SecureRandom());
+    }
+    // Admission sets it, and a projected token is invalid without it.
+    if (object.is("Pod")
+        && value.object("spec").filter(spec -> !spec.has("serviceAccountName")).isPresent()) {
+      value = value.withAt(Value.of("default"), "spec", "serviceAccountName");
+    }
+    if (!isNamespaced) {
+      return value.withoutAt("metadata", "namespace");
+    }
+    boolean isIllTyped =
+        value.at("metadata", "namespace").orElse(NullValue.NULL) != NullValue.NULL
+            && value.text("metadata", "namespace").isEmpty();
+    return isIllTyped ? value : value.withAt(Value.of(object.namespace()), "metadata", "namespace");
+  }
+
+  private static void throwIfAny(ManifestObject object, List<FieldError> errors)
+      throws ManifestException {
+    if (!errors.isEmpty()) {
+      throw object.error(errors.getFirst().path(), FieldError.aggregate(errors));
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.binnacle.manifests;
+
+import io.binnacle.controllermanager.client.LoopbackClient;
+import io.binnacle.kernel.exchange.Header;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.exchange.Restoration;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/// Writes the objects of manifests through the request pipeline. Confined to one thread.
+final class ManifestClient {
+  private static final String FIELD_MANAGER = "manifests";
+
+  private final LoopbackClient plain;
+  private final LoopbackClient strict;
+  private final LoopbackClient restoring;
+  private final List<String> warnings = new ArrayList<>();
+
+  ManifestClient(ObjectReader objects, Function<RawRequest, Response> pipeline) {
+    Function<RawRequest, Response> noting = pipeline.andThen(this::noteWarnings);
+    plain = client(objects, pipeline);
+    strict = client(objects, request -> noting.apply(withStrictValidation(request)));
+    restoring = client(objects, request -> Restoration.during(() -> noting.apply(request)));
+  }
+
+  private static LoopbackClient client(
+      ObjectReader objects, Function<RawRequest, Response> pipeline) {
+    LoopbackClient client = new LoopbackClient(objects, FIELD_MANAGER);
+    client.setPipeline(pipeline);
+    return client;
+  }
+
+  private static RawRequest withStrictValidation(RawRequest request) {
+    Map<String, List<String>> parameters = new HashMap<>(request.query().byName());
+    parameters.put("fieldValidation", List.of("Strict"));
+    return new RawRequest(
+        request.method(),
+        request.path(),
+        new Query(parameters),
+        request.headers(),
+        request.body(),
+        request.remoteAddress(),
+        request.clientCertificates());
+  }
+
+  private Response noteWarnings(Response response) {
+    for (Header header : response.headers()) {
+      if (header.name().equals("Warning")) {
+        warnings.add(header.value().replaceFirst("^299 - \"(.*)\"$", "$1").replace("\\\"", "\""));
+      }
+    }
+    return response;
+  }
+
+  /// Returns the server's warnings since the last call.
+  List<String> takeWarnings() {
+    List<String> taken = List.copyOf(warnings);
+    warnings.clear();
+    return taken;
+  }
+
+  /// A client for requests other than the write of a manifest.
+  ControllerClient requests() {
+    return plain;
+  }
+
+  /// Stores an exported object with its UID, generation, timestamps and status.
+  ObjectValue restore(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
+    return restoring.create(resource, Metadata.text(object, "namespace"), object);
+  }
+
+  /// Applies an object on the server side, or creates it if it has only a `generateName`.
+  ObjectValue apply(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
+    String namespace = Metadata.text(object, "namespace");
+    if (Metadata.name(object).isEmpty()) {
+      return strict.create(resource, namespace, object);
+    }
+    try {
+      return strict.apply(resource, "", object);
+    } catch (ApiFailure e) {
+      rethrowUnlessOnlyApplyFails(e);
+      ObjectKey key = new ObjectKey(namespace, Metadata.name(object));
+      return plain.fetch(resource, key, "").isEmpty()
+          ? strict.create(resource, namespace, object)
+          : strict.patch(resource, key, "", Patch.merge(object));
+    }
+  }
+
+  void applyStatus(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
+    try {
+      var _ = strict.apply(resource, "status", object);
+    } catch (ApiFailure e) {
+      rethrowUnlessOnlyApplyFails(e);
+      ObjectKey key = new ObjectKey(Metadata.text(object, "namespace"), Metadata.name(object));
+      var _ = strict.patch(resource, key, "status", Patch.merge(object));
+    }
+  }
+
+  /// Server-side apply cannot express some objects that `kubectl apply` accepts, such as one that
+  /// repeats an environment variable.
+  private static void rethrowUnlessOnlyApplyFails(ApiFailure failure) throws ApiFailure {
+    if (!failure.status().message().contains("failed to create typed patch object")) {
+      throw failure;
+    }
+  }
+
+  /// Creates an object of the core group that has only a name, unless it exists.
+  void createIfMissing(String resource, String kind, ObjectKey key) throws ApiFailure {
+    ObjectValue object =
+        ObjectValue.builder()
+            .put("apiVersion", "v1")
+            .put("kind", kind)
+            .put("metadata", ObjectValue.of("name", Value.of(key.name())))
+            .build();
+    try {
+      var _ = plain.create(GroupVersionResource.core(resource), key.namespace(), object);
+    } catch (ApiFailure e) {
+      if (!e.status().reason().equals("AlreadyExists")) {
+        throw e;
+      }
+    }
+  }
+}

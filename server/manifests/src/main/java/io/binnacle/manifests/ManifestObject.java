@@ -1,0 +1,97 @@
+package io.binnacle.manifests;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+
+/// One object of a manifest, and where it is written. Immutable.
+public final class ManifestObject {
+  private static final List<String> SET_BY_THE_SERVER =
+      List.of("managedFields", "resourceVersion", "uid", "generation", "creationTimestamp");
+
+  private final ObjectValue value;
+  private final SourceLocation location;
+
+  ManifestObject(ObjectValue value, SourceLocation location) {
+    this.value = value;
+    this.location = location;
+  }
+
+  ObjectValue value() {
+    return value;
+  }
+
+  /// Returns the object without the metadata that server-side apply does not accept.
+  public ObjectValue forApply() {
+    ObjectValue applied = value;
+    for (String field : SET_BY_THE_SERVER) {
+      applied = applied.withoutAt("metadata", field);
+    }
+    return applied;
+  }
+
+  /// Returns another object, whose errors are reported at the place of this one.
+  ManifestObject with(ObjectValue other) {
+    return new ManifestObject(other, location);
+  }
+
+  GroupVersionKind type() {
+    return GroupVersionKind.of(value.text("apiVersion").orElse(""), value.text("kind").orElse(""));
+  }
+
+  /// Returns the kind with its group, such as `Deployment.apps` or `Pod`.
+  String groupKind() {
+    return groupKind(type());
+  }
+
+  static String groupKind(GroupVersionKind type) {
+    return type.group().isEmpty() ? type.kind() : type.kind() + "." + type.group();
+  }
+
+  boolean is(String groupKind) {
+    return groupKind().equals(groupKind);
+  }
+
+  boolean isCrd() {
+    return is("CustomResourceDefinition.apiextensions.k8s.io");
+  }
+
+  String name() {
+    return Metadata.name(value);
+  }
+
+  /// The namespace of the object if its kind is namespaced.
+  String namespace() {
+    return value.text("metadata", "namespace").filter(name -> !name.isEmpty()).orElse("default");
+  }
+
+  /// Whether a server has stored the object before, as in the output of `kubectl get`.
+  boolean isExported() {
+    return !Metadata.uid(value).isEmpty() && !Metadata.text(value, "creationTimestamp").isEmpty();
+  }
+
+  /// Returns `FILE:LINE` of the object.
+  String place() {
+    return location.of("");
+  }
+
+  /// @param field the path of the field at fault; empty for the whole object
+  ManifestException error(String field, String problem) {
+    return error(ErrorKind.CALLER, field, problem);
+  }
+
+  ManifestException error(ErrorKind kind, String field, String problem) {
+    return new ManifestException(kind, location.of(field), this + ": " + problem);
+  }
+
+  @Override
+  public String toString() {
+    String namespace = Metadata.text(value, "namespace");
+    return type().kind()
+        + " "
+        + FieldError.quote(namespace.isEmpty() ? name() : namespace + "/" + name());
+  }
+}

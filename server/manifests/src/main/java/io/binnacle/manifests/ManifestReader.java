@@ -1,0 +1,181 @@
+package io.binnacle.manifests;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.ParsedDocument;
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Reads the objects in the text of a manifest: YAML documents, JSON values, and Lists of objects.
+public final class ManifestReader {
+  static final String RENDER_WITH_HELM =
+      "render it with \"helm template\", and specify a file with the output";
+
+  /// Files that Windows programs write keep their marks when they are concatenated.
+  private static final Pattern BYTE_ORDER_MARK = Pattern.compile("(?m)^\\uFEFF");
+
+  private static final Pattern TEMPLATE_ACTION = Pattern.compile("\\{\\{-?\\s*+[.$/a-z]");
+  private static final Pattern YAML_SEPARATOR = Pattern.compile("(?m)^---(?=\\s|$)");
+  private static final Pattern JSON_SEPARATOR = Pattern.compile("(?m)(?<=\\}\\R{1,9})^(?=\\{)");
+  private static final Pattern NO_CONTENT = Pattern.compile("(?m)\\A(\\s|#.*$)*+\\z");
+  private static final Pattern LINE_IN_MESSAGE = Pattern.compile("line (\\d+): ");
+
+  private final String file;
+  private final boolean isStrict;
+  private final List<ManifestObject> objects = new ArrayList<>();
+
+  private ManifestReader(String file, boolean isStrict) {
+    this.file = file;
+    this.isStrict = isStrict;
+  }
+
+  /// Returns the objects in the order of the text. Rejects what would lose a part of the text:
+  /// duplicate keys, which a missing `---` causes, and text after the end of a document.
+  ///
+  /// @param file the name for error messages
+  static List<ManifestObject> read(String file, String text) throws ManifestException {
+    return new ManifestReader(file, /* isStrict= */ true).readAll(text);
+  }
+
+  /// Returns the objects in the order of the text. Of duplicate keys, the last one counts.
+  ///
+  /// @param file the name for error messages
+  /// @throws ManifestException if the text is malformed or has a document that is not an object
+  public static List<ManifestObject> readLeniently(String file, String text)
+      throws ManifestException {
+    return new ManifestReader(file, /* isStrict= */ false).readAll(text);
+  }
+
+  private List<ManifestObject> readAll(String text) throws ManifestException {
+    int line = 1;
+    for (String part : YAML_SEPARATOR.split(BYTE_ORDER_MARK.matcher(text).replaceAll(""), -1)) {
+      // jq prints one value after another.
+      for (String document : isJson(part) ? JSON_SEPARATOR.split(part, -1) : new String[] {part}) {
+        if (!NO_CONTENT.matcher(document).find()) {
+          // As kubectl does, send 80.0 as 80.
+          Value value = NumberNormalizer.normalize(parse(document, line));
+          add(value, new SourceLocation(file, document, line, ""));
+        }
+        line += lineBreaks(document);
+      }
+    }
+    return objects;
+  }
+
+  private static boolean isJson(String text) {
+    return text.stripLeading().startsWith("{");
+  }
+
+  private Value parse(String document, int firstLine) throws ManifestException {
+    Optional<Value> json = isJson(document) ? parseJson(document) : Optional.empty();
+    if (json.isPresent()) {
+      return json.get();
+    }
+    try {
+      return parseYaml(document);
+    } catch (MalformedException e) {
+      throw syntaxError(document, firstLine, e);
+    }
+  }
+
+  /// JSON has escapes that YAML lacks. What is wrong with other text is left to the YAML parser,
+  /// whose messages have lines.
+  private static Optional<Value> parseJson(String document) {
+    try {
+      return Optional.of(JsonReader.parse(document.getBytes(StandardCharsets.UTF_8)))
+          .filter(parsed -> parsed.duplicates().isEmpty())
+          .map(ParsedDocument::value);
+    } catch (MalformedException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Value parseYaml(String document) throws MalformedException {
+    if (!isStrict) {
+      return YamlReader.parse(document).value();
+    }
+    ParsedDocument parsed = YamlReader.parseFile(document.getBytes(StandardCharsets.UTF_8));
+    if (!parsed.duplicates().isEmpty()) {
+      String first = parsed.strictErrors().getFirst().lines().skip(1).findFirst().orElse("");
+      throw new MalformedException(first.strip() + "; is a \"---\" missing between two objects?");
+    }
+    return parsed.value();
+  }
+
+  /// Parses the document again at its place in the file, so that messages have the file's lines.
+  private ManifestException syntaxError(String document, int firstLine, MalformedException error) {
+    String message = String.valueOf(error.getMessage());
+    try {
+      var _ = parseYaml("\n".repeat(firstLine - 1) + document);
+    } catch (MalformedException inPlace) {
+      message = String.valueOf(inPlace.getMessage());
+    }
+    Matcher line = LINE_IN_MESSAGE.matcher(message);
+    boolean hasLine = line.find();
+    String place = file + ":" + (hasLine ? line.group(1) : firstLine);
+    Matcher action = TEMPLATE_ACTION.matcher(document);
+    if (!action.find()) {
+      return new ManifestException(place, message);
+    }
+    String hint = "; if this is a Helm template, " + RENDER_WITH_HELM;
+    // YAML reads an action as a map whose key is a map, and that error has no line.
+    return hasLine
+        ? new ManifestException(place, message + hint)
+        : new ManifestException(
+            file + ":" + (firstLine + lineBreaks(document.substring(0, action.start()))),
+            "is not valid YAML" + hint);
+  }
+
+  private static int lineBreaks(String text) {
+    return (int) text.chars().filter(character -> character == '\n').count();
+  }
+
+  private void add(Value value, SourceLocation location) throws ManifestException {
+    if (!(value instanceof ObjectValue object)
+        || object.text("apiVersion").orElse("").isEmpty()
+        || object.text("kind").orElse("").isEmpty()) {
+      throw new ManifestException(
+          location.of(""),
+          "a document is not a Kubernetes object: it has no apiVersion or no kind");
+    }
+    if (object.text("kind").orElse("").endsWith("List") && object.has("items")) {
+      addItems(object, location);
+    } else if (!object.text("apiVersion").orElse("").startsWith("kustomize.config.k8s.io/")) {
+      objects.add(new ManifestObject(object, location));
+    } else if (isStrict) {
+      throw new ManifestException(
+          location.of(""),
+          "a kustomization must be in a file of its own that is named kustomization.yaml");
+    }
+  }
+
+  private void addItems(ObjectValue list, SourceLocation location) throws ManifestException {
+    Value content = list.get("items").orElseThrow();
+    if (isStrict && !(content instanceof ListValue) && content != NullValue.NULL) {
+      throw new ManifestException(location.of("items"), "the items of a List must be a list");
+    }
+    String kind = list.text("kind").orElseThrow().replaceFirst("List$", "");
+    List<Value> items = list.items("items");
+    for (int i = 0; i < items.size(); i++) {
+      Value item = items.get(i);
+      // The API omits the type from the items of a PodList and the like.
+      if (item instanceof ObjectValue untyped && !untyped.has("kind") && !kind.isEmpty()) {
+        item =
+            untyped
+                .with("apiVersion", list.get("apiVersion").orElseThrow())
+                .with("kind", Value.of(kind));
+      }
+      add(item, location.item(i));
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.binnacle.options;
+
+import io.binnacle.kernel.request.RequestInterceptor;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.webhook.WebhookClient;
+import java.util.function.UnaryOperator;
+
+/// What a program that embeds the server can customize.
+///
+/// @param time the time by which the whole server runs
+/// @param requests called around each request
+/// @param webhooks wraps the client that calls admission webhooks
+/// @param storage wraps the store to which API objects are written
+/// @param listensAtStart whether the server listens as soon as it starts, or only when
+///   `BinnacleServer.listen` is called
+/// @param runsNamespaceController whether the server runs the namespace controller, which deletes
+///   the objects of deleted namespaces; kube-apiserver does not
+public record ServerEnvironment(
+    ServerTime time,
+    RequestInterceptor requests,
+    UnaryOperator<WebhookClient> webhooks,
+    UnaryOperator<StorageBackend> storage,
+    boolean listensAtStart,
+    boolean runsNamespaceController) {
+  /// Returns the environment of a server that runs in its own process.
+  public static ServerEnvironment ofProcess() {
+    return new ServerEnvironment(
+        ServerTime.system(),
+        RequestInterceptor.NONE,
+        UnaryOperator.identity(),
+        UnaryOperator.identity(),
+        /* listensAtStart= */ true,
+        /* runsNamespaceController= */ true);
+  }
+
+  /// Returns the same environment with another interceptor of requests.
+  public ServerEnvironment withRequests(RequestInterceptor interceptor) {
+    return new ServerEnvironment(
+        time, interceptor, webhooks, storage, listensAtStart, runsNamespaceController);
+  }
+
+  /// Returns the same environment for a server that opens no port at startup.
+  public ServerEnvironment withoutListening() {
+    return new ServerEnvironment(
+        time, requests, webhooks, storage, /* listensAtStart= */ false, runsNamespaceController);
+  }
+
+  /// Returns the same environment without the namespace controller.
+  public ServerEnvironment withoutNamespaceController() {
+    return new ServerEnvironment(
+        time, requests, webhooks, storage, listensAtStart, /* runsNamespaceController= */ false);
+  }
+}
