@@ -22,7 +22,7 @@ class SharedPkiFilesTest {
     Path pki = data.resolve(name);
     Clock clock = Clock.systemUTC();
     Pki.open(pki, List.of(), clock);
-    KeyPairFiles.of(pki, PeerTls.AUTHORITY).readOrCreateAuthority("peers", clock);
+    KeyPairFiles.of(pki, PeerTls.CA).readOrCreateCa("peers", clock);
     FrontProxyTls.open(pki, clock);
     return pki;
   }

@@ -14,9 +14,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 final class AnyClientTrustManager extends X509ExtendedTrustManager {
   private final Supplier<List<X509Certificate>> issuers;
 
-  /// @param authorities the CAs that the server names when it requests a client certificate
-  AnyClientTrustManager(Supplier<List<X509Certificate>> authorities) {
-    this.issuers = authorities;
+  /// @param cas the CAs that the server names when it requests a client certificate
+  AnyClientTrustManager(Supplier<List<X509Certificate>> cas) {
+    this.issuers = cas;
   }
 
   @Override

@@ -50,8 +50,8 @@ final class DisconnectDetector implements ClientConnection {
 
   @Override
   public String host() {
-    String authority = getServletContextRequest(request).getHttpURI().getAuthority();
-    return authority == null ? "" : authority;
+    String ca = getServletContextRequest(request).getHttpURI().getAuthority();
+    return ca == null ? "" : ca;
   }
 
   @Override

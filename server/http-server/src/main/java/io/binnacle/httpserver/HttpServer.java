@@ -275,7 +275,7 @@ public final class HttpServer implements AutoCloseable {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(
           new KeyManager[] {settings.servingCertificates()},
-          new TrustManager[] {new AnyClientTrustManager(settings.clientAuthorities())},
+          new TrustManager[] {new AnyClientTrustManager(settings.clientCas())},
           null);
       tls.setSslContext(context);
     } catch (GeneralSecurityException e) {

@@ -11,8 +11,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 /// @param bindAddress the address to listen on
 /// @param port the port; 0 for a free one
 /// @param servingCertificates chooses the server's certificate for each connection
-/// @param clientAuthorities the CAs that the server names when it requests client certificates; the
-///   HTTP server itself does not verify the certificates
+/// @param clientCas the CAs that the server names when it requests client certificates; the HTTP
+///   server itself does not verify the certificates
 /// @param largestBody the largest request body in bytes
 /// @param timeouts how long the server waits for clients
 /// @param tls the TLS versions and cipher suites
@@ -20,7 +20,7 @@ public record HttpSettings(
     String bindAddress,
     int port,
     X509ExtendedKeyManager servingCertificates,
-    Supplier<List<X509Certificate>> clientAuthorities,
+    Supplier<List<X509Certificate>> clientCas,
     int largestBody,
     HttpTimeouts timeouts,
     TlsPolicy tls) {
@@ -33,14 +33,14 @@ public record HttpSettings(
       String bindAddress,
       int port,
       X509ExtendedKeyManager servingCertificates,
-      Supplier<List<X509Certificate>> clientAuthorities,
+      Supplier<List<X509Certificate>> clientCas,
       int largestBody,
       HttpTimeouts timeouts) {
     this(
         bindAddress,
         port,
         servingCertificates,
-        clientAuthorities,
+        clientCas,
         largestBody,
         timeouts,
         TlsPolicy.DEFAULT);

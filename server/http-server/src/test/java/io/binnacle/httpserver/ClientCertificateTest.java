@@ -62,7 +62,7 @@ class ClientCertificateTest {
     Pki pki = Pki.open(directory.resolve("own"), List.of(), Clock.systemUTC());
     authentication =
         new AuthenticationChain(
-            new ClientCertificates(() -> List.of(pki.clientAuthority()), clock, _ -> {}),
+            new ClientCertificates(() -> List.of(pki.clientCa()), clock, _ -> {}),
             List.of(BY_CERTIFICATE, BY_TOKEN),
             List.of("api"));
   }
@@ -133,7 +133,7 @@ class ClientCertificateTest {
   /// It was a fatal alert of TLS, beside a good token too.
   @ParameterizedTest
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
-  void oneOfAnotherAuthorityIsRefusedByHttp(Version version) throws Exception {
+  void rejectsCertificateOfOtherCaAfterHandshake(Version version) throws Exception {
     Path other = directory.resolve("other");
     Pki.open(other, List.of(), Clock.systemUTC());
     try (ServedFixture served = serve();

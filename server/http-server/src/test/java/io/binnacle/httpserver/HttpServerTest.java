@@ -313,7 +313,7 @@ class HttpServerTest {
                           "127.0.0.1",
                           port,
                           ServingCertificates.of(pki.readServing()),
-                          () -> List.of(pki.clientAuthority()),
+                          () -> List.of(pki.clientCa()),
                           LARGEST_BODY,
                           HttpTimeouts.defaults()),
                       request -> text("never")))
@@ -343,7 +343,7 @@ class HttpServerTest {
             "127.0.0.1",
             0,
             certificates,
-            () -> List.of(pki.clientAuthority()),
+            () -> List.of(pki.clientCa()),
             LARGEST_BODY,
             HttpTimeouts.defaults());
     try (HttpServer server = HttpServer.start(settings, _ -> text("ok"));

@@ -54,7 +54,7 @@ public final class ServedFixture implements AutoCloseable {
                 "127.0.0.1",
                 0,
                 ServingCertificates.of(pki.readServing()),
-                () -> List.of(pki.clientAuthority()),
+                () -> List.of(pki.clientCa()),
                 largestBody,
                 times),
             handler);

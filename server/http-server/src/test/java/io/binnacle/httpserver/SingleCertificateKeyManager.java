@@ -7,7 +7,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/// Shows its certificate whichever authorities the server names, as clients in Go do.
+/// Shows its certificate whichever CAs the server names, as clients in Go do.
 final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
   private static final String ALIAS = "own";
 

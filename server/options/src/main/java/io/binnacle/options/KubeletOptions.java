@@ -47,7 +47,7 @@ public record KubeletOptions(
       OutboundTls.open(
           new OutboundTls.Settings(authority, client.get().certificate(), client.get().key()));
     } else if (authority.isPresent()) {
-      OutboundTls.checkAuthority(authority.get());
+      OutboundTls.checkCa(authority.get());
     }
   }
 

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
-/// Fetches the CA certificate of a cluster from one of its servers before a node joins, and
+/// Fetches the CA certificate of a cluster from one of its servers before another joins, and
 /// verifies it by the hash of its public key.
 public final class CaDiscovery {
   private CaDiscovery() {}
@@ -29,7 +29,7 @@ public final class CaDiscovery {
   /// @param expected the [CaHash] of the CA
   /// @return the CA certificate as PEM
   /// @throws SpiException if the server cannot be reached or presents another CA
-  public static String fetchAuthority(String host, int port, String expected, Duration timeout)
+  public static String fetchCa(String host, int port, String expected, Duration timeout)
       throws SpiException {
     List<X509Certificate> chain = presentedCertificates(host, port, timeout);
     for (X509Certificate certificate : chain) {

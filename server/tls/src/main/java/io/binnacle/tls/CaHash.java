@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The hash by which a joining node verifies the cluster's CA: `sha256:` and the SHA-256 of the
+/// The hash by which a joining server verifies the cluster's CA: `sha256:` and the SHA-256 of the
 /// certificate's SubjectPublicKeyInfo, as in kubeadm's `--discovery-token-ca-cert-hash`.
 public final class CaHash {
   private static final Pattern FORM = Pattern.compile("sha256:[0-9a-f]{64}");
@@ -23,14 +23,14 @@ public final class CaHash {
     return FORM.matcher(text).matches();
   }
 
-  public static String of(X509Certificate authority) {
-    return "sha256:" + Sha256.hex(authority.getPublicKey().getEncoded());
+  public static String of(X509Certificate ca) {
+    return "sha256:" + Sha256.hex(ca.getPublicKey().getEncoded());
   }
 
-  /// @param authority the CA certificate as PEM
-  public static String of(String authority) throws SpiException {
+  /// @param ca the CA certificate as PEM
+  public static String of(String ca) throws SpiException {
     try {
-      return of(Pem.parseCertificate(authority));
+      return of(Pem.parseCertificate(ca));
     } catch (GeneralSecurityException e) {
       throw failed(e);
     }
@@ -38,16 +38,16 @@ public final class CaHash {
 
   /// Returns the hashes of all certificates in a text, such as `ca.crt` during a rotation; none if
   /// it is not PEM.
-  public static List<String> ofAll(String authorities) {
+  public static List<String> ofAll(String cas) {
     try {
-      return ofAll(Certificates.parse(authorities));
+      return ofAll(Certificates.parse(cas));
     } catch (GeneralSecurityException notPem) {
       return List.of();
     }
   }
 
-  public static List<String> ofAll(Collection<? extends Certificate> authorities) {
-    return authorities.stream().map(authority -> of((X509Certificate) authority)).toList();
+  public static List<String> ofAll(Collection<? extends Certificate> cas) {
+    return cas.stream().map(ca -> of((X509Certificate) ca)).toList();
   }
 
   private static SpiException failed(GeneralSecurityException cause) {

@@ -9,7 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// One authority of the cluster, and the one that replaces it.
+/// One CA of the cluster, and the one that replaces it.
 ///
 /// @param name the name of their files, without `.crt` and `.key`
 record CaReplacement(String name, X509Certificate old, CertificateAndKey successor) {
@@ -30,7 +30,7 @@ record CaReplacement(String name, X509Certificate old, CertificateAndKey success
         .build();
   }
 
-  /// Returns the authorities that are trusted in a phase, the one that signs first.
+  /// Returns the CAs that are trusted in a phase, the one that signs first.
   List<X509Certificate> trusted(RotationPhase phase) {
     return switch (phase) {
       case STARTED -> List.of(old, successor.certificate());
@@ -40,8 +40,8 @@ record CaReplacement(String name, X509Certificate old, CertificateAndKey success
     };
   }
 
-  /// Writes all trusted authorities into the certificate's file, from which pods and kubelets get
-  /// them, and the key of the first one into the key's.
+  /// Writes all trusted CAs into the certificate's file, from which pods and kubelets get them, and
+  /// the key of the first one into the key's.
   void writeFiles(Path directory, RotationPhase phase) throws SpiException {
     KeyPairFiles files = KeyPairFiles.of(directory, name);
     if (phase.signsWithNew()) {

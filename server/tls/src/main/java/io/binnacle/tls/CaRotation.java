@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A rotation of the cluster's authorities in one of its phases, as `DATA/pki/rotation.json` has it
-/// while the rotation lasts. That one file decides; [PkiRotation] makes all others agree with it.
+/// A rotation of the cluster's CAs in one of its phases, as `DATA/pki/rotation.json` has it while
+/// the rotation lasts. That one file decides; [PkiRotation] makes all others agree with it.
 /// Immutable.
 public final class CaRotation {
   static final String FILE = "rotation.json";
@@ -44,7 +44,7 @@ public final class CaRotation {
     return directory.resolve(FILE);
   }
 
-  /// Returns the rotation that a node is in.
+  /// Returns the rotation that a server is in.
   ///
   /// @param directory `DATA/pki`
   /// @throws SpiException naming the file, if it is damaged
@@ -69,8 +69,8 @@ public final class CaRotation {
             .flatMap(RotationPhase::parse)
             .orElseThrow(() -> new GeneralSecurityException("it has no valid phase"));
     List<CaReplacement> replacements = new ArrayList<>();
-    for (String name : List.of(Pki.AUTHORITY, PeerTls.AUTHORITY)) {
-      if (name.equals(Pki.AUTHORITY) || json.has(name)) {
+    for (String name : List.of(Pki.CA, PeerTls.CA)) {
+      if (name.equals(Pki.CA) || json.has(name)) {
         replacements.add(CaReplacement.of(name, json.object(name).orElse(ObjectValue.empty())));
       }
     }
@@ -91,10 +91,10 @@ public final class CaRotation {
         json.put("crossCertificate", KeyPairFiles.pem(crossCertificate)).build());
   }
 
-  /// Returns the authorities that a node trusts, the one that signs first. Outside a rotation that
-  /// is the first certificate of the authority's file alone: others there may be its issuers.
+  /// Returns the CAs that a server trusts, the one that signs first. Outside a rotation that is the
+  /// first certificate of the CA's file alone: others there may be its issuers.
   ///
-  /// @param name the name of the authority's files
+  /// @param name the name of the CA's files
   static List<X509Certificate> trusted(Path directory, String name) throws SpiException {
     Optional<CaRotation> rotation = read(directory);
     if (rotation.isPresent()) {
@@ -116,7 +116,7 @@ public final class CaRotation {
         : Optional.empty();
   }
 
-  /// Tells rotations apart; the names of the new authorities end with it.
+  /// Tells rotations apart; the names of the new CAs end with it.
   public String id() {
     return id;
   }
@@ -134,12 +134,12 @@ public final class CaRotation {
   }
 
   /// Returns the certificate of the old `ca`.
-  public X509Certificate oldAuthority() {
+  public X509Certificate oldCa() {
     return replacements.getFirst().old();
   }
 
   /// Returns the certificate of the new `ca`.
-  public X509Certificate newAuthority() {
+  public X509Certificate newCa() {
     return replacements.getFirst().successor().certificate();
   }
 }

@@ -47,7 +47,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /// A certificate authority: generates keys, all ECDSA on P-256, and issues certificates. Its own
 /// key may be an RSA key, as kubeadm makes them. Thread-safe.
 public final class CertificateAuthority {
-  static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
+  static final Duration CA_LIFE = Duration.ofDays(3650);
   static final Duration LEAF_LIFE = Duration.ofDays(365);
 
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
@@ -88,12 +88,12 @@ public final class CertificateAuthority {
             Optional.empty(),
             pair.getPrivate(),
             clock.instant(),
-            AUTHORITY_LIFE,
-            authorityExtensions());
+            CA_LIFE,
+            caExtensions());
     return new CertificateAuthority(new CertificateAndKey(certificate, pair.getPrivate()), clock);
   }
 
-  private static List<CertificateExtension> authorityExtensions() {
+  private static List<CertificateExtension> caExtensions() {
     return List.of(
         new CertificateExtension(
             Extension.basicConstraints, /* critical= */ true, new BasicConstraints(true)),
@@ -115,8 +115,8 @@ public final class CertificateAuthority {
         keyIdentifier(identity.certificate()),
         identity.key(),
         clock.instant(),
-        AUTHORITY_LIFE,
-        authorityExtensions());
+        CA_LIFE,
+        caExtensions());
   }
 
   private static X500Name subject(X509Certificate certificate) {

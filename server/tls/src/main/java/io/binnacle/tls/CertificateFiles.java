@@ -16,21 +16,20 @@ public final class CertificateFiles {
   /// How long before its expiry a certificate is renewed.
   public static final Duration RENEW_BEFORE = KeyPairFiles.RENEW_BEFORE;
 
-  private static final List<String> AUTHORITIES =
-      List.of(Pki.AUTHORITY, PeerTls.AUTHORITY, FrontProxyTls.AUTHORITY, EtcdPki.AUTHORITY);
+  private static final List<String> CAS = List.of(Pki.CA, PeerTls.CA, FrontProxyTls.CA, EtcdPki.CA);
   private static final List<Leaf> LEAVES =
       List.of(
-          new Leaf(Pki.SERVING, Pki.AUTHORITY),
-          new Leaf(Pki.ADMIN, Pki.AUTHORITY),
-          new Leaf(Pki.KUBELET_CLIENT, Pki.AUTHORITY),
-          new Leaf(PeerTls.PEER, PeerTls.AUTHORITY),
-          new Leaf(FrontProxyTls.CLIENT, FrontProxyTls.AUTHORITY),
-          new Leaf(EtcdPki.SERVING, EtcdPki.AUTHORITY),
-          new Leaf(EtcdPki.CLIENT, EtcdPki.AUTHORITY));
+          new Leaf(Pki.SERVING, Pki.CA),
+          new Leaf(Pki.ADMIN, Pki.CA),
+          new Leaf(Pki.KUBELET_CLIENT, Pki.CA),
+          new Leaf(PeerTls.PEER, PeerTls.CA),
+          new Leaf(FrontProxyTls.CLIENT, FrontProxyTls.CA),
+          new Leaf(EtcdPki.SERVING, EtcdPki.CA),
+          new Leaf(EtcdPki.CLIENT, EtcdPki.CA));
 
   private CertificateFiles() {}
 
-  private record Leaf(String name, String authority) {}
+  private record Leaf(String name, String ca) {}
 
   /// A certificate file.
   ///
@@ -38,7 +37,7 @@ public final class CertificateFiles {
   public record NamedCertificate(String name, X509Certificate certificate) {}
 
   private static List<String> names() {
-    return Stream.concat(AUTHORITIES.stream(), LEAVES.stream().map(Leaf::name)).toList();
+    return Stream.concat(CAS.stream(), LEAVES.stream().map(Leaf::name)).toList();
   }
 
   /// Returns the files of all certificates that a server may have.
@@ -48,7 +47,7 @@ public final class CertificateFiles {
     return names().stream().map(name -> KeyPairFiles.of(directory, name).certificate()).toList();
   }
 
-  /// Returns all certificates, authorities first.
+  /// Returns all certificates, CAs first.
   ///
   /// @param directory `DATA/pki`
   public static List<NamedCertificate> list(Path directory) throws SpiException {
@@ -82,8 +81,8 @@ public final class CertificateFiles {
       boolean usable =
           !leaf.name().equals(Pki.KUBELET_CLIENT) || KubeletClientCertificate.isUsable(old);
       if (!usable || !KeyPairFiles.remainsValid(old, clock, renewBefore)) {
-        CertificateAndKey authority = KeyPairFiles.of(directory, leaf.authority()).readMatching();
-        CertificateAuthority signer = new CertificateAuthority(authority, clock);
+        CertificateAndKey ca = KeyPairFiles.of(directory, leaf.ca()).readMatching();
+        CertificateAuthority signer = new CertificateAuthority(ca, clock);
         CertificateAndKey replacement =
             usable ? signer.renew(old) : KubeletClientCertificate.issue(signer);
         files.write(replacement);
@@ -99,25 +98,25 @@ public final class CertificateFiles {
     return renewed;
   }
 
-  /// Returns a certificate, followed by the one of the authorities that it names as its issuer.
-  static List<X509Certificate> chain(X509Certificate leaf, List<X509Certificate> authorities) {
+  /// Returns a certificate, followed by the one of the CAs that it names as its issuer.
+  static List<X509Certificate> chain(X509Certificate leaf, List<X509Certificate> cas) {
     return Stream.concat(
             Stream.of(leaf),
-            authorities.stream()
+            cas.stream()
                 .filter(
                     each -> each.getSubjectX500Principal().equals(leaf.getIssuerX500Principal())))
         .toList();
   }
 
-  /// Replaces the certificates of an authority that it has not signed, because its predecessor has.
+  /// Replaces the certificates of a CA that it has not signed, because its predecessor has.
   ///
-  /// @param authority the name of the authority's files
-  static void reissue(Path directory, String authority, Clock clock) throws SpiException {
+  /// @param ca the name of the CA's files
+  static void reissue(Path directory, String ca, Clock clock) throws SpiException {
     CertificateAuthority signer =
-        new CertificateAuthority(KeyPairFiles.of(directory, authority).readMatching(), clock);
+        new CertificateAuthority(KeyPairFiles.of(directory, ca).readMatching(), clock);
     for (Leaf leaf : LEAVES) {
       KeyPairFiles files = KeyPairFiles.of(directory, leaf.name());
-      if (leaf.authority().equals(authority) && files.exist()) {
+      if (leaf.ca().equals(ca) && files.exist()) {
         CertificateAndKey found = files.read();
         // A crash can leave a key that does not match the certificate.
         if (!signer.hasSigned(found.certificate()) || !found.keyMatches()) {
@@ -129,17 +128,15 @@ public final class CertificateFiles {
 
   /// Gives the admin's kubeconfig, if there is one, the current certificate.
   ///
-  /// @param authorities the authorities that it is to trust, as PEM; empty for those that it has
-  static void rewriteKubeconfig(Path data, Optional<String> authorities) throws SpiException {
+  /// @param cas the CAs that it is to trust, as PEM; empty for those that it has
+  static void rewriteKubeconfig(Path data, Optional<String> cas) throws SpiException {
     Path file = data.resolve("admin.kubeconfig");
     Optional<Kubeconfig.Target> server =
         Pem.readIfExists(file).flatMap(text -> Kubeconfig.Target.find(file, text));
     if (server.isPresent()) {
       Kubeconfig.Target target =
           new Kubeconfig.Target(
-              server.get().url(),
-              authorities.orElse(server.get().authority()),
-              server.get().tlsServerName());
+              server.get().url(), cas.orElse(server.get().ca()), server.get().tlsServerName());
       Pem.update(file, Pki.adminKubeconfig(data.resolve("pki"), target), ReadAccess.OWNER);
     }
   }

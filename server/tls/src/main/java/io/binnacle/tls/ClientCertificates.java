@@ -36,7 +36,7 @@ public final class ClientCertificates implements CertificateVerifier {
   private static final int MAX_CACHED = 1024;
   private static final int MAX_SUBJECT_LENGTH = 200;
 
-  private final Supplier<List<X509Certificate>> authorities;
+  private final Supplier<List<X509Certificate>> cas;
   private final Clock clock;
   private final Consumer<Duration> remainingValidity;
   private final Consumer<List<X509Certificate>> accepted;
@@ -57,23 +57,21 @@ public final class ClientCertificates implements CertificateVerifier {
     }
   }
 
-  /// @param authorities the CAs for client certificates, which may change
+  /// @param cas the CAs for client certificates, which may change
   /// @param remainingValidity receives, at every request with a valid certificate, how long the
   ///   certificate remains valid
   public ClientCertificates(
-      Supplier<List<X509Certificate>> authorities,
-      Clock clock,
-      Consumer<Duration> remainingValidity) {
-    this(authorities, clock, remainingValidity, _ -> {});
+      Supplier<List<X509Certificate>> cas, Clock clock, Consumer<Duration> remainingValidity) {
+    this(cas, clock, remainingValidity, _ -> {});
   }
 
   /// @param accepted receives, at every request with a valid certificate, its [Verified#chain]
   public ClientCertificates(
-      Supplier<List<X509Certificate>> authorities,
+      Supplier<List<X509Certificate>> cas,
       Clock clock,
       Consumer<Duration> remainingValidity,
       Consumer<List<X509Certificate>> accepted) {
-    this.authorities = authorities;
+    this.cas = cas;
     this.clock = clock;
     this.remainingValidity = remainingValidity;
     this.accepted = accepted;
@@ -99,7 +97,7 @@ public final class ClientCertificates implements CertificateVerifier {
   }
 
   private Verdict cachedOrNewVerdict(List<X509Certificate> presented, Instant now) {
-    List<X509Certificate> trusted = authorities.get();
+    List<X509Certificate> trusted = cas.get();
     CachedVerdict cached = validCache.get(presented);
     if (cached == null) {
       cached = invalidCache.get(presented);
@@ -150,8 +148,8 @@ public final class ClientCertificates implements CertificateVerifier {
     Set<X509Certificate> remaining = new LinkedHashSet<>(presented);
     Queue<List<X509Certificate>> chains = new ArrayDeque<>();
     trusted.stream()
-        .filter(authority -> validityError(authority, now).isEmpty())
-        .forEach(authority -> chains.add(List.of(authority)));
+        .filter(ca -> validityError(ca, now).isEmpty())
+        .forEach(ca -> chains.add(List.of(ca)));
     while (!chains.isEmpty()) {
       List<X509Certificate> issuers = chains.remove();
       for (X509Certificate candidate : List.copyOf(remaining)) {

@@ -43,12 +43,12 @@ public final class ClientTls {
 
   /// Creates a context that verifies the server's chain and host name.
   ///
-  /// @param authorities the trusted CA certificates as PEM; empty for those of the Java runtime
+  /// @param cas the trusted CA certificates as PEM; empty for those of the Java runtime
   /// @param credentials the client certificate; empty for none
   /// @throws SpiException naming the value that cannot be read
-  public static SSLContext context(Optional<String> authorities, Optional<Credentials> credentials)
+  public static SSLContext context(Optional<String> cas, Optional<Credentials> credentials)
       throws SpiException {
-    return context(trustManager(authorities), identity(credentials));
+    return context(trustManager(cas), identity(credentials));
   }
 
   /// Creates a context that does not verify the server (`insecure-skip-tls-verify`).
@@ -70,12 +70,12 @@ public final class ClientTls {
     }
   }
 
-  static ServerTrustManager trustManager(Optional<String> authorities) throws SpiException {
-    if (authorities.isEmpty()) {
+  static ServerTrustManager trustManager(Optional<String> cas) throws SpiException {
+    if (cas.isEmpty()) {
       return new ServerTrustManager(RuntimeTrustStore.ROOTS, Clock.systemUTC());
     }
     try {
-      CertificatePool roots = CertificatePool.parse(authorities.get());
+      CertificatePool roots = CertificatePool.parse(cas.get());
       return new ServerTrustManager(() -> roots, Clock.systemUTC());
     } catch (GeneralSecurityException e) {
       throw unreadable("certificate authority", e);

@@ -46,7 +46,7 @@ import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
 import org.bouncycastle.operator.ContentSigner;
 
-/// Computes a CA from another one, so that all nodes that have the one get the same other, to the
+/// Computes a CA from another one, so that all servers that have the one get the same other, to the
 /// byte, without talking to each other. The new key tells nothing about the old one, and neither CA
 /// accepts the certificates of the other.
 final class DerivedCa {

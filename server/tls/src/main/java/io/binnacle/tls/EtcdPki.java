@@ -20,10 +20,10 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /// The certificates and keys of the etcd endpoint, in `DATA/pki/etcd` as kubeadm has them. Their CA
-/// is derived from the cluster's own unless its files exist, so that it is the same on all nodes,
+/// is derived from the cluster's own unless its files exist, so that it is the same on all servers,
 /// whenever each of them turns the endpoint on. Immutable.
 public final class EtcdPki {
-  static final String AUTHORITY = "etcd/ca";
+  static final String CA = "etcd/ca";
   static final String SERVING = "etcd/server";
   static final String CLIENT = "etcd/client";
 
@@ -34,11 +34,11 @@ public final class EtcdPki {
   private static final String STORED_OBJECTS = "binnacle:stored-objects";
 
   private final KeyPairFiles serving;
-  private final X509Certificate authority;
+  private final X509Certificate ca;
 
-  private EtcdPki(KeyPairFiles serving, X509Certificate authority) {
+  private EtcdPki(KeyPairFiles serving, X509Certificate ca) {
     this.serving = serving;
-    this.authority = authority;
+    this.ca = ca;
   }
 
   /// Loads the certificates and keys and creates missing ones.
@@ -48,9 +48,9 @@ public final class EtcdPki {
   /// @throws SpiException naming the file that cannot be read or written
   public static EtcdPki open(Path directory, Collection<String> names, Clock clock)
       throws SpiException {
-    createAuthorityIfMissing(directory);
-    CertificateAuthority authority =
-        new CertificateAuthority(KeyPairFiles.of(directory, AUTHORITY).readMatching(), clock);
+    createCaIfMissing(directory);
+    CertificateAuthority ca =
+        new CertificateAuthority(KeyPairFiles.of(directory, CA).readMatching(), clock);
     List<String> servingNames =
         Stream.concat(Stream.of("localhost", "127.0.0.1", "::1"), names.stream())
             .distinct()
@@ -58,29 +58,24 @@ public final class EtcdPki {
     KeyPairFiles serving = KeyPairFiles.of(directory, SERVING);
     var _ =
         serving.readOrRenew(
-            authority,
+            ca,
             clock,
             found -> CertificateNames.covers(found, servingNames),
-            () -> authority.issueServing("etcd", servingNames));
+            () -> ca.issueServing("etcd", servingNames));
     var _ =
         KeyPairFiles.of(directory, CLIENT)
-            .readOrRenew(
-                authority,
-                clock,
-                _ -> true,
-                () -> authority.issueClient(ROOT, List.of(STORED_OBJECTS)));
-    return new EtcdPki(serving, authority.identity().certificate());
+            .readOrRenew(ca, clock, _ -> true, () -> ca.issueClient(ROOT, List.of(STORED_OBJECTS)));
+    return new EtcdPki(serving, ca.identity().certificate());
   }
 
   /// Derives the CA from the cluster's own, unless its files exist.
   ///
   /// @param directory `DATA/pki`
-  public static void createAuthorityIfMissing(Path directory) throws SpiException {
-    KeyPairFiles files = KeyPairFiles.of(directory, AUTHORITY);
+  public static void createCaIfMissing(Path directory) throws SpiException {
+    KeyPairFiles files = KeyPairFiles.of(directory, CA);
     if (!files.exist()) {
       files.write(
-          DerivedCa.of(
-              KeyPairFiles.of(directory, Pki.AUTHORITY).readMatching(), "binnacle-etcd-ca"));
+          DerivedCa.of(KeyPairFiles.of(directory, Pki.CA).readMatching(), "binnacle-etcd-ca"));
     }
   }
 
@@ -88,9 +83,9 @@ public final class EtcdPki {
   ///
   /// @throws SpiException naming the file that [#open] would fail on
   public static void check(Path directory) throws SpiException {
-    KeyPairFiles authority = KeyPairFiles.of(directory, AUTHORITY);
-    if (authority.exist()) {
-      authority.readMatching();
+    KeyPairFiles ca = KeyPairFiles.of(directory, CA);
+    if (ca.exist()) {
+      ca.readMatching();
     }
     for (String name : List.of(SERVING, CLIENT)) {
       KeyPairFiles files = KeyPairFiles.of(directory, name);
@@ -113,15 +108,15 @@ public final class EtcdPki {
       Path output,
       Clock clock)
       throws SpiException {
-    KeyPairFiles authorityFiles = KeyPairFiles.of(directory, AUTHORITY);
-    if (!authorityFiles.exist()) {
+    KeyPairFiles caFiles = KeyPairFiles.of(directory, CA);
+    if (!caFiles.exist()) {
       throw SpiException.misconfigured(
-          authorityFiles.certificate()
+          caFiles.certificate()
               + ": does not exist; the server creates it when it first starts with --etcd-port or"
               + " --store-only");
     }
-    CertificateAuthority authority = new CertificateAuthority(authorityFiles.readMatching(), clock);
-    Instant end = authority.identity().certificate().getNotAfter().toInstant();
+    CertificateAuthority ca = new CertificateAuthority(caFiles.readMatching(), clock);
+    Instant end = ca.identity().certificate().getNotAfter().toInstant();
     if (clock.instant().plus(life).isAfter(end)) {
       throw SpiException.misconfigured("the CA expires at " + end + "; choose a shorter duration");
     }
@@ -132,7 +127,7 @@ public final class EtcdPki {
             file + ": already exists; remove it, or specify another directory");
       }
     }
-    files.write(authority.issueClient(user, organizations, life));
+    files.write(ca.issueClient(user, organizations, life));
   }
 
   /// Returns the files of the serving certificate and its key.
@@ -162,7 +157,7 @@ public final class EtcdPki {
 
   TrustManager[] trust() throws SpiException, GeneralSecurityException {
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(InMemoryKeyStores.create(store -> store.setCertificateEntry("ca", authority)));
+    trust.init(InMemoryKeyStores.create(store -> store.setCertificateEntry("ca", ca)));
     return trust.getTrustManagers();
   }
 }

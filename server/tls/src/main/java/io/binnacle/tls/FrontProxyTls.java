@@ -13,16 +13,15 @@ public final class FrontProxyTls {
   /// The common name of the certificate, and the name of its file.
   public static final String CLIENT = "front-proxy-client";
 
-  static final String AUTHORITY = "front-proxy-ca";
+  static final String CA = "front-proxy-ca";
 
   private final KeyPairFiles files;
-  private final CertificateAuthority authority;
+  private final CertificateAuthority ca;
   private volatile Credentials credentials;
 
-  private FrontProxyTls(
-      KeyPairFiles files, CertificateAuthority authority, Credentials credentials) {
+  private FrontProxyTls(KeyPairFiles files, CertificateAuthority ca, Credentials credentials) {
     this.files = files;
-    this.authority = authority;
+    this.ca = ca;
     this.credentials = credentials;
   }
 
@@ -31,22 +30,20 @@ public final class FrontProxyTls {
   /// @param directory `DATA/pki`
   /// @throws SpiException naming the file that cannot be read or written
   public static FrontProxyTls open(Path directory, Clock clock) throws SpiException {
-    CertificateAuthority authority =
-        KeyPairFiles.of(directory, AUTHORITY).readOrCreateAuthority(AUTHORITY, clock);
+    CertificateAuthority ca = KeyPairFiles.of(directory, CA).readOrCreateCa(CA, clock);
     KeyPairFiles files = KeyPairFiles.of(directory, CLIENT);
     CertificateAndKey client =
-        files.readOrRenew(
-            authority, clock, _ -> true, () -> authority.issueClient(CLIENT, List.of()));
-    return new FrontProxyTls(files, authority, credentials(client));
+        files.readOrRenew(ca, clock, _ -> true, () -> ca.issueClient(CLIENT, List.of()));
+    return new FrontProxyTls(files, ca, credentials(client));
   }
 
   /// Checks that the existing files can be read, without creating or renewing any.
   ///
   /// @throws SpiException naming the file that [#open] would fail on
   public static void check(Path directory) throws SpiException {
-    KeyPairFiles authority = KeyPairFiles.of(directory, AUTHORITY);
-    if (authority.exist()) {
-      authority.readMatching();
+    KeyPairFiles ca = KeyPairFiles.of(directory, CA);
+    if (ca.exist()) {
+      ca.readMatching();
     }
     KeyPairFiles client = KeyPairFiles.of(directory, CLIENT);
     if (client.exist()) {
@@ -76,7 +73,7 @@ public final class FrontProxyTls {
   }
 
   /// Returns, as PEM, the CA with which the other servers verify the certificate.
-  public String authorityPem() throws SpiException {
-    return KeyPairFiles.pem(authority.identity().certificate());
+  public String caPem() throws SpiException {
+    return KeyPairFiles.pem(ca.identity().certificate());
   }
 }

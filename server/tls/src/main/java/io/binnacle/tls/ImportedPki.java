@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The authorities and service account keys of a folder that kubeadm has made, read and checked.
-/// The certificates that they have signed are not taken: a server issues its own.
+/// The CAs and service account keys of a folder that kubeadm has made, read and checked. The
+/// certificates that they have signed are not taken: a server issues its own.
 public final class ImportedPki {
-  private static final String ETCD_AUTHORITY = "etcd/ca";
+  private static final String ETCD_CA = "etcd/ca";
   private static final String KEY = ".key";
 
   /// The types of alternative names in X.509: DNS names and IP addresses.
@@ -31,18 +31,18 @@ public final class ImportedPki {
 
   private ImportedPki() {}
 
-  /// Reads what an API server needs, and etcd's authority if it is there.
+  /// Reads what an API server needs, and etcd's CA if it is there.
   ///
   /// @throws SpiException naming the file that is missing or cannot be used
   public static ImportedPki read(Path directory) throws SpiException {
     ImportedPki pki = new ImportedPki();
-    pki.readAuthority(directory, Pki.AUTHORITY);
-    if (KeyPairFiles.of(directory, FrontProxyTls.AUTHORITY).exist()) {
-      pki.readAuthority(directory, FrontProxyTls.AUTHORITY);
+    pki.readCa(directory, Pki.CA);
+    if (KeyPairFiles.of(directory, FrontProxyTls.CA).exist()) {
+      pki.readCa(directory, FrontProxyTls.CA);
     }
-    // With an etcd of its own a cluster has that authority's certificate, but not its key.
-    if (Files.exists(KeyPairFiles.of(directory, ETCD_AUTHORITY).key())) {
-      pki.readAuthority(directory, ETCD_AUTHORITY);
+    // With an etcd of its own a cluster has that CA's certificate, but not its key.
+    if (Files.exists(KeyPairFiles.of(directory, ETCD_CA).key())) {
+      pki.readCa(directory, ETCD_CA);
     }
     pki.readTokenKeys(directory);
     KeyPairFiles serving = KeyPairFiles.of(directory, Pki.SERVING);
@@ -52,12 +52,12 @@ public final class ImportedPki {
     return pki;
   }
 
-  /// Reads etcd's authority alone.
+  /// Reads etcd's CA alone.
   ///
   /// @throws SpiException naming the file that is missing or cannot be used
   public static ImportedPki readOfEtcd(Path directory) throws SpiException {
     ImportedPki pki = new ImportedPki();
-    pki.readAuthority(directory, ETCD_AUTHORITY);
+    pki.readCa(directory, ETCD_CA);
     return pki;
   }
 
@@ -82,18 +82,18 @@ public final class ImportedPki {
     }
   }
 
-  private void readAuthority(Path directory, String name) throws SpiException {
+  private void readCa(Path directory, String name) throws SpiException {
     KeyPairFiles source = KeyPairFiles.of(directory, name);
-    CertificateAndKey authority =
+    CertificateAndKey ca =
         new CertificateAndKey(
             PemFile.read(source.certificate()).certificates().getFirst(),
             PemFile.read(source.key()).privateKey());
-    if (!authority.keyMatches()) {
+    if (!ca.keyMatches()) {
       throw SpiException.misconfigured(
           source.key() + ": the private key does not match " + source.certificate());
     }
-    files.put(name + KEY, Pem.privateKey(authority.pair()));
-    files.put(name + ".crt", KeyPairFiles.pem(authority.certificate()));
+    files.put(name + KEY, Pem.privateKey(ca.pair()));
+    files.put(name + ".crt", KeyPairFiles.pem(ca.certificate()));
   }
 
   private void readTokenKeys(Path directory) throws SpiException {

@@ -71,7 +71,7 @@ public record KeyPairFiles(Path certificate, Path key) {
   }
 
   /// Reads the CA from the files, or creates one if they do not exist.
-  public CertificateAuthority readOrCreateAuthority(String name, Clock clock) throws SpiException {
+  public CertificateAuthority readOrCreateCa(String name, Clock clock) throws SpiException {
     if (exist()) {
       return new CertificateAuthority(readMatching(), clock);
     }
@@ -83,10 +83,7 @@ public record KeyPairFiles(Path certificate, Path key) {
   /// Reads the certificate if it is valid for another month, matches its key, passes the check
   /// `isUsable` and is signed by the CA; else issues and writes a new one.
   CertificateAndKey readOrRenew(
-      CertificateAuthority authority,
-      Clock clock,
-      Predicate<X509Certificate> isUsable,
-      Issuer issuer)
+      CertificateAuthority ca, Clock clock, Predicate<X509Certificate> isUsable, Issuer issuer)
       throws SpiException {
     if (exist()) {
       CertificateAndKey found = read();
@@ -94,7 +91,7 @@ public record KeyPairFiles(Path certificate, Path key) {
       if (remainsValid(found.certificate(), clock, RENEW_BEFORE)
           && found.keyMatches()
           && isUsable.test(found.certificate())
-          && authority.hasSigned(found.certificate())) {
+          && ca.hasSigned(found.certificate())) {
         return found;
       }
     }

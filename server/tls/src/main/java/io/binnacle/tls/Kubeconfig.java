@@ -23,19 +23,19 @@ record Kubeconfig(Target server, String user, String certificate, String key) {
   /// The server that a kubeconfig leads to.
   ///
   /// @param url the server's URL
-  /// @param authority the CA certificate that verifies the server's certificate, as PEM
+  /// @param ca the CA certificate that verifies the server's certificate, as PEM
   /// @param tlsServerName the name that the server's certificate must have; empty for that in the
   ///   URL
-  record Target(String url, String authority, Optional<String> tlsServerName) {
+  record Target(String url, String ca, Optional<String> tlsServerName) {
 
     /// Reads the server from a kubeconfig that a server wrote; empty if the file has another form.
     static Optional<Target> find(Path file, String text) {
       try {
         KubeconfigEntry cluster = KubeconfigFiles.parse(file, text).currentCluster();
         Optional<String> url = cluster.text("server");
-        Optional<String> authority = cluster.inlineData("certificate-authority");
-        return url.isPresent() && authority.isPresent()
-            ? Optional.of(new Target(url.get(), authority.get(), cluster.text("tls-server-name")))
+        Optional<String> ca = cluster.inlineData("certificate-authority");
+        return url.isPresent() && ca.isPresent()
+            ? Optional.of(new Target(url.get(), ca.get(), cluster.text("tls-server-name")))
             : Optional.empty();
       } catch (SpiException notAKubeconfig) {
         return Optional.empty();
@@ -67,7 +67,7 @@ record Kubeconfig(Target server, String user, String certificate, String key) {
     """
         .formatted(
             scalar(server.url()),
-            base64(server.authority()),
+            base64(server.ca()),
             server
                 .tlsServerName()
                 .map(name -> "    tls-server-name: " + scalar(name) + "\n")

@@ -20,12 +20,12 @@ final class KubeletClientCertificate {
 
   private KubeletClientCertificate() {}
 
-  static CertificateAndKey issue(CertificateAuthority authority) throws SpiException {
-    return authority.issueClient(USER, List.of());
+  static CertificateAndKey issue(CertificateAuthority ca) throws SpiException {
+    return ca.issueClient(USER, List.of());
   }
 
-  /// During a rotation, puts the cross certificate after a certificate of the new authority, for
-  /// kubelets that know only the old one. At its end, removes it.
+  /// During a rotation, puts the cross certificate after a certificate of the new CA, for kubelets
+  /// that know only the old one. At its end, removes it.
   ///
   /// @param directory `DATA/pki`
   static void updateChain(Path directory) throws SpiException {

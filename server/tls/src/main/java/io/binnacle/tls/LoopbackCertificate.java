@@ -12,12 +12,11 @@ import java.util.List;
 public record LoopbackCertificate(String caPem, String certificatePem, String keyPem) {
   /// Creates the CA and the certificate, and discards the CA's key.
   public static LoopbackCertificate create(String name, Clock clock) throws SpiException {
-    CertificateAuthority authority = CertificateAuthority.create(name + "-ca", clock);
-    CertificateAndKey serving =
-        authority.issueServing(name, List.of("localhost", "127.0.0.1", "::1"));
+    CertificateAuthority ca = CertificateAuthority.create(name + "-ca", clock);
+    CertificateAndKey serving = ca.issueServing(name, List.of("localhost", "127.0.0.1", "::1"));
     try {
       return new LoopbackCertificate(
-          Pem.certificate(authority.identity().certificate()),
+          Pem.certificate(ca.identity().certificate()),
           Pem.certificate(serving.certificate()),
           Pem.privateKey(serving.pair()));
     } catch (GeneralSecurityException e) {

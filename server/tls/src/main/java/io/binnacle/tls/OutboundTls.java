@@ -17,11 +17,11 @@ public final class OutboundTls {
   private volatile TlsClient kubelets;
   private volatile TlsClient unverified;
 
-  /// @param authority the file with the CA certificates that verify kubelets; if empty, kubelets
-  ///   are not verified
+  /// @param ca the file with the CA certificates that verify kubelets; if empty, kubelets are not
+  ///   verified
   /// @param certificate the file with the client certificate for kubelets
   /// @param key the file with the key of the client certificate
-  public record Settings(Optional<Path> authority, Path certificate, Path key) {}
+  public record Settings(Optional<Path> ca, Path certificate, Path key) {}
 
   /// The kind of server that a connection leads to.
   public enum Backend {
@@ -49,7 +49,7 @@ public final class OutboundTls {
   /// Returns the files that `reload` reads.
   public List<Path> files() {
     List<Path> files = new ArrayList<>(List.of(settings.certificate(), settings.key()));
-    settings.authority().ifPresent(files::add);
+    settings.ca().ifPresent(files::add);
     return files;
   }
 
@@ -86,25 +86,25 @@ public final class OutboundTls {
 
   private TlsClient kubeletClient(Credentials credentials, TlsClient unverifiedClient)
       throws SpiException {
-    return settings.authority().isPresent()
-        ? verifyingClient(settings.authority().get(), Optional.of(credentials))
+    return settings.ca().isPresent()
+        ? verifyingClient(settings.ca().get(), Optional.of(credentials))
         : unverifiedClient;
   }
 
   /// Checks that a file contains CA certificates to verify kubelets with.
   ///
   /// @throws SpiException naming the file
-  public static void checkAuthority(Path authority) throws SpiException {
-    var _ = verifyingClient(authority, Optional.empty());
+  public static void checkCa(Path ca) throws SpiException {
+    var _ = verifyingClient(ca, Optional.empty());
   }
 
-  private static TlsClient verifyingClient(Path authority, Optional<Credentials> credentials)
+  private static TlsClient verifyingClient(Path ca, Optional<Credentials> credentials)
       throws SpiException {
-    String pem = Pem.read(authority);
+    String pem = Pem.read(ca);
     try {
       return TlsClient.verifying(Optional.of(pem), credentials);
     } catch (SpiException e) {
-      throw new SpiException(e.kind(), e.code(), authority + ": " + e.getMessage(), e);
+      throw new SpiException(e.kind(), e.code(), ca + ": " + e.getMessage(), e);
     }
   }
 }

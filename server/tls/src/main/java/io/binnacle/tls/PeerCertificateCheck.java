@@ -14,9 +14,9 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
 
 /// Checks that a certificate is that of a member of the cluster.
 ///
-/// @param authorities the cluster's CA for peers, which signs nothing else; two during a rotation
+/// @param cas the cluster's CA for peers, which signs nothing else; two during a rotation
 /// @param clock the current time, for the validity period
-record PeerCertificateCheck(List<X509Certificate> authorities, Clock clock) {
+record PeerCertificateCheck(List<X509Certificate> cas, Clock clock) {
   static final String ORGANIZATION = "binnacle:peers";
   static final String SERVER = "1.3.6.1.5.5.7.3.1";
   static final String CLIENT = "1.3.6.1.5.5.7.3.2";
@@ -31,14 +31,14 @@ record PeerCertificateCheck(List<X509Certificate> authorities, Clock clock) {
   /// @param purpose the required extended key usage
   /// @return empty if the certificate is valid
   Optional<String> error(X509Certificate certificate, String purpose) {
-    Optional<X509Certificate> authority =
-        authorities.stream().filter(candidate -> signedBy(certificate, candidate)).findFirst();
-    if (authority.isEmpty()) {
+    Optional<X509Certificate> ca =
+        cas.stream().filter(candidate -> signedBy(certificate, candidate)).findFirst();
+    if (ca.isEmpty()) {
       return Optional.of("it is not signed by this cluster's peer CA");
     }
     Date now = Date.from(clock.instant());
     try {
-      authority.get().checkValidity(now);
+      ca.get().checkValidity(now);
       certificate.checkValidity(now);
     } catch (CertificateExpiredException e) {
       return Optional.of("it expired at " + certificate.getNotAfter().toInstant());
@@ -69,12 +69,12 @@ record PeerCertificateCheck(List<X509Certificate> authorities, Clock clock) {
     }
   }
 
-  private static boolean signedBy(X509Certificate certificate, X509Certificate authority) {
-    if (!certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal())) {
+  private static boolean signedBy(X509Certificate certificate, X509Certificate ca) {
+    if (!certificate.getIssuerX500Principal().equals(ca.getSubjectX500Principal())) {
       return false;
     }
     try {
-      certificate.verify(authority.getPublicKey());
+      certificate.verify(ca.getPublicKey());
       return true;
     } catch (GeneralSecurityException e) {
       return false;

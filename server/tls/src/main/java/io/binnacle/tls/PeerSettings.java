@@ -5,12 +5,12 @@ import io.binnacle.spi.Entrance;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/// The settings of a node for the network between members.
+/// The settings of a server for the network between members.
 ///
-/// @param name the node's name, unique in the cluster
+/// @param name the server's name, unique in the cluster
 /// @param listen the address and port to listen on for peers
-/// @param advertisedHost the name or address at which peers reach this node
-/// @param entrance how the node joins or begins the cluster
+/// @param advertisedHost the name or address at which peers reach this server
+/// @param entrance how the server joins or begins the cluster
 /// @param peerAddresses further addresses at which to look for peers, as `host:port`
 public record PeerSettings(
     String name,
@@ -33,7 +33,7 @@ public record PeerSettings(
     return new PeerSettings(name, listen, advertisedHost, entrance, peerAddresses);
   }
 
-  /// Returns the address at which peers reach this node, `host:port`.
+  /// Returns the address at which peers reach this server, `host:port`.
   public String advertised() {
     return HostAndPort.join(advertisedHost, listen.getPort());
   }

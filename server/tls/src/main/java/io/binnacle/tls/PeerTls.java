@@ -22,7 +22,7 @@ import javax.net.ssl.TrustManager;
 /// The addresses and TLS settings for connections between members. `peer-ca.crt` is the CA that
 /// signs only members' certificates, `peer.crt` is this member's certificate. Thread-safe.
 public final class PeerTls implements PeerNetwork {
-  public static final String AUTHORITY = "peer-ca";
+  public static final String CA = "peer-ca";
   static final String PEER = "peer";
 
   private static final String PROTOCOL = "TLSv1.3";
@@ -51,17 +51,15 @@ public final class PeerTls implements PeerNetwork {
   /// @throws SpiException naming the file that cannot be read or written
   public static PeerTls open(Path directory, PeerSettings settings, Clock clock)
       throws SpiException {
-    CertificateAuthority authority =
-        KeyPairFiles.of(directory, AUTHORITY).readOrCreateAuthority("binnacle-peer-ca", clock);
+    CertificateAuthority ca =
+        KeyPairFiles.of(directory, CA).readOrCreateCa("binnacle-peer-ca", clock);
     CertificateAndKey peer =
         KeyPairFiles.of(directory, PEER)
             .readOrRenew(
-                authority,
+                ca,
                 clock,
                 found -> isOwn(found, settings),
-                () ->
-                    authority.issuePeer(
-                        settings.name(), Optional.empty(), settings.advertisedHost()));
+                () -> ca.issuePeer(settings.name(), Optional.empty(), settings.advertisedHost()));
     return new PeerTls(settings, directory, clock, context(peer, directory, clock));
   }
 
@@ -74,27 +72,25 @@ public final class PeerTls implements PeerNetwork {
   /// Replaces the certificate if it has another id, or no id like those of earlier releases.
   @Override
   public synchronized void setMemberId(String id) throws SpiException {
-    CertificateAuthority authority =
-        new CertificateAuthority(KeyPairFiles.of(directory, AUTHORITY).readMatching(), clock);
+    CertificateAuthority ca =
+        new CertificateAuthority(KeyPairFiles.of(directory, CA).readMatching(), clock);
     CertificateAndKey peer =
         KeyPairFiles.of(directory, PEER)
             .readOrRenew(
-                authority,
+                ca,
                 clock,
                 found ->
                     isOwn(found, settings)
                         && PeerCertificateCheck.memberId(found).equals(Optional.of(id)),
-                () ->
-                    authority.issuePeer(
-                        settings.name(), Optional.of(id), settings.advertisedHost()));
+                () -> ca.issuePeer(settings.name(), Optional.of(id), settings.advertisedHost()));
     context = context(peer, directory, clock);
     memberId = Optional.of(id);
   }
 
   private static SSLContext context(CertificateAndKey peer, Path directory, Clock clock)
       throws SpiException {
-    List<X509Certificate> authorities = CaRotation.trusted(directory, AUTHORITY);
-    TrustManager trust = new PeerTrustManager(new PeerCertificateCheck(authorities, clock));
+    List<X509Certificate> cas = CaRotation.trusted(directory, CA);
+    TrustManager trust = new PeerTrustManager(new PeerCertificateCheck(cas, clock));
     KeyStore keyStore =
         InMemoryKeyStores.create(
             keys ->
@@ -102,8 +98,7 @@ public final class PeerTls implements PeerNetwork {
                     "peer",
                     peer.key(),
                     InMemoryKeyStores.NO_PASSWORD,
-                    CertificateFiles.chain(peer.certificate(), authorities)
-                        .toArray(Certificate[]::new)));
+                    CertificateFiles.chain(peer.certificate(), cas).toArray(Certificate[]::new)));
     try {
       KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

@@ -18,7 +18,7 @@ import java.util.Set;
 /// they are about to expire or no longer contain the server's names. The files have kubeadm's
 /// names.
 public final class Pki {
-  static final String AUTHORITY = "ca";
+  static final String CA = "ca";
   static final String SERVING = "apiserver";
   static final String ADMIN = "admin";
   static final String KUBELET_CLIENT = "apiserver-kubelet-client";
@@ -27,11 +27,11 @@ public final class Pki {
   static final String TOKEN_PUBLIC_KEY = "sa.pub";
 
   private final Path directory;
-  private final CertificateAuthority authority;
+  private final CertificateAuthority ca;
 
-  private Pki(Path directory, CertificateAuthority authority) {
+  private Pki(Path directory, CertificateAuthority ca) {
     this.directory = directory;
-    this.authority = authority;
+    this.ca = ca;
   }
 
   /// Loads the certificates and keys and creates missing ones.
@@ -42,44 +42,43 @@ public final class Pki {
   public static Pki open(Path directory, Collection<String> names, Clock clock)
       throws SpiException {
     PkiRotation.recover(directory, clock);
-    CertificateAuthority authority =
-        KeyPairFiles.of(directory, AUTHORITY).readOrCreateAuthority("binnacle-ca", clock);
+    CertificateAuthority ca = KeyPairFiles.of(directory, CA).readOrCreateCa("binnacle-ca", clock);
     List<String> servingNames = servingNames(names);
     var _ =
         KeyPairFiles.of(directory, SERVING)
             .readOrRenew(
-                authority,
+                ca,
                 clock,
                 found -> CertificateNames.covers(found, servingNames),
-                () -> authority.issueServing("kube-apiserver", servingNames));
+                () -> ca.issueServing("kube-apiserver", servingNames));
     var _ =
         KeyPairFiles.of(directory, ADMIN)
             .readOrRenew(
-                authority,
+                ca,
                 clock,
                 found -> true,
-                () -> authority.issueClient("kubernetes-admin", List.of("system:masters")));
+                () -> ca.issueClient("kubernetes-admin", List.of("system:masters")));
     KeyPairFiles.of(directory, KUBELET_CLIENT)
         .readOrRenew(
-            authority,
+            ca,
             clock,
             KubeletClientCertificate::isUsable,
-            () -> KubeletClientCertificate.issue(authority));
+            () -> KubeletClientCertificate.issue(ca));
     KubeletClientCertificate.updateChain(directory);
     createTokenKeyIfMissing(directory);
-    return new Pki(directory, authority);
+    return new Pki(directory, ca);
   }
 
   /// Checks that the existing files can be read, without creating or renewing any.
   ///
   /// @throws SpiException naming the file that [#open] would fail on
   public static void check(Path directory) throws SpiException {
-    KeyPairFiles authority = KeyPairFiles.of(directory, AUTHORITY);
+    KeyPairFiles ca = KeyPairFiles.of(directory, CA);
     // A start completes a switch that was interrupted between the key and the certificate.
     boolean hasSwitched =
         CaRotation.read(directory).filter(found -> found.phase().signsWithNew()).isPresent();
-    if (authority.exist() && !hasSwitched) {
-      authority.readMatching();
+    if (ca.exist() && !hasSwitched) {
+      ca.readMatching();
     }
     for (String name : List.of(SERVING, ADMIN, KUBELET_CLIENT)) {
       KeyPairFiles files = KeyPairFiles.of(directory, name);
@@ -99,7 +98,7 @@ public final class Pki {
   }
 
   /// Reads the serving certificate. It is followed by the certificate of the CA, which joining
-  /// nodes look for. After the switch of a rotation the chain leads through the new CA to the old
+  /// servers look for. After the switch of a rotation the chain leads through the new CA to the old
   /// one, so that clients may trust either.
   ///
   /// @throws SpiException if the files are incomplete, for example during a renewal
@@ -110,14 +109,14 @@ public final class Pki {
     Optional<X509Certificate> cross = rotation.flatMap(found -> found.crossCertificateFor(leaf));
     return new ServingIdentity(
         cross.isPresent()
-            ? List.of(leaf, cross.get(), rotation.orElseThrow().oldAuthority())
-            : CertificateFiles.chain(leaf, readAuthorities()),
+            ? List.of(leaf, cross.get(), rotation.orElseThrow().oldCa())
+            : CertificateFiles.chain(leaf, readCas()),
         serving.key());
   }
 
   /// Reads the CAs of the cluster: one, or two during a rotation.
-  public List<X509Certificate> readAuthorities() throws SpiException {
-    return CaRotation.trusted(directory, AUTHORITY);
+  public List<X509Certificate> readCas() throws SpiException {
+    return CaRotation.trusted(directory, CA);
   }
 
   /// Returns the file of the key that signs service account tokens.
@@ -162,20 +161,20 @@ public final class Pki {
   }
 
   /// Returns the certificate of the CA that signed when this was opened.
-  public X509Certificate clientAuthority() {
-    return authority.identity().certificate();
+  public X509Certificate clientCa() {
+    return ca.identity().certificate();
   }
 
-  /// Returns [#clientAuthority] as PEM.
-  public String clientAuthorityPem() throws SpiException {
-    return KeyPairFiles.pem(authority.identity().certificate());
+  /// Returns [#clientCa] as PEM.
+  public String clientCaPem() throws SpiException {
+    return KeyPairFiles.pem(ca.identity().certificate());
   }
 
   /// Returns the default settings for connections to kubelets: with the client certificate from
   /// `DATA/pki`.
-  public OutboundTls.Settings kubeletClientSettings(Optional<Path> kubeletAuthority) {
+  public OutboundTls.Settings kubeletClientSettings(Optional<Path> kubeletCa) {
     KeyPairFiles files = KeyPairFiles.of(directory, KUBELET_CLIENT);
-    return new OutboundTls.Settings(kubeletAuthority, files.certificate(), files.key());
+    return new OutboundTls.Settings(kubeletCa, files.certificate(), files.key());
   }
 
   /// Writes the admin's kubeconfig, readable by its owner alone.
@@ -190,8 +189,7 @@ public final class Pki {
   /// Returns the admin's kubeconfig, as [#writeAdminKubeconfig] writes it.
   public String adminKubeconfig(String server, Optional<String> tlsServerName) throws SpiException {
     return adminKubeconfig(
-        directory,
-        new Kubeconfig.Target(server, KeyPairFiles.pem(readAuthorities()), tlsServerName));
+        directory, new Kubeconfig.Target(server, KeyPairFiles.pem(readCas()), tlsServerName));
   }
 
   public static String adminKubeconfig(Path directory, Kubeconfig.Target target)

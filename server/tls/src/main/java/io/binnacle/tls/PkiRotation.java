@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// Takes the files of one node through the phases of an [CaRotation].
+/// Takes the files of one server through the phases of a [CaRotation].
 ///
 /// A phase begins with one atomic write, of `rotation.json`. The other files follow from that one,
 /// so the next start completes what a crash has interrupted. Only one thread may call [#enter].
@@ -36,14 +36,14 @@ public final class PkiRotation {
     return directory;
   }
 
-  /// Returns the rotation that this node is in.
+  /// Returns the rotation that this server is in.
   public Optional<CaRotation> current() throws SpiException {
     return CaRotation.read(directory);
   }
 
-  /// Returns the certificate of the `ca` that signs on this node.
-  public X509Certificate signingAuthority() throws SpiException {
-    return CaRotation.trusted(directory, Pki.AUTHORITY).getFirst();
+  /// Returns the certificate of the `ca` that signs on this server.
+  public X509Certificate signingCa() throws SpiException {
+    return CaRotation.trusted(directory, Pki.CA).getFirst();
   }
 
   /// Returns the files that a rotation changes.
@@ -53,25 +53,25 @@ public final class PkiRotation {
     return files;
   }
 
-  /// Makes the authorities for a new rotation, and writes no file.
+  /// Makes the CAs for a new rotation, and writes no file.
   ///
   /// @param random a cryptographically strong source
-  /// @throws SpiException naming the file of an authority that cannot be rotated
+  /// @throws SpiException naming the file of a CA that cannot be rotated
   public CaRotation prepare(RandomGenerator random) throws SpiException {
     byte[] idBytes = new byte[ID_BYTES];
     random.nextBytes(idBytes);
     String id = HexFormat.of().formatHex(idBytes);
     List<CaReplacement> replacements = new ArrayList<>();
-    for (String name : List.of(Pki.AUTHORITY, PeerTls.AUTHORITY)) {
+    for (String name : List.of(Pki.CA, PeerTls.CA)) {
       if (KeyPairFiles.of(directory, name).exist()) {
-        // Clients choose certificates by the names of authorities, so the new one gets another.
+        // Clients choose certificates by the names of CAs, so the new one gets another.
         CertificateAndKey successor =
             CertificateAuthority.create("binnacle-" + name + "-" + id, clock).identity();
         replacements.add(new CaReplacement(name, readReplaceable(name), successor));
       }
     }
     CertificateAuthority old =
-        new CertificateAuthority(KeyPairFiles.of(directory, Pki.AUTHORITY).readMatching(), clock);
+        new CertificateAuthority(KeyPairFiles.of(directory, Pki.CA).readMatching(), clock);
     return new CaRotation(
         id,
         RotationPhase.STARTED,
@@ -82,8 +82,8 @@ public final class PkiRotation {
   private X509Certificate readReplaceable(String name) throws SpiException {
     Path file = KeyPairFiles.of(directory, name).certificate();
     List<X509Certificate> found = PemFile.read(file).certificates();
-    X509Certificate authority = found.getFirst();
-    if (!authority.getIssuerX500Principal().equals(authority.getSubjectX500Principal())) {
+    X509Certificate ca = found.getFirst();
+    if (!ca.getIssuerX500Principal().equals(ca.getSubjectX500Principal())) {
       throw SpiException.misconfigured(
           file + ": was issued by another CA, which a rotation would not replace");
     }
@@ -93,21 +93,21 @@ public final class PkiRotation {
               + ": has several certificates, which a rotation would drop; move all but the first"
               + " to the files of --client-ca-file or root-ca-file");
     }
-    if (authority.getBasicConstraints() < 1) {
+    if (ca.getBasicConstraints() < 1) {
       throw SpiException.misconfigured(
           file + ": is not allowed to sign other CAs, so it cannot sign its replacement");
     }
-    return authority;
+    return ca;
   }
 
-  /// Encrypts a rotation for the other nodes. The old authority must still be the one that signs.
+  /// Encrypts a rotation for the other servers. The old CA must still be the one that signs.
   public String seal(CaRotation rotation) throws SpiException {
     return RotationSeal.seal(rotation, signingKey());
   }
 
-  /// Decrypts what another node has sealed.
+  /// Decrypts what another server has sealed.
   ///
-  /// @throws SpiException if it does not replace the authorities that this node has
+  /// @throws SpiException if it does not replace the CAs that this server has
   public CaRotation unseal(String id, String sealed) throws SpiException {
     CaRotation rotation = RotationSeal.open(id, sealed, signingKey());
     for (CaReplacement replacement : rotation.replacements()) {
@@ -121,7 +121,7 @@ public final class PkiRotation {
   }
 
   private PrivateKey signingKey() throws SpiException {
-    return KeyPairFiles.of(directory, Pki.AUTHORITY).readMatching().key();
+    return KeyPairFiles.of(directory, Pki.CA).readMatching().key();
   }
 
   /// Brings all files and the admin's kubeconfig into the phase of a rotation. Leaves those alone
@@ -134,8 +134,8 @@ public final class PkiRotation {
     forgetIfEnded(rotation, directory);
   }
 
-  /// Completes the phase that a node was in when it stopped. A server writes the admin's kubeconfig
-  /// at each start anyway.
+  /// Completes the phase that a server was in when it stopped. A server writes the admin's
+  /// kubeconfig at each start anyway.
   static void recover(Path directory, Clock clock) throws SpiException {
     Optional<CaRotation> rotation = CaRotation.read(directory);
     if (rotation.isPresent()) {

@@ -4,9 +4,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// How far the replacement of the cluster's authorities has come.
+/// How far the replacement of the cluster's CAs has come.
 public enum RotationPhase {
-  /// Both authorities are trusted; the old one signs.
+  /// Both CAs are trusted; the old one signs.
   STARTED,
   /// Both are trusted; the new one signs.
   SWITCHED,
@@ -33,7 +33,7 @@ public enum RotationPhase {
     return this == SWITCHED || this == FINISHED;
   }
 
-  /// Returns whether a node in this phase can be in the other one, now or later.
+  /// Returns whether a server in this phase can be in the other one, now or later.
   public boolean leadsTo(RotationPhase other) {
     return this == other || this == STARTED || (this == SWITCHED && other == FINISHED);
   }

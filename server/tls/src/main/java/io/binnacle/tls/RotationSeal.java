@@ -11,8 +11,8 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Encrypts the new authorities for their way through the store, so that only those who have the
-/// key of the old `ca` can read them: the nodes, and not whoever has a backup.
+/// Encrypts the new CAs for their way through the store, so that only those who have the key of the
+/// old `ca` can read them: the servers, and not whoever has a backup.
 final class RotationSeal {
   private static final int KEY_BYTES = 32;
   private static final int NONCE_BYTES = 12;

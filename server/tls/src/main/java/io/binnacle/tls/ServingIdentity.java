@@ -9,7 +9,7 @@ import java.util.List;
 
 /// A certificate by which the server identifies itself, with its key.
 ///
-/// @param chain the server's certificate, then those of its authorities
+/// @param chain the server's certificate, then those of its CAs
 public record ServingIdentity(List<X509Certificate> chain, PrivateKey key) {
   public ServingIdentity {
     chain = List.copyOf(chain);

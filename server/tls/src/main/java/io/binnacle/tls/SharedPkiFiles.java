@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Reads and writes the files of `DATA/pki` that are the same on all nodes. With them each node
+/// Reads and writes the files of `DATA/pki` that are the same on all servers. With them each server
 /// issues certificates and tokens that the others accept.
 public final class SharedPkiFiles {
   private static final String FOLDER = "pki/";
   private static final List<String> NAMES =
       List.of("ca.crt", "ca.key", "peer-ca.crt", "peer-ca.key", "sa.key", "sa.pub");
 
-  /// The files that nodes of earlier releases do not have. A node that does not get them creates
-  /// its own, and the cluster trusts both.
+  /// The files that servers of earlier releases do not have. A server that does not get them
+  /// creates its own, and the cluster trusts both.
   private static final List<String> NEWER_NAMES =
       List.of("front-proxy-ca.crt", "front-proxy-ca.key");
 
@@ -42,7 +42,7 @@ public final class SharedPkiFiles {
   public static Map<String, String> read(Path directory) throws SpiException {
     Path rotationFile = CaRotation.file(directory);
     while (true) {
-      // Files that lag behind the rotation's are completed by the node's start. Those that are
+      // Files that lag behind the rotation's are completed by the server's start. Those that are
       // ahead of it could not be.
       Optional<String> rotation = Pem.readIfExists(rotationFile);
       Map<String, String> files = readAllButRotation(directory);
@@ -61,7 +61,7 @@ public final class SharedPkiFiles {
     if (Files.exists(directory.resolve(OPTIONAL_NAME))) {
       files.put(FOLDER + OPTIONAL_NAME, Pem.read(directory.resolve(OPTIONAL_NAME)));
     }
-    if (KeyPairFiles.of(directory, EtcdPki.AUTHORITY).exist()) {
+    if (KeyPairFiles.of(directory, EtcdPki.CA).exist()) {
       for (String name : ETCD_NAMES) {
         files.put(FOLDER + name, Pem.read(directory.resolve(name)));
       }
@@ -69,11 +69,11 @@ public final class SharedPkiFiles {
     return files;
   }
 
-  /// Writes the files that this node received from another one when it joined the cluster. Only
+  /// Writes the files that this server received from another one when it joined the cluster. Only
   /// their owner can read them.
   ///
   /// @param directory `DATA/pki`
-  /// @param files what [#read] returned on the other node
+  /// @param files what [#read] returned on the other server
   /// @throws SpiException if a file is missing, or the directory belongs to another cluster
   public static void write(Path directory, Map<String, String> files) throws SpiException {
     for (String name : NAMES) {
@@ -82,7 +82,7 @@ public final class SharedPkiFiles {
       }
     }
     Optional<String> own = Pem.readIfExists(directory.resolve("ca.crt"));
-    if (own.isPresent() && !shareAuthority(own.get(), files.getOrDefault(FOLDER + "ca.crt", ""))) {
+    if (own.isPresent() && !shareCa(own.get(), files.getOrDefault(FOLDER + "ca.crt", ""))) {
       throw SpiException.misconfigured(
           directory + " contains the certificates of another cluster; use an empty --data-dir");
     }
@@ -102,7 +102,7 @@ public final class SharedPkiFiles {
   }
 
   /// A rotation may have gone on since an earlier attempt to join.
-  private static boolean shareAuthority(String one, String other) throws SpiException {
+  private static boolean shareCa(String one, String other) throws SpiException {
     return one.equals(other) || !Collections.disjoint(CaHash.ofAll(one), CaHash.ofAll(other));
   }
 }

@@ -52,12 +52,12 @@ public final class TlsClient {
 
   /// Returns a client that verifies the chain and the host name of servers.
   ///
-  /// @param authorities the trusted CA certificates as PEM; empty for those of the Java runtime
+  /// @param cas the trusted CA certificates as PEM; empty for those of the Java runtime
   /// @param credentials the client certificate; empty for none
   /// @throws SpiException naming the value that cannot be read
-  public static TlsClient verifying(Optional<String> authorities, Optional<Credentials> credentials)
+  public static TlsClient verifying(Optional<String> cas, Optional<Credentials> credentials)
       throws SpiException {
-    return new TlsClient(Optional.of(ClientTls.trustManager(authorities)), credentials);
+    return new TlsClient(Optional.of(ClientTls.trustManager(cas)), credentials);
   }
 
   /// Returns a client that does not verify servers (`insecureSkipTLSVerify`).

@@ -27,8 +27,8 @@ public final class UserKubeconfig {
       Clock clock)
       throws SpiException {
     Path kubeconfig = data.resolve("admin.kubeconfig");
-    KeyPairFiles authorityFiles = KeyPairFiles.of(data.resolve("pki"), Pki.AUTHORITY);
-    if (!Files.exists(kubeconfig) || !authorityFiles.exist()) {
+    KeyPairFiles caFiles = KeyPairFiles.of(data.resolve("pki"), Pki.CA);
+    if (!Files.exists(kubeconfig) || !caFiles.exist()) {
       throw SpiException.misconfigured(
           data
               + " has no "
@@ -39,15 +39,14 @@ public final class UserKubeconfig {
         Kubeconfig.Target.find(kubeconfig, Pem.read(kubeconfig))
             .orElseThrow(
                 () -> SpiException.misconfigured(kubeconfig + ": was not written by a server"));
-    CertificateAuthority authority = new CertificateAuthority(authorityFiles.readMatching(), clock);
-    Instant end = authority.identity().certificate().getNotAfter().toInstant();
+    CertificateAuthority ca = new CertificateAuthority(caFiles.readMatching(), clock);
+    Instant end = ca.identity().certificate().getNotAfter().toInstant();
     if (clock.instant().plus(life).isAfter(end)) {
       throw SpiException.misconfigured("the CA expires at " + end + "; choose a shorter duration");
     }
-    CertificateAndKey identity = authority.issueClient(user, groups, life);
+    CertificateAndKey identity = ca.issueClient(user, groups, life);
     return new Kubeconfig(
-            new Kubeconfig.Target(
-                server.orElse(target.url()), target.authority(), target.tlsServerName()),
+            new Kubeconfig.Target(server.orElse(target.url()), target.ca(), target.tlsServerName()),
             user,
             KeyPairFiles.pem(identity.certificate()),
             Pem.clientKey(identity.pair()))

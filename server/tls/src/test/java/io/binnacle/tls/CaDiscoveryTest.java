@@ -27,7 +27,7 @@ class CaDiscoveryTest {
   private static final String HOST = "127.0.0.1";
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private final CertificateAuthority authority = create("binnacle");
+  private final CertificateAuthority ca = create("binnacle");
   private final CertificateAuthority stranger = create("binnacle");
 
   private static CertificateAuthority create(String name) {
@@ -38,8 +38,8 @@ class CaDiscoveryTest {
     }
   }
 
-  private static String hash(CertificateAuthority authority) throws SpiException {
-    return CaHash.of(authority.identity().certificate());
+  private static String hash(CertificateAuthority ca) throws SpiException {
+    return CaHash.of(ca.identity().certificate());
   }
 
   /// A server that shows a certificate, and others behind it, until it is closed.
@@ -64,46 +64,45 @@ class CaDiscoveryTest {
   }
 
   @Test
-  void theAuthorityThatWasExpectedIsFoundInTheChain() throws Exception {
-    try (TestListener server = showing(leaf(authority), authority.identity().certificate())) {
-      String pem = CaDiscovery.fetchAuthority(HOST, server.port(), hash(authority), PATIENCE);
-      assertThat(CaHash.of(pem)).isEqualTo(hash(authority));
+  void findsExpectedCaInChain() throws Exception {
+    try (TestListener server = showing(leaf(ca), ca.identity().certificate())) {
+      String pem = CaDiscovery.fetchCa(HOST, server.port(), hash(ca), PATIENCE);
+      assertThat(CaHash.of(pem)).isEqualTo(hash(ca));
       trusting(pem, server.port());
     }
   }
 
   @Test
-  void anotherAuthorityIsRefusedAndBothAreNamed() throws Exception {
+  void rejectsOtherCaAndReportsBothHashes() throws Exception {
     try (TestListener server = showing(leaf(stranger), stranger.identity().certificate())) {
       SpiException refusal =
           catchThrowableOfType(
               SpiException.class,
-              () -> CaDiscovery.fetchAuthority(HOST, server.port(), hash(authority), PATIENCE));
+              () -> CaDiscovery.fetchCa(HOST, server.port(), hash(ca), PATIENCE));
       assertThat(refusal.kind()).isEqualTo(ErrorKind.UNAVAILABLE);
       assertThat(refusal)
           .hasMessage(
               "--ca-hash: expected a CA with the hash %s, but %s:%d presents %s",
-              hash(authority), HOST, server.port(), hash(stranger));
+              hash(ca), HOST, server.port(), hash(stranger));
     }
   }
 
   @Test
-  void aCertificateThatIsNoAuthorityDoesNotStandForOne() throws Exception {
-    CertificateAndKey leaf = leaf(authority);
-    try (TestListener server = showing(leaf, authority.identity().certificate())) {
+  void rejectsLeafCertificateAsCa() throws Exception {
+    CertificateAndKey leaf = leaf(ca);
+    try (TestListener server = showing(leaf, ca.identity().certificate())) {
       assertThatThrownBy(
               () ->
-                  CaDiscovery.fetchAuthority(
-                      HOST, server.port(), CaHash.of(leaf.certificate()), PATIENCE))
+                  CaDiscovery.fetchCa(HOST, server.port(), CaHash.of(leaf.certificate()), PATIENCE))
           .hasMessageStartingWith("--ca-hash: ");
     }
   }
 
-  /// The look alone cannot tell; who then trusts the authority alone does.
+  /// The look alone cannot tell; who then trusts the CA alone does.
   @Test
-  void whoPutsTheAuthorityBehindACertificateOfAnotherIsNotTrusted() throws Exception {
-    try (TestListener server = showing(leaf(stranger), authority.identity().certificate())) {
-      String pem = CaDiscovery.fetchAuthority(HOST, server.port(), hash(authority), PATIENCE);
+  void rejectsForeignCertificateFollowedByTrustedCa() throws Exception {
+    try (TestListener server = showing(leaf(stranger), ca.identity().certificate())) {
+      String pem = CaDiscovery.fetchCa(HOST, server.port(), hash(ca), PATIENCE);
       assertThatThrownBy(() -> trusting(pem, server.port())).isInstanceOf(SSLException.class);
     }
   }
@@ -111,13 +110,13 @@ class CaDiscoveryTest {
   @Test
   void whereNobodyListensIsTold() throws Exception {
     int port = ReservedPorts.next();
-    assertThatThrownBy(() -> CaDiscovery.fetchAuthority(HOST, port, hash(authority), PATIENCE))
+    assertThatThrownBy(() -> CaDiscovery.fetchCa(HOST, port, hash(ca), PATIENCE))
         .hasMessageStartingWith("--join: cannot connect to https://" + HOST + ":" + port + ": ");
   }
 
   @Test
   void aHashIsWrittenInOneWay() throws Exception {
-    String hash = hash(authority);
+    String hash = hash(ca);
     assertThat(CaHash.isWellFormed(hash)).isTrue();
     for (String other :
         List.of(
@@ -131,7 +130,7 @@ class CaDiscoveryTest {
     assertThat(hash(stranger)).isNotEqualTo(hash);
   }
 
-  /// A handshake of a client that trusts one authority.
+  /// A handshake of a client that trusts one CA.
   private static void trusting(String pem, int port) throws Exception {
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, new char[0]);

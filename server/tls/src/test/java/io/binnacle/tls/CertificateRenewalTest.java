@@ -97,14 +97,14 @@ class CertificateRenewalTest {
   @Test
   void aClientCertificateForKubeletsIsReloadedFromItsOwnFiles() throws Exception {
     Pki.open(data.resolve("pki"), List.of("localhost"), clock);
-    CertificateAndKey authority = Wish.authority("ca", 0).selfSigned();
+    CertificateAndKey ca = Wish.ca("ca", 0).selfSigned();
     KeyPairFiles files = KeyPairFiles.of(data, "client");
-    files.write(Wish.client("old").signedBy(authority));
+    files.write(Wish.client("old").signedBy(ca));
     OutboundTls outboundTls =
         OutboundTls.open(
             new OutboundTls.Settings(Optional.empty(), files.certificate(), files.key()));
     watch(outboundTls.files(), outboundTls::reload);
-    CertificateAndKey renewed = Wish.client("renewed").signedBy(authority);
+    CertificateAndKey renewed = Wish.client("renewed").signedBy(ca);
 
     Files.writeString(files.certificate(), KeyPairFiles.pem(renewed.certificate()));
     reloadChanged();
@@ -119,7 +119,7 @@ class CertificateRenewalTest {
   void aMissingFileHoldsUpNoOtherCertificate() throws Exception {
     Pki.open(data.resolve("pki"), List.of("localhost"), clock);
     KeyPairFiles files = KeyPairFiles.of(data, "client");
-    files.write(Wish.client("old").signedBy(Wish.authority("ca", 0).selfSigned()));
+    files.write(Wish.client("old").signedBy(Wish.ca("ca", 0).selfSigned()));
     PeerTls peers =
         PeerTls.open(
             data.resolve("pki"),
@@ -162,9 +162,8 @@ class CertificateRenewalTest {
   @Test
   void theExpiryOfEachCertificateIsAMetric() throws Exception {
     Pki.open(data.resolve("pki"), List.of("localhost"), clock);
-    CertificateAndKey early =
-        Wish.authority("early", 0).valid(NOW, NOW.plusSeconds(60)).selfSigned();
-    CertificateAndKey late = Wish.authority("late", 0).valid(NOW, NOW.plusSeconds(90)).selfSigned();
+    CertificateAndKey early = Wish.ca("early", 0).valid(NOW, NOW.plusSeconds(60)).selfSigned();
+    CertificateAndKey late = Wish.ca("late", 0).valid(NOW, NOW.plusSeconds(90)).selfSigned();
     Path bundle =
         Files.writeString(
             data.resolve("bundle.crt"),

@@ -28,20 +28,15 @@ class ClientCertificatesTest {
     return Arrays.stream(identities).map(CertificateAndKey::certificate).toList();
   }
 
-  private static Verdict verify(
-      CertificateAndKey authority, Instant now, List<X509Certificate> shown) {
-    return new ClientCertificates(() -> chain(authority), Clock.fixed(now, ZoneOffset.UTC), _ -> {})
+  private static Verdict verify(CertificateAndKey ca, Instant now, List<X509Certificate> shown) {
+    return new ClientCertificates(() -> chain(ca), Clock.fixed(now, ZoneOffset.UTC), _ -> {})
         .verify(shown);
   }
 
-  /// @param used how many of the certificates shown lead to the authority; 0 when they do not
+  /// @param used how many of the certificates shown lead to the CA; 0 when they do not
   /// @param reason a part of what the log tells
   record Case(
-      String name,
-      CertificateAndKey authority,
-      List<X509Certificate> shown,
-      int used,
-      String reason) {
+      String name, CertificateAndKey ca, List<X509Certificate> shown, int used, String reason) {
     @Override
     public String toString() {
       return name;
@@ -49,15 +44,15 @@ class ClientCertificatesTest {
   }
 
   static Stream<Case> cases() throws Exception {
-    CertificateAndKey root = Wish.authority("ca", 2).selfSigned();
-    CertificateAndKey foreign = Wish.authority("other", 2).selfSigned();
-    CertificateAndKey forged = Wish.authority("ca", 2).selfSigned();
-    CertificateAndKey middle = Wish.authority("middle", 0).signedBy(root);
+    CertificateAndKey root = Wish.ca("ca", 2).selfSigned();
+    CertificateAndKey foreign = Wish.ca("other", 2).selfSigned();
+    CertificateAndKey forged = Wish.ca("ca", 2).selfSigned();
+    CertificateAndKey middle = Wish.ca("middle", 0).signedBy(root);
     CertificateAndKey late =
-        Wish.authority("late", 0).valid(NOW.minus(DAY), NOW.minusSeconds(1)).signedBy(root);
+        Wish.ca("late", 0).valid(NOW.minus(DAY), NOW.minusSeconds(1)).signedBy(root);
     CertificateAndKey serving =
-        Wish.authority("serving", 0).usable(KeyPurposeId.id_kp_serverAuth).signedBy(root);
-    CertificateAndKey deep = Wish.authority("deep", 0).signedBy(middle);
+        Wish.ca("serving", 0).usable(KeyPurposeId.id_kp_serverAuth).signedBy(root);
+    CertificateAndKey deep = Wish.ca("deep", 0).signedBy(middle);
     CertificateAndKey alice = Wish.client("alice").signedBy(root);
     CertificateAndKey below = Wish.client("bob").signedBy(middle);
     String unsigned = "it is not signed by a valid CA for client certificates";
@@ -128,8 +123,8 @@ class ClientCertificatesTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void onlyWhatLeadsToTheAuthorityIsVerified(Case one) {
-    Verdict verdict = verify(one.authority(), NOW, one.shown());
+  void acceptsOnlyChainsThatLeadToCa(Case one) {
+    Verdict verdict = verify(one.ca(), NOW, one.shown());
     if (one.used() > 0) {
       assertThat(verdict).isInstanceOf(Verified.class);
       List<X509Certificate> chain = ((Verified) verdict).chain();
@@ -145,13 +140,13 @@ class ClientCertificatesTest {
 
   @Test
   void whoShowsNothingIsNotRefused() throws Exception {
-    assertThat(verify(Wish.authority("ca", 0).selfSigned(), NOW, List.of()))
+    assertThat(verify(Wish.ca("ca", 0).selfSigned(), NOW, List.of()))
         .isEqualTo(new Verified(List.of()));
   }
 
   @Test
-  void anExpiredAuthorityStandsForNobody() throws Exception {
-    CertificateAndKey root = Wish.authority("ca", 0).valid(NOW.minus(DAY), NOW).selfSigned();
+  void rejectsCertificateOfExpiredCa() throws Exception {
+    CertificateAndKey root = Wish.ca("ca", 0).valid(NOW.minus(DAY), NOW).selfSigned();
     List<X509Certificate> shown = chain(alice(root));
     assertThat(verify(root, NOW, shown)).isInstanceOf(Verified.class);
     assertThat(verify(root, NOW.plusSeconds(1), shown)).isInstanceOf(Refused.class);
@@ -161,18 +156,18 @@ class ClientCertificatesTest {
   @Test
   @Timeout(10)
   void certificatesThatSignEachOtherAreNotFollowed() throws Exception {
-    CertificateAndKey root = Wish.authority("ca", 0).selfSigned();
-    CertificateAndKey ring = Wish.authority("ring", 100).selfSigned();
+    CertificateAndKey root = Wish.ca("ca", 0).selfSigned();
+    CertificateAndKey ring = Wish.ca("ring", 100).selfSigned();
     List<X509Certificate> shown = new ArrayList<>(chain(alice(ring)));
     for (int i = 0; i < 50; i++) {
-      shown.add(Wish.authority("ring", 100).signedBy(ring).certificate());
+      shown.add(Wish.ca("ring", 100).signedBy(ring).certificate());
     }
     assertThat(verify(root, NOW, shown)).isInstanceOf(Refused.class);
   }
 
   @Test
   void aVerdictIsRememberedUntilADateOfTheChain() throws Exception {
-    CertificateAndKey root = Wish.authority("ca", 0).selfSigned();
+    CertificateAndKey root = Wish.ca("ca", 0).selfSigned();
     Instant end = NOW.plusSeconds(20);
     List<X509Certificate> shown =
         chain(Wish.client("alice").valid(NOW.plusSeconds(10), end).signedBy(root));

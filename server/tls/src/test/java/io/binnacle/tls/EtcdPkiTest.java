@@ -26,7 +26,7 @@ class EtcdPkiTest {
   @TempDir private Path data;
   private final Clock clock = Clock.systemUTC();
 
-  private Path node(String name) throws Exception {
+  private Path server(String name) throws Exception {
     Path pki = data.resolve(name).resolve("pki");
     Pki.open(pki, List.of(), clock);
     return pki;
@@ -37,22 +37,22 @@ class EtcdPkiTest {
   }
 
   @Test
-  void nodesThatShareTheClustersAuthorityMakeTheSameOneAtAnyTime() throws Exception {
-    Path first = node("a");
+  void derivesSameEtcdCaOnEveryServer() throws Exception {
+    Path first = server("a");
     Path second = Files.createDirectories(data.resolve("b"));
     for (String file : List.of("ca.crt", "ca.key")) {
       Files.copy(first.resolve(file), second.resolve(file));
     }
-    Path stranger = node("c");
+    Path stranger = server("c");
 
     EtcdPki.open(first, List.of(), clock);
     EtcdPki.open(second, List.of(), Clock.offset(clock, Duration.ofDays(100)));
     EtcdPki.open(stranger, List.of(), clock);
 
     assertThat(second.resolve("etcd/ca.crt")).hasSameBinaryContentAs(first.resolve("etcd/ca.crt"));
-    X509Certificate authority = certificate(first, "etcd/ca");
-    authority.verify(authority.getPublicKey());
-    assertThat(authority.getPublicKey())
+    X509Certificate ca = certificate(first, "etcd/ca");
+    ca.verify(ca.getPublicKey());
+    assertThat(ca.getPublicKey())
         .isNotEqualTo(certificate(first, "ca").getPublicKey())
         .isNotEqualTo(certificate(stranger, "etcd/ca").getPublicKey());
   }
@@ -74,11 +74,11 @@ class EtcdPkiTest {
   }
 
   @Test
-  void anAuthorityThatExistsIsKeptAndGivenToNodesThatJoin() throws Exception {
-    Path first = node("a");
+  void keepsExistingCaAndSharesItWithJoiningServers() throws Exception {
+    Path first = server("a");
     FrontProxyTls.open(first, clock);
-    var _ = KeyPairFiles.of(first, PeerTls.AUTHORITY).readOrCreateAuthority("peers", clock);
-    CertificateAuthority own = KeyPairFiles.of(first, "etcd/ca").readOrCreateAuthority("x", clock);
+    var _ = KeyPairFiles.of(first, PeerTls.CA).readOrCreateCa("peers", clock);
+    CertificateAuthority own = KeyPairFiles.of(first, "etcd/ca").readOrCreateCa("x", clock);
     Path second = data.resolve("b");
 
     SharedPkiFiles.write(second, SharedPkiFiles.read(first));
@@ -90,7 +90,7 @@ class EtcdPkiTest {
 
   @Test
   void theCertificatesHaveTheirNamesAndAreListedAndRenewed() throws Exception {
-    Path pki = node("a");
+    Path pki = server("a");
     EtcdPki.open(pki, List.of(), clock);
     EtcdPki etcd = EtcdPki.open(pki, List.of("etcd.example.com"), clock);
     X509Certificate before = etcd.readServing().certificate();
@@ -111,8 +111,8 @@ class EtcdPkiTest {
   }
 
   @Test
-  void onlyClientCertificatesOfItsOwnAuthorityAreTrusted() throws Exception {
-    Path pki = node("a");
+  void trustsOnlyClientCertificatesOfEtcdCa() throws Exception {
+    Path pki = server("a");
     X509TrustManager trust = (X509TrustManager) EtcdPki.open(pki, List.of(), clock).trust()[0];
 
     trust.checkClientTrusted(new X509Certificate[] {certificate(pki, "etcd/client")}, "EC");
@@ -125,7 +125,7 @@ class EtcdPkiTest {
 
   @Test
   void aClientCertificateReplacesNoFile() throws Exception {
-    Path pki = node("a");
+    Path pki = server("a");
     Duration day = Duration.ofDays(1);
     assertThatThrownBy(() -> EtcdPki.writeClient(pki, "ann", List.of(), day, data, clock))
         .hasMessageContaining("--etcd-port");

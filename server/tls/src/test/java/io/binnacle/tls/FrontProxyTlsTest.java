@@ -29,7 +29,7 @@ class FrontProxyTlsTest {
   }
 
   @Test
-  void theCertificateIsSignedByAnAuthorityOfItsOwn() throws Exception {
+  void signsCertificateWithSeparateCa() throws Exception {
     FrontProxyTls identity = FrontProxyTls.open(directory(), clock);
     X509Certificate client = certificate(directory(), "front-proxy-client");
     client.verify(certificate(directory(), "front-proxy-ca").getPublicKey());
@@ -58,19 +58,19 @@ class FrontProxyTlsTest {
   }
 
   @Test
-  void aJoiningNodeGetsTheAuthorityUnlessTheClusterIsOfAnEarlierRelease() throws Exception {
+  void sharesCaWithJoiningServerUnlessClusterIsOlder() throws Exception {
     Pki.open(directory(), List.of(), clock);
-    KeyPairFiles.of(directory(), PeerTls.AUTHORITY).readOrCreateAuthority("peers", clock);
+    KeyPairFiles.of(directory(), PeerTls.CA).readOrCreateCa("peers", clock);
     FrontProxyTls first = FrontProxyTls.open(directory(), clock);
     Map<String, String> shared = SharedPkiFiles.read(directory());
     Path joined = data.resolve("joined");
     SharedPkiFiles.write(joined, shared);
-    assertThat(FrontProxyTls.open(joined, clock).authorityPem()).isEqualTo(first.authorityPem());
+    assertThat(FrontProxyTls.open(joined, clock).caPem()).isEqualTo(first.caPem());
 
     Map<String, String> earlier = new HashMap<>(shared);
     earlier.keySet().removeIf(name -> name.startsWith("pki/front-proxy"));
     Path other = data.resolve("other");
     SharedPkiFiles.write(other, earlier);
-    assertThat(FrontProxyTls.open(other, clock).authorityPem()).isNotEqualTo(first.authorityPem());
+    assertThat(FrontProxyTls.open(other, clock).caPem()).isNotEqualTo(first.caPem());
   }
 }

@@ -41,9 +41,7 @@ class PeerTlsTest {
   @BeforeEach
   void makeTheMember() throws Exception {
     member = open("member", "a", now);
-    peers =
-        KeyPairFiles.of(directory.resolve("member"), "peer-ca")
-            .readOrCreateAuthority("unused", now);
+    peers = KeyPairFiles.of(directory.resolve("member"), "peer-ca").readOrCreateCa("unused", now);
   }
 
   private PeerTls open(String folder, String name, Clock clock) throws Exception {
@@ -54,7 +52,7 @@ class PeerTlsTest {
         clock);
   }
 
-  /// Another node of the same cluster.
+  /// Another server of the same cluster.
   private PeerTls joined(String name, Clock clock) throws Exception {
     Files.createDirectories(directory.resolve(name));
     for (String shared : List.of("peer-ca.crt", "peer-ca.key")) {
@@ -182,7 +180,7 @@ class PeerTlsTest {
   }
 
   @Test
-  void anotherRoleOfTheSameAuthorityIsRefused() throws Exception {
+  void rejectsCertificateOfSameCaWithOtherRole() throws Exception {
     assertThat(
             meet(
                     member.tls(),
@@ -238,7 +236,7 @@ class PeerTlsTest {
   @Test
   void theCertificateHasTheMembersId() throws Exception {
     PeerTls other = joined("b", now);
-    String authority = Files.readString(directory.resolve("b").resolve("peer-ca.crt"));
+    String ca = Files.readString(directory.resolve("b").resolve("peer-ca.crt"));
     assertThat(idSeenBy(member, other)).isEmpty();
 
     other.setMemberId("b-1");
@@ -258,8 +256,7 @@ class PeerTlsTest {
     renamed.setMemberId("b-1");
     assertThat(idSeenBy(member, renamed)).contains("b-1");
     assertThat(PeerCertificateCheck.memberName(Pem.readCertificate(file))).contains("z");
-    assertThat(Files.readString(directory.resolve("b").resolve("peer-ca.crt")))
-        .isEqualTo(authority);
+    assertThat(Files.readString(directory.resolve("b").resolve("peer-ca.crt"))).isEqualTo(ca);
   }
 
   /// Others would refuse a member that uses such a certificate.

@@ -31,7 +31,7 @@ class PemFileTest {
 
   @BeforeAll
   static void createKeys() throws Exception {
-    certificate = KeyPairFiles.pem(Wish.authority("ca", 0).selfSigned().certificate());
+    certificate = KeyPairFiles.pem(Wish.ca("ca", 0).selfSigned().certificate());
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     generator.initialize(2048);
     rsa = generator.generateKeyPair();

@@ -46,36 +46,36 @@ class PkiRotationTest {
     return PemFile.read(directory.resolve(name + ".crt")).certificates();
   }
 
-  private boolean isAccepted(List<X509Certificate> chain, X509Certificate authority) {
-    return new ClientCertificates(() -> List.of(authority), clock, _ -> {}).verify(chain)
+  private boolean isAccepted(List<X509Certificate> chain, X509Certificate ca) {
+    return new ClientCertificates(() -> List.of(ca), clock, _ -> {}).verify(chain)
         instanceof CertificateVerifier.Verified;
   }
 
   @Test
-  void afterTheSwitchKubeletsMayTrustEitherAuthority() throws Exception {
+  void kubeletsCanTrustEitherCaAfterSwitch() throws Exception {
     CaRotation rotation = start();
     files.enter(rotation.withPhase(RotationPhase.SWITCHED));
     var _ = CertificateFiles.renew(data, clock, Duration.ofDays(1000));
-    assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.oldAuthority())).isTrue();
-    assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.newAuthority())).isTrue();
+    assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.oldCa())).isTrue();
+    assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.newCa())).isTrue();
 
     files.enter(rotation.withPhase(RotationPhase.FINISHED));
-    assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.oldAuthority())).isFalse();
+    assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.oldCa())).isFalse();
   }
 
   @Test
-  void joiningNodesFindBothAuthoritiesAfterTheSwitch() throws Exception {
+  void joiningServersFindBothCasAfterSwitch() throws Exception {
     CaRotation rotation = start();
-    String oldHash = CaHash.of(rotation.oldAuthority());
-    String newHash = CaHash.of(rotation.newAuthority());
-    assertThat(presentedAuthorities()).containsExactly(oldHash);
+    String oldHash = CaHash.of(rotation.oldCa());
+    String newHash = CaHash.of(rotation.newCa());
+    assertThat(presentedCas()).containsExactly(oldHash);
     files.enter(rotation.withPhase(RotationPhase.SWITCHED));
-    assertThat(presentedAuthorities()).containsExactly(newHash, oldHash);
+    assertThat(presentedCas()).containsExactly(newHash, oldHash);
     files.enter(rotation.withPhase(RotationPhase.FINISHED));
-    assertThat(presentedAuthorities()).containsExactly(newHash);
+    assertThat(presentedCas()).containsExactly(newHash);
   }
 
-  private List<String> presentedAuthorities() throws Exception {
+  private List<String> presentedCas() throws Exception {
     List<X509Certificate> chain = pki.readServing().chain();
     return CaHash.ofAll(KeyPairFiles.pem(chain.subList(1, chain.size())));
   }
@@ -90,9 +90,7 @@ class PkiRotationTest {
             Map.entry(CaRotation.FILE, rotation.text()),
             Map.entry(
                 "ca.key", Pem.privateKey(rotation.replacements().getFirst().successor().pair())),
-            Map.entry(
-                "ca.crt",
-                KeyPairFiles.pem(List.of(rotation.newAuthority(), rotation.oldAuthority()))),
+            Map.entry("ca.crt", KeyPairFiles.pem(List.of(rotation.newCa(), rotation.oldCa()))),
             Map.entry("apiserver.key", Pem.privateKey(CertificateAuthority.newKeyPair())));
     for (Map.Entry<String, String> write : writes.subList(0, written + 1)) {
       Pem.write(directory.resolve(write.getKey()), write.getValue(), ReadAccess.OWNER);
@@ -100,9 +98,9 @@ class PkiRotationTest {
 
     Pki.check(directory);
     X509Certificate serving = Pki.open(directory, List.of(), clock).readServing().certificate();
-    serving.verify(rotation.newAuthority().getPublicKey());
+    serving.verify(rotation.newCa().getPublicKey());
     assertThat(CertificateNames.hosts(serving)).contains("api.example.com");
-    assertThat(isAccepted(certificates(Pki.ADMIN), rotation.newAuthority())).isTrue();
+    assertThat(isAccepted(certificates(Pki.ADMIN), rotation.newCa())).isTrue();
   }
 
   @Test
@@ -114,9 +112,9 @@ class PkiRotationTest {
         .isEqualTo("rw-------");
     Files.writeString(file, rotation.withPhase(RotationPhase.FINISHED).text());
 
-    assertThat(Pki.open(directory, List.of(), clock).readAuthorities())
+    assertThat(Pki.open(directory, List.of(), clock).readCas())
         .isEqualTo(certificates("ca"))
-        .containsExactly(rotation.newAuthority());
+        .containsExactly(rotation.newCa());
     assertThat(file).doesNotExist();
   }
 
@@ -144,19 +142,19 @@ class PkiRotationTest {
   }
 
   @Test
-  void furtherCertificatesInTheAuthoritysFileAreNotTrusted() throws Exception {
-    X509Certificate own = pki.clientAuthority();
-    X509Certificate other = Wish.authority("other", 1).selfSigned().certificate();
+  void trustsOnlyFirstCertificateInCaFile() throws Exception {
+    X509Certificate own = pki.clientCa();
+    X509Certificate other = Wish.ca("other", 1).selfSigned().certificate();
     Files.writeString(directory.resolve("ca.crt"), KeyPairFiles.pem(List.of(own, other)));
-    assertThat(pki.readAuthorities()).containsExactly(own);
+    assertThat(pki.readCas()).containsExactly(own);
   }
 
   @Test
-  void anAuthorityThatCannotBeReplacedWithoutLossIsRefused() throws Exception {
-    KeyPairFiles authority = KeyPairFiles.of(directory, Pki.AUTHORITY);
-    authority.write(Wish.authority("team", 1).signedBy(Wish.authority("company", 2).selfSigned()));
+  void rejectsCaThatCannotBeRotatedWithoutLoss() throws Exception {
+    KeyPairFiles ca = KeyPairFiles.of(directory, Pki.CA);
+    ca.write(Wish.ca("team", 1).signedBy(Wish.ca("company", 2).selfSigned()));
     assertThatThrownBy(this::start).hasMessageContaining("was issued by another CA");
-    authority.write(Wish.authority("last", 0).selfSigned());
+    ca.write(Wish.ca("last", 0).selfSigned());
     assertThatThrownBy(this::start).hasMessageContaining("is not allowed to sign other CAs");
   }
 }

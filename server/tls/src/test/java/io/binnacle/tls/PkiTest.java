@@ -119,15 +119,15 @@ class PkiTest {
   }
 
   @Test
-  void theAuthorityMaySignAndItsLeavesMayNot() throws Exception {
+  void onlyCaCanSignCertificates() throws Exception {
     open();
-    X509Certificate authority = certificate("ca.crt");
-    assertThat(authority.getBasicConstraints()).isNotNegative();
-    assertThat(authority.getKeyUsage()[5]).as("keyCertSign").isTrue();
-    authority.verify(authority.getPublicKey());
+    X509Certificate ca = certificate("ca.crt");
+    assertThat(ca.getBasicConstraints()).isNotNegative();
+    assertThat(ca.getKeyUsage()[5]).as("keyCertSign").isTrue();
+    ca.verify(ca.getPublicKey());
     for (String leaf : List.of("apiserver.crt", "admin.crt")) {
       X509Certificate signed = certificate(leaf);
-      signed.verify(authority.getPublicKey());
+      signed.verify(ca.getPublicKey());
       assertThat(signed.getBasicConstraints()).as(leaf).isNegative();
       assertThat(signed.getNotAfter().toInstant()).isEqualTo(NOW.plus(Duration.ofDays(365)));
       assertThat(signed.getNotBefore().toInstant()).isBefore(NOW);
@@ -182,11 +182,10 @@ class PkiTest {
 
   private void writeAdministratorForKubelets() throws SpiException {
     open();
-    CertificateAuthority authority =
-        KeyPairFiles.of(directory, "ca")
-            .readOrCreateAuthority("", Clock.fixed(NOW, ZoneOffset.UTC));
+    CertificateAuthority ca =
+        KeyPairFiles.of(directory, "ca").readOrCreateCa("", Clock.fixed(NOW, ZoneOffset.UTC));
     KeyPairFiles.of(directory, "apiserver-kubelet-client")
-        .write(authority.issueClient("kube-apiserver-kubelet-client", List.of("system:masters")));
+        .write(ca.issueClient("kube-apiserver-kubelet-client", List.of("system:masters")));
   }
 
   /// Data directories of earlier releases have one: whoever wrote Nodes could lead the server to
@@ -232,7 +231,7 @@ class PkiTest {
   }
 
   @Test
-  void whatAnotherAuthoritySignedIsMadeAnew() throws Exception {
+  void reissuesCertificatesSignedByOtherCa() throws Exception {
     open();
     Files.delete(directory.resolve("ca.crt"));
     Files.delete(directory.resolve("ca.key"));
@@ -286,7 +285,7 @@ class PkiTest {
   }
 
   @Test
-  void anAuthorityWhoseKeyIsNotItsOwnIsNamed() throws Exception {
+  void reportsCaWithMismatchedKey() throws Exception {
     open();
     Files.copy(
         directory.resolve("admin.key"),
@@ -300,7 +299,7 @@ class PkiTest {
   }
 
   @Test
-  void theServingCertificateComesWithItsAuthority() throws Exception {
+  void servingChainIncludesCa() throws Exception {
     ServingIdentity serving = open().readServing();
     assertThat(serving.chain())
         .containsExactly(certificate("apiserver.crt"), certificate("ca.crt"));

@@ -13,19 +13,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServingCertificatesTest {
   private static ServingCertificates certificates;
 
-  private static ServingIdentity identity(
-      CertificateAuthority authority, String subject, String... names) throws Exception {
-    CertificateAndKey issued = authority.issueServing(subject, List.of(names));
+  private static ServingIdentity identity(CertificateAuthority ca, String subject, String... names)
+      throws Exception {
+    CertificateAndKey issued = ca.issueServing(subject, List.of(names));
     return new ServingIdentity(List.of(issued.certificate()), issued.key());
   }
 
   @BeforeAll
   static void create() throws Exception {
-    CertificateAuthority authority = CertificateAuthority.create("ca", Clock.systemUTC());
-    ServingIdentity standard = identity(authority, "standard", "api.example.com", "10.0.0.1");
-    ServingIdentity own = identity(authority, "own", "localhost", "kubernetes", "api.example.com");
-    ServingIdentity wildcard = identity(authority, "wildcard", "*.example.org", "b.example.net");
-    ServingIdentity named = identity(authority, "named", "unused.example.org");
+    CertificateAuthority ca = CertificateAuthority.create("ca", Clock.systemUTC());
+    ServingIdentity standard = identity(ca, "standard", "api.example.com", "10.0.0.1");
+    ServingIdentity own = identity(ca, "own", "localhost", "kubernetes", "api.example.com");
+    ServingIdentity wildcard = identity(ca, "wildcard", "*.example.org", "b.example.net");
+    ServingIdentity named = identity(ca, "named", "unused.example.org");
     certificates =
         new ServingCertificates(
             () -> standard,

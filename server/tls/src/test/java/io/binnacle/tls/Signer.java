@@ -34,7 +34,7 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// An authority whose files a test has, and which signs whatever it is asked to.
+/// A CA whose files a test has, and which signs whatever it is asked to.
 ///
 /// @param name its own
 public record Signer(X500Name name, PrivateKey key) {
@@ -42,7 +42,7 @@ public record Signer(X500Name name, PrivateKey key) {
   private static final Duration DAY = Duration.ofDays(1);
 
   /// @param directory `DATA/pki`
-  /// @param file the authority's files without `.crt` and `.key`
+  /// @param file the CA's files without `.crt` and `.key`
   public static Signer of(Path directory, String file) throws Exception {
     X509Certificate certificate;
     try (InputStream in = Files.newInputStream(directory.resolve(file + ".crt"))) {

@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/// TLS towards backends by an authority that nobody knows.
+/// TLS towards backends by a CA that nobody knows.
 public final class TestBackendTls {
   private TestBackendTls() {}
 

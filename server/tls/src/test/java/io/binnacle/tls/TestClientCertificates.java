@@ -9,17 +9,17 @@ import java.util.List;
 ///
 /// @param certificates believes the good one
 /// @param good what a client with a good certificate shows
-/// @param foreign what one shows whose certificate is of another authority
+/// @param foreign what one shows whose certificate is of another CA
 public record TestClientCertificates(
     ClientCertificates certificates, List<X509Certificate> good, List<X509Certificate> foreign) {
 
   public static TestClientCertificates create() throws Exception {
-    CertificateAndKey authority = Wish.authority("ca", 0).selfSigned();
-    CertificateAndKey other = Wish.authority("other", 0).selfSigned();
+    CertificateAndKey ca = Wish.ca("ca", 0).selfSigned();
+    CertificateAndKey other = Wish.ca("other", 0).selfSigned();
     return new TestClientCertificates(
         new ClientCertificates(
-            () -> List.of(authority.certificate()), Clock.fixed(Wish.NOW, ZoneOffset.UTC), _ -> {}),
-        List.of(Wish.client("alice").signedBy(authority).certificate()),
+            () -> List.of(ca.certificate()), Clock.fixed(Wish.NOW, ZoneOffset.UTC), _ -> {}),
+        List.of(Wish.client("alice").signedBy(ca).certificate()),
         List.of(Wish.client("alice").signedBy(other).certificate()));
   }
 }

@@ -24,9 +24,9 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// TLS of a server in a test, with a certificate by an authority of its own.
+/// TLS of a server in a test, with a certificate by a CA of its own.
 ///
-/// @param caBundle the authority's certificate, as webhooks' configurations have it
+/// @param caBundle the CA's certificate, as webhooks' configurations have it
 public record TestServerTls(SSLContext context, String caBundle) {
 
   /// @param clock tells when the certificate was issued, for a year
@@ -37,29 +37,28 @@ public record TestServerTls(SSLContext context, String caBundle) {
   /// @param clients decide about the clients' certificates
   static TestServerTls create(Clock clock, List<String> names, TrustManager... clients)
       throws Exception {
-    CertificateAuthority authority = CertificateAuthority.create("webhooks", clock);
-    CertificateAndKey own = authority.issueServing("webhook", names);
-    return of(own.key(), List.of(own.certificate()), authority.identity().certificate(), clients);
+    CertificateAuthority ca = CertificateAuthority.create("webhooks", clock);
+    CertificateAndKey own = ca.issueServing("webhook", names);
+    return of(own.key(), List.of(own.certificate()), ca.identity().certificate(), clients);
   }
 
-  /// Returns TLS with a certificate that the server's own authority would not issue.
+  /// Returns TLS with a certificate that the server's own CA would not issue.
   ///
   /// @param alternativeName a name or the address 127.0.0.1; empty for none
   /// @param hashes `SHA1` or `SHA256` for the signature of each certificate that the server sends.
-  ///   The authority signs all; only the first is needed. After `trusted` that one is the bundle
+  ///   The CA signs all; only the first is needed. After `trusted` that one is the bundle
   public static TestServerTls withDefects(String commonName, String alternativeName, String hashes)
       throws Exception {
-    CertificateAndKey authority =
-        CertificateAuthority.create("webhooks", Clock.systemUTC()).identity();
+    CertificateAndKey ca = CertificateAuthority.create("webhooks", Clock.systemUTC()).identity();
     KeyPair keys = CertificateAuthority.newKeyPair();
     List<X509Certificate> chain = new ArrayList<>();
     for (String hash : hashes.replace("trusted ", "").split(" ", -1)) {
       X509v3CertificateBuilder builder =
           new JcaX509v3CertificateBuilder(
-              authority.certificate(),
+              ca.certificate(),
               BigInteger.valueOf(chain.size() + 1L),
-              authority.certificate().getNotBefore(),
-              authority.certificate().getNotAfter(),
+              ca.certificate().getNotBefore(),
+              ca.certificate().getNotAfter(),
               new X500Name("CN=" + commonName),
               keys.getPublic());
       if (!alternativeName.isEmpty()) {
@@ -70,11 +69,10 @@ public record TestServerTls(SSLContext context, String caBundle) {
             false,
             new GeneralNames(new GeneralName(type, alternativeName)));
       }
-      ContentSigner signer = new JcaContentSignerBuilder(hash + "withECDSA").build(authority.key());
+      ContentSigner signer = new JcaContentSignerBuilder(hash + "withECDSA").build(ca.key());
       chain.add(new JcaX509CertificateConverter().getCertificate(builder.build(signer)));
     }
-    X509Certificate trusted =
-        hashes.startsWith("trusted") ? chain.getFirst() : authority.certificate();
+    X509Certificate trusted = hashes.startsWith("trusted") ? chain.getFirst() : ca.certificate();
     return of(keys.getPrivate(), chain, trusted, new EveryoneTrusted());
   }
 

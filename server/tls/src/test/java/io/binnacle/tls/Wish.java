@@ -18,13 +18,13 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /// A certificate that a test wants, right or wrong.
 ///
-/// @param authorities how many authorities may follow; negative for a certificate that is none
+/// @param cas how many CAs may follow; negative for a certificate that is none
 /// @param usages its extended key usages; none when empty
 record Wish(
     String subject,
     Instant from,
     Instant until,
-    int authorities,
+    int cas,
     List<KeyPurposeId> usages,
     String algorithm) {
   static final Instant NOW = Instant.parse("2026-05-01T00:00:00Z");
@@ -41,25 +41,25 @@ record Wish(
         "SHA256withECDSA");
   }
 
-  /// An authority whose certificate names no usage.
-  static Wish authority(String name, int more) {
+  /// A CA whose certificate names no usage.
+  static Wish ca(String name, int more) {
     return new Wish(
         "CN=" + name, NOW.minus(DAY), NOW.plus(DAY), more, List.of(), "SHA256withECDSA");
   }
 
   Wish valid(Instant begin, Instant end) {
-    return new Wish(subject, begin, end, authorities, usages, algorithm);
+    return new Wish(subject, begin, end, cas, usages, algorithm);
   }
 
   Wish usable(KeyPurposeId... asked) {
-    return new Wish(subject, from, until, authorities, List.of(asked), algorithm);
+    return new Wish(subject, from, until, cas, List.of(asked), algorithm);
   }
 
   Wish by(String signature) {
-    return new Wish(subject, from, until, authorities, usages, signature);
+    return new Wish(subject, from, until, cas, usages, signature);
   }
 
-  /// An authority that signs itself.
+  /// A CA that signs itself.
   CertificateAndKey selfSigned() throws Exception {
     KeyPair keys = CertificateAuthority.newKeyPair();
     return signed(new X500Name(subject), keys, keys);
@@ -83,7 +83,7 @@ record Wish(
     builder.addExtension(
         Extension.basicConstraints,
         true,
-        authorities < 0 ? new BasicConstraints(false) : new BasicConstraints(authorities));
+        cas < 0 ? new BasicConstraints(false) : new BasicConstraints(cas));
     if (!usages.isEmpty()) {
       builder.addExtension(
           Extension.extendedKeyUsage,

@@ -52,7 +52,7 @@ public final class ClientCaPublisher {
     for (X509Certificate authority : authorities.get()) {
       texts.add(KeyPairFiles.pem(authority));
     }
-    return new ExtensionApiserverAuthentication(texts, frontProxy.authorityPem(), dropped);
+    return new ExtensionApiserverAuthentication(texts, frontProxy.caPem(), dropped);
   }
 
   /// Keeps this server's entries in the ConfigMap until the thread is interrupted.

@@ -173,6 +173,6 @@ public final class ServerBootstrap {
             dependencies,
             storage.leadership().identity().node()
                 + "_"
-                + Integer.toHexString(components.keys().pki().clientAuthorityPem().hashCode()));
+                + Integer.toHexString(components.keys().pki().clientCaPem().hashCode()));
   }
 }

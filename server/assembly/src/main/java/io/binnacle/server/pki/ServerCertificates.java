@@ -122,7 +122,7 @@ public record ServerCertificates(
       throws SpiException {
     // Only a rotation changes the server's own while it runs.
     Supplier<List<X509Certificate>> own =
-        watcher.watch(List.of(CaRotation.file(directory)), pki::readAuthorities);
+        watcher.watch(List.of(CaRotation.file(directory)), pki::readCas);
     if (options.clientAuthorities().isEmpty()) {
       return own;
     }

@@ -109,8 +109,7 @@ public final class ClusterJoin {
   /// @throws SpiException when the server has another CA or rejects the node
   public Entrance join(JoinTarget target, String authorityHash, Applicant applicant)
       throws SpiException {
-    String authority =
-        CaDiscovery.fetchAuthority(target.host(), target.port(), authorityHash, TIMEOUT);
+    String authority = CaDiscovery.fetchCa(target.host(), target.port(), authorityHash, TIMEOUT);
     ApiResponse response = sendRequest(target, authority, applicant, nodeKey());
     if (refusesToken(response) && wasAccepted(authorityHash)) {
       return recordedEntrance();

@@ -41,7 +41,7 @@ class ApiClientTest {
                 "127.0.0.1",
                 0,
                 ServingCertificates.of(pki.readServing()),
-                () -> List.of(pki.clientAuthority()),
+                () -> List.of(pki.clientCa()),
                 HttpSettings.LARGEST_BODY,
                 HttpTimeouts.defaults()),
             ApiClientTest::answer);

@@ -63,7 +63,7 @@ class KubeconfigTest {
                 "127.0.0.1",
                 0,
                 ServingCertificates.of(pki.readServing()),
-                () -> List.of(pki.clientAuthority()),
+                () -> List.of(pki.clientCa()),
                 HttpSettings.LARGEST_BODY,
                 HttpTimeouts.defaults()),
             KubeconfigTest::answer);

@@ -88,7 +88,7 @@ class ProxiedCallsTest {
   }
 
   @Test
-  void tunnelsThroughAnHttpsProxyThatTheWebhooksAuthorityHasSigned() throws Exception {
+  void verifiesHttpsProxyWithWebhookCa() throws Exception {
     TestServerTls tls =
         TestServerTls.create(Clock.systemUTC(), List.of("hooks.team.svc", "127.0.0.1"));
     try (TestWebhook server = TestWebhook.start(tls, OK);

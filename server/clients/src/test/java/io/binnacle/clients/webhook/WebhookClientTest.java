@@ -327,7 +327,7 @@ class WebhookClientTest {
   }
 
   @Test
-  void withoutABundleOnlyTheRuntimesAuthoritiesAreTrusted() throws Exception {
+  void trustsOnlyRuntimeCasWithoutBundle() throws Exception {
     try (TestWebhook webhook = TestWebhook.start(ECHO)) {
       String blank = Base64.getEncoder().encodeToString(" \n".getBytes(StandardCharsets.US_ASCII));
       for (String bundle : List.of("", blank)) {

@@ -113,15 +113,15 @@ class WebhookUsersTest {
             "127.0.0.1",
             0,
             ServingCertificates.of(pki.readServing()),
-            () -> List.of(pki.clientAuthority()),
+            () -> List.of(pki.clientCa()),
             HttpSettings.LARGEST_BODY,
             HttpTimeouts.defaults());
     try (HttpServer server = HttpServer.start(settings, WebhookUsersTest::tellWhoAsks)) {
       String url = "https://127.0.0.1:" + server.address().getPort() + "/";
-      byte[] authority = pki.clientAuthorityPem().getBytes(StandardCharsets.US_ASCII);
+      byte[] ca = pki.clientCaPem().getBytes(StandardCharsets.US_ASCII);
       ObjectValue clientConfig =
           ObjectValue.of("url", Value.of(url))
-              .with("caBundle", Value.of(Base64.getEncoder().encodeToString(authority)));
+              .with("caBundle", Value.of(Base64.getEncoder().encodeToString(ca)));
       assertThat(whoCalls(WebhookUsers.read(kubeconfig), clientConfig))
           .startsWith("CN=kubernetes-admin");
       assertThat(whoCalls(read("users: [{name: '*', user: {token: secret}}]"), clientConfig))

@@ -40,7 +40,7 @@ public enum DerivedKey {
 
   void createIfMissing(Path directory) throws SpiException {
     switch (this) {
-      case ETCD_AUTHORITY -> EtcdPki.createAuthorityIfMissing(directory);
+      case ETCD_AUTHORITY -> EtcdPki.createCaIfMissing(directory);
       case SECRETS -> SecretsKeyFile.create(directory);
     }
   }

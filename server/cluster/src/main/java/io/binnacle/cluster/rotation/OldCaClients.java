@@ -41,8 +41,8 @@ public final class OldCaClients {
     Optional<CaRotation> rotation = switched;
     // A certificate of the new authority may come with the cross certificate, of the old one.
     return rotation.isPresent()
-        && hasIssuer(chain, rotation.get().oldAuthority())
-        && !hasIssuer(chain, rotation.get().newAuthority());
+        && hasIssuer(chain, rotation.get().oldCa())
+        && !hasIssuer(chain, rotation.get().newCa());
   }
 
   private static boolean hasIssuer(List<X509Certificate> chain, X509Certificate authority) {

@@ -150,8 +150,7 @@ public final class RotationParticipant {
   /// Brings the files into the record's phase; returns false if they have no part in its rotation.
   private boolean enter(Optional<CaRotation> own, RotationRecord record) throws SpiException {
     if (own.isEmpty()) {
-      boolean hasItsAuthority =
-          KeyPairFiles.pem(pki.signingAuthority()).equals(record.signingAuthority());
+      boolean hasItsAuthority = KeyPairFiles.pem(pki.signingCa()).equals(record.signingAuthority());
       if (hasItsAuthority && record.sealed().isPresent()) {
         pki.enter(pki.unseal(record.id(), record.sealed().get()));
         logEntered(record);

@@ -36,8 +36,8 @@ record RotationRecord(
         rotation.id(),
         rotation.phase(),
         now,
-        KeyPairFiles.pem(rotation.oldAuthority()),
-        KeyPairFiles.pem(rotation.newAuthority()),
+        KeyPairFiles.pem(rotation.oldCa()),
+        KeyPairFiles.pem(rotation.newCa()),
         rotation.phase() == RotationPhase.STARTED
             ? Optional.of(pki.seal(rotation))
             : Optional.empty(),

@@ -76,7 +76,7 @@ final class RotatingServer {
     OldCaClients oldClients = new OldCaClients(clock);
     clients =
         new ClientCertificates(
-            watcher.watch(List.of(CaRotation.file(pki)), own::readAuthorities),
+            watcher.watch(List.of(CaRotation.file(pki)), own::readCas),
             clock,
             _ -> {},
             oldClients::note);

@@ -273,7 +273,7 @@ class RotationTest {
 
   @Test
   void keysThatOneNodeHasDerivedAreTheSameOnAllAfterwards() throws Exception {
-    EtcdPki.createAuthorityIfMissing(a.pki);
+    EtcdPki.createCaIfMissing(a.pki);
     SecretsKeyFile.create(b.pki);
     Path etcd = a.pki.resolve("etcd/ca.crt");
     String before = Files.readString(etcd);

@@ -26,7 +26,7 @@ record TestServer(HttpServer server, String authority) implements AutoCloseable 
                 "127.0.0.1",
                 0,
                 ServingCertificates.of(pki.readServing()),
-                () -> List.of(pki.clientAuthority()),
+                () -> List.of(pki.clientCa()),
                 HttpSettings.LARGEST_BODY,
                 HttpTimeouts.defaults()),
             request ->
@@ -34,7 +34,7 @@ record TestServer(HttpServer server, String authority) implements AutoCloseable 
                     200,
                     "application/json",
                     handler.apply(request).getBytes(StandardCharsets.UTF_8)));
-    return new TestServer(server, pki.clientAuthorityPem());
+    return new TestServer(server, pki.clientCaPem());
   }
 
   String url() {

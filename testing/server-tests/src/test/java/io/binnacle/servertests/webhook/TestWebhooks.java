@@ -50,13 +50,12 @@ final class TestWebhooks implements AutoCloseable {
                 "127.0.0.1",
                 0,
                 ServingCertificates.of(pki.readServing()),
-                () -> List.of(pki.clientAuthority()),
+                () -> List.of(pki.clientCa()),
                 HttpSettings.LARGEST_BODY,
                 HttpTimeouts.defaults()),
             this::answer);
     caBundle =
-        Base64.getEncoder()
-            .encodeToString(pki.clientAuthorityPem().getBytes(StandardCharsets.US_ASCII));
+        Base64.getEncoder().encodeToString(pki.clientCaPem().getBytes(StandardCharsets.US_ASCII));
   }
 
   private Response answer(RawRequest request) {

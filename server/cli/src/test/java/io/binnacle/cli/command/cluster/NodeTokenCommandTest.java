@@ -58,8 +58,8 @@ class NodeTokenCommandTest {
 
   @Test
   void printsAHashForEachCaThatTheKubeconfigTrusts() throws Exception {
-    String first = Pki.open(directory.resolve("a"), List.of(), CLOCK).clientAuthorityPem();
-    String second = Pki.open(directory.resolve("b"), List.of(), CLOCK).clientAuthorityPem();
+    String first = Pki.open(directory.resolve("a"), List.of(), CLOCK).clientCaPem();
+    String second = Pki.open(directory.resolve("b"), List.of(), CLOCK).clientCaPem();
     String bundle =
         Base64.getEncoder().encodeToString((first + second).getBytes(StandardCharsets.UTF_8));
     ClusterInfo info =
@@ -81,7 +81,7 @@ class NodeTokenCommandTest {
         .doesNotContain(CaHash.of(second));
     assertThat(warnings).singleElement().asString().contains(CaHash.of(second));
 
-    String other = Pki.open(directory.resolve("c"), List.of(), CLOCK).clientAuthorityPem();
+    String other = Pki.open(directory.resolve("c"), List.of(), CLOCK).clientCaPem();
     assertThatThrownBy(() -> info.joinCommand("a.b", Optional.of(other), warnings::add))
         .hasMessageContaining("has no CA that your kubeconfig trusts");
   }
