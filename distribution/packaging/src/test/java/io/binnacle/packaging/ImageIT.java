@@ -68,6 +68,13 @@ class ImageIT {
   }
 
   @Test
+  void includesTheNotice() {
+    assertThat(image.root().resolve("usr/share/doc/binnacle/NOTICE"))
+        .content()
+        .contains("The Kubernetes Authors");
+  }
+
+  @Test
   void namesTheLicenseOfEveryLibraryInItsBillOfMaterials() throws Exception {
     Path documents = image.root().resolve("usr/share/doc/binnacle");
     String licenses = Files.readString(documents.resolve("THIRD-PARTY.txt"));
