@@ -1,4 +1,4 @@
-/// Classes that several admission plugins share: errors, resource lists, the resources of a pod.
+/// The list of the admission plugins, and what several of them share.
 @NullMarked
 package io.binnacle.admission;
 

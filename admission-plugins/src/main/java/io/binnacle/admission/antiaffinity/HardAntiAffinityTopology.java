@@ -12,7 +12,7 @@ import io.binnacle.spi.value.Value;
 /// The admission plugin LimitPodHardAntiAffinityTopology: a pod may require that others stay away
 /// from its node, but not from its zone or region, which would keep them from many nodes.
 /// Thread-safe.
-final class HardAntiAffinityTopology implements ValidatingAdmission {
+public final class HardAntiAffinityTopology implements ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String HOST_NAME = "kubernetes.io/hostname";
 

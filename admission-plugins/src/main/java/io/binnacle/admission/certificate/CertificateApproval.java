@@ -1,5 +1,6 @@
 package io.binnacle.admission.certificate;
 
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -9,7 +10,11 @@ import io.binnacle.spi.model.GroupVersionResource;
 
 /// The admission plugin CertificateApproval: only users with the permission `approve` for the
 /// signer may change the approval of a CertificateSigningRequest. Thread-safe.
-record CertificateApproval(SignerAuthorization signers) implements ValidatingAdmission {
+public record CertificateApproval(SignerAuthorization signers) implements ValidatingAdmission {
+  public static CertificateApproval of(PluginContext context) {
+    return new CertificateApproval(new SignerAuthorization(context.authorizer()));
+  }
+
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return operation == Operation.UPDATE

@@ -1,5 +1,6 @@
 package io.binnacle.admission.certificate;
 
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -10,7 +11,11 @@ import io.binnacle.spi.value.ObjectValue;
 
 /// The admission plugin CertificateSigning: only users with the permission `sign` for the signer
 /// may change the certificate or the conditions of a CertificateSigningRequest. Thread-safe.
-record CertificateSigning(SignerAuthorization signers) implements ValidatingAdmission {
+public record CertificateSigning(SignerAuthorization signers) implements ValidatingAdmission {
+  public static CertificateSigning of(PluginContext context) {
+    return new CertificateSigning(new SignerAuthorization(context.authorizer()));
+  }
+
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return operation == Operation.UPDATE

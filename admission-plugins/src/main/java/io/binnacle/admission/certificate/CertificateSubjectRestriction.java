@@ -14,7 +14,7 @@ import java.util.List;
 
 /// The admission plugin CertificateSubjectRestriction: denies requests for client certificates of
 /// the group `system:masters`, which bypasses authorization. Thread-safe.
-final class CertificateSubjectRestriction implements ValidatingAdmission {
+public final class CertificateSubjectRestriction implements ValidatingAdmission {
   private static final String CLIENT_SIGNER = "kubernetes.io/kube-apiserver-client";
 
   @Override

@@ -15,7 +15,7 @@ import io.binnacle.spi.value.ObjectValue;
 
 /// The admission plugin PersistentVolumeClaimResize: a claim may only grow when it is bound and its
 /// storage class allows expansion. Thread-safe.
-final class PersistentVolumeClaimResize implements ValidatingAdmission {
+public final class PersistentVolumeClaimResize implements ValidatingAdmission {
   private static final GroupVersionResource CLAIMS =
       GroupVersionResource.core("persistentvolumeclaims");
   private static final GroupVersionResource CLASSES =
@@ -24,7 +24,7 @@ final class PersistentVolumeClaimResize implements ValidatingAdmission {
 
   private final ObjectReader objects;
 
-  PersistentVolumeClaimResize(ObjectReader objects) {
+  public PersistentVolumeClaimResize(ObjectReader objects) {
     this.objects = objects;
   }
 

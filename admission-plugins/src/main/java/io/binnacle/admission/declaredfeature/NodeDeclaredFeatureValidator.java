@@ -22,7 +22,7 @@ import java.util.Optional;
 /// Thread-safe.
 ///
 /// @param objects reads nodes
-record NodeDeclaredFeatureValidator(ObjectReader objects) implements ValidatingAdmission {
+public record NodeDeclaredFeatureValidator(ObjectReader objects) implements ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final String POD_LEVEL = "InPlacePodLevelResourcesVerticalScaling";

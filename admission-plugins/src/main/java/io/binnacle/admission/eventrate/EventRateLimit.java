@@ -13,12 +13,12 @@ import java.util.List;
 /// The admission plugin EventRateLimit: denies Events when too many come in too short a time, so
 /// that they do not fill the store. As upstream, it does not limit those that are written by the
 /// group `events.k8s.io`. Thread-safe.
-final class EventRateLimit implements ValidatingAdmission {
+public final class EventRateLimit implements ValidatingAdmission {
   private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
 
   private final List<RateLimiter> limiters;
 
-  EventRateLimit(EventRateSettings settings, Ticker ticker) {
+  public EventRateLimit(EventRateSettings settings, Ticker ticker) {
     limiters = settings.limits().stream().map(limit -> new RateLimiter(limit, ticker)).toList();
   }
 

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 /// `eventratelimit.admission.k8s.io`.
 ///
 /// @param limits the rate limits; an Event must be within all of them
-record EventRateSettings(List<Limit> limits) {
-  EventRateSettings {
+public record EventRateSettings(List<Limit> limits) {
+  public EventRateSettings {
     if (limits.isEmpty()) {
       throw new IllegalArgumentException("limits: must not be empty");
     }

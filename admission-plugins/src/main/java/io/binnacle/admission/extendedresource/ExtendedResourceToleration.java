@@ -17,7 +17,7 @@ import java.util.TreeSet;
 /// The admission plugin ExtendedResourceToleration: a pod that requests `example.com/gpu` tolerates
 /// the taint of that name, so that nodes with such devices can be kept for pods that need them.
 /// Thread-safe.
-final class ExtendedResourceToleration implements MutatingAdmission {
+public final class ExtendedResourceToleration implements MutatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String QUOTA_PREFIX = "requests.";
 

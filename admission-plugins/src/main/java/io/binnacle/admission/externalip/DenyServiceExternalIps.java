@@ -13,7 +13,7 @@ import java.util.List;
 
 /// The admission plugin DenyServiceExternalIPs: Services get no new `externalIPs`, by which a user
 /// could intercept traffic to any address. Those that a Service has may stay. Thread-safe.
-final class DenyServiceExternalIps implements ValidatingAdmission {
+public final class DenyServiceExternalIps implements ValidatingAdmission {
   private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
 
   @Override

@@ -5,7 +5,7 @@ import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.model.GroupVersionResource;
 
 /// An admission plugin whose feature is off, so that it is never called.
-final class InactiveAdmission implements ValidatingAdmission {
+public final class InactiveAdmission implements ValidatingAdmission {
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return false;

@@ -7,7 +7,7 @@ import java.time.Duration;
 /// The configuration of ImagePolicyWebhook, in the form of kube-apiserver's file.
 ///
 /// @param imagePolicy the webhook settings
-record ImagePolicySettings(ImagePolicy imagePolicy) {
+public record ImagePolicySettings(ImagePolicy imagePolicy) {
   private static final long DEFAULT = 0;
   private static final long DISABLED = -1;
   private static final Duration LONGEST_TTL = Duration.ofMinutes(30);

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 
 /// The admission plugin ImagePolicyWebhook: a webhook decides by an ImageReview whether the images
 /// of a pod may be used. Thread-safe.
-final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle, Checkable {
+public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle, Checkable {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String EPHEMERAL_CONTAINERS = "ephemeralcontainers";
   private static final String GROUP = ".image-policy.k8s.io/";
@@ -41,6 +41,10 @@ final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle, Checka
 
   /// A webhook and its cached answers. Both are replaced when the kubeconfig file changes.
   private record Webhook(ReviewClient client, ReviewCache cache) {}
+
+  public static ImagePolicyWebhook of(ImagePolicySettings settings, PluginContext context) {
+    return new ImagePolicyWebhook(settings.imagePolicy(), context);
+  }
 
   ImagePolicyWebhook(ImagePolicy settings, PluginContext context) {
     this.settings = settings;

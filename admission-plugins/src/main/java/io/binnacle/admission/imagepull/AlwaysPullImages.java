@@ -22,7 +22,7 @@ import java.util.Set;
 /// The admission plugin AlwaysPullImages: all images of pods are pulled at each start, so that only
 /// who has the credentials for an image can use it, also on nodes that have it already.
 /// Thread-safe.
-final class AlwaysPullImages implements MutatingAdmission, ValidatingAdmission {
+public final class AlwaysPullImages implements MutatingAdmission, ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final List<String> CONTAINER_LISTS =
       List.of("initContainers", "containers", "ephemeralContainers");

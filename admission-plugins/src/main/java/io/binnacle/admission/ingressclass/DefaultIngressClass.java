@@ -12,7 +12,7 @@ import io.binnacle.spi.value.ObjectValue;
 
 /// The admission plugin DefaultIngressClass: sets the class of new Ingresses without one to the
 /// default class. Thread-safe.
-final class DefaultIngressClass implements MutatingAdmission {
+public final class DefaultIngressClass implements MutatingAdmission {
   private static final String GROUP = "networking.k8s.io";
   private static final GroupVersionResource INGRESSES =
       new GroupVersionResource(GROUP, "v1", "ingresses");
@@ -26,7 +26,7 @@ final class DefaultIngressClass implements MutatingAdmission {
 
   private final ObjectReader objects;
 
-  DefaultIngressClass(ObjectReader objects) {
+  public DefaultIngressClass(ObjectReader objects) {
     this.objects = objects;
   }
 

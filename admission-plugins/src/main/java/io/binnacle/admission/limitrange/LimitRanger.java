@@ -18,7 +18,7 @@ import java.util.Optional;
 /// The admission plugin LimitRanger: sets default requests and limits of containers, and denies
 /// containers, pods and claims outside the bounds of the namespace's LimitRanges. It handles new
 /// and resized pods, and new and changed claims. Thread-safe.
-final class LimitRanger implements MutatingAdmission, ValidatingAdmission {
+public final class LimitRanger implements MutatingAdmission, ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource CLAIMS =
       GroupVersionResource.core("persistentvolumeclaims");
@@ -26,7 +26,7 @@ final class LimitRanger implements MutatingAdmission, ValidatingAdmission {
 
   private final ObjectReader objects;
 
-  LimitRanger(ObjectReader objects) {
+  public LimitRanger(ObjectReader objects) {
     this.objects = objects;
   }
 

@@ -16,7 +16,7 @@ import io.binnacle.spi.value.Value;
 /// namespace. A dry run does not. Thread-safe.
 ///
 /// @param client reads and creates namespaces
-record NamespaceAutoProvision(ControllerClient client) implements MutatingAdmission {
+public record NamespaceAutoProvision(ControllerClient client) implements MutatingAdmission {
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
 
   @Override

@@ -14,7 +14,7 @@ import io.binnacle.spi.model.ObjectKey;
 /// where NamespaceLifecycle denies creations alone. Thread-safe.
 ///
 /// @param objects reads namespaces
-record NamespaceExists(ObjectReader objects) implements ValidatingAdmission {
+public record NamespaceExists(ObjectReader objects) implements ValidatingAdmission {
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
 
   @Override

@@ -20,7 +20,7 @@ import java.util.Set;
 /// The admission plugin NamespaceLifecycle: denies the creation of objects in a missing or
 /// terminating namespace, and the deletion of system namespaces. It checks creations as a mutating
 /// plugin, before other plugins see the object.
-final class NamespaceLifecycle implements MutatingAdmission, ValidatingAdmission {
+public final class NamespaceLifecycle implements MutatingAdmission, ValidatingAdmission {
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
   private static final Set<String> PROTECTED_NAMESPACES =
       Set.of("default", "kube-system", "kube-public");
@@ -29,7 +29,7 @@ final class NamespaceLifecycle implements MutatingAdmission, ValidatingAdmission
 
   private final ObjectReader objects;
 
-  NamespaceLifecycle(ObjectReader objects) {
+  public NamespaceLifecycle(ObjectReader objects) {
     this.objects = objects;
   }
 

@@ -18,7 +18,7 @@ import java.util.Set;
 /// The admission plugin NodeRestriction: limits the writes of a kubelet to the Node, Lease, CSINode
 /// and ResourceSlices of its own node, and to the pods on it with their claims and tokens.
 /// Thread-safe.
-final class NodeRestriction implements ValidatingAdmission {
+public final class NodeRestriction implements ValidatingAdmission {
   private static final String USER_PREFIX = "system:node:";
   private static final String NODES_GROUP = "system:nodes";
   private static final String LEASES_NAMESPACE = "kube-node-lease";
@@ -42,7 +42,7 @@ final class NodeRestriction implements ValidatingAdmission {
   private final PodRestriction pods;
   private final TokenRestriction tokens;
 
-  NodeRestriction(ObjectReader objects, Authorizer authorizer) {
+  public NodeRestriction(ObjectReader objects, Authorizer authorizer) {
     this.pods = new PodRestriction(objects);
     this.tokens = new TokenRestriction(objects, authorizer);
   }

@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /// The admission plugin PodNodeSelector: adds the node selector of their namespace to new pods, and
 /// refuses pods that select nodes which their namespace may not use. Thread-safe.
-final class PodNodeSelector implements MutatingAdmission, ValidatingAdmission {
+public final class PodNodeSelector implements MutatingAdmission, ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String ANNOTATION = "scheduler.alpha.kubernetes.io/node-selector";
 

@@ -25,7 +25,7 @@ import java.util.Optional;
 /// the owner's finalizers. Thread-safe.
 ///
 /// @param authorizer combines all authorizers of the server
-record OwnerReferencePermissions(Authorizer authorizer) implements ValidatingAdmission {
+public record OwnerReferencePermissions(Authorizer authorizer) implements ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String FINALIZERS = "finalizers";
 

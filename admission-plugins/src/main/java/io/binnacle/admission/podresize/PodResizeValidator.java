@@ -23,7 +23,7 @@ import java.util.Optional;
 /// run Linux, nor to more than the node has. Thread-safe.
 ///
 /// @param objects reads nodes
-record PodResizeValidator(ObjectReader objects) implements ValidatingAdmission {
+public record PodResizeValidator(ObjectReader objects) implements ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final int MILLI_DIGITS = 3;

@@ -17,7 +17,7 @@ import java.util.Set;
 
 /// The admission plugin PodSecurity: holds pods to the level of the Pod Security Standards that
 /// their namespace's labels name, and warns of controllers whose pods will be refused. Thread-safe.
-final class PodSecurityAdmission implements ValidatingAdmission {
+public final class PodSecurityAdmission implements ValidatingAdmission {
   private static final String PODS = "pods";
   private static final String NAMESPACES = "namespaces";
 
@@ -44,6 +44,11 @@ final class PodSecurityAdmission implements ValidatingAdmission {
   private final PodSecurityMetrics metrics;
   private final PodEvaluation evaluation;
   private final NamespaceLabelCheck namespaces;
+
+  public static PodSecurityAdmission of(PodSecuritySettings settings, PluginContext context) {
+    return new PodSecurityAdmission(
+        settings.defaultPolicy(), settings.exemptions().orElse(Exemptions.NONE), context);
+  }
 
   PodSecurityAdmission(
       NamespacePolicy defaultPolicy, Exemptions exemptions, PluginContext context) {

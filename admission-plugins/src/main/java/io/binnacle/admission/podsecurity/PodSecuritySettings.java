@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param defaults the policy for namespaces without Pod Security labels; by default, everything is
 ///   allowed
 /// @param exemptions the requests that are not checked
-record PodSecuritySettings(Optional<Defaults> defaults, Optional<Exemptions> exemptions) {
+public record PodSecuritySettings(Optional<Defaults> defaults, Optional<Exemptions> exemptions) {
 
   /// @param enforce the level whose violations are rejected
   /// @param enforceVersion the policy version for `enforce`

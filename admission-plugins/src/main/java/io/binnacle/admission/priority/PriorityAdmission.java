@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /// The admission plugin Priority: sets priority and preemption policy of new pods from their
 /// priority class or the default one, and allows only one default class. Thread-safe.
-final class PriorityAdmission implements MutatingAdmission, ValidatingAdmission {
+public final class PriorityAdmission implements MutatingAdmission, ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource CLASSES =
       new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses");
@@ -27,7 +27,7 @@ final class PriorityAdmission implements MutatingAdmission, ValidatingAdmission 
 
   private final ObjectReader objects;
 
-  PriorityAdmission(ObjectReader objects) {
+  public PriorityAdmission(ObjectReader objects) {
     this.objects = objects;
   }
 

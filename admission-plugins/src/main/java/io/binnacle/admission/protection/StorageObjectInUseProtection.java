@@ -15,7 +15,7 @@ import java.util.Map;
 /// The admission plugin StorageObjectInUseProtection: adds a finalizer to new volumes, claims and
 /// volume attributes classes. A controller removes it when the object is no longer in use.
 /// Thread-safe.
-final class StorageObjectInUseProtection implements MutatingAdmission {
+public final class StorageObjectInUseProtection implements MutatingAdmission {
   private static final Map<GroupVersionResource, String> FINALIZERS =
       Map.of(
           GroupVersionResource.core("persistentvolumeclaims"),

@@ -2,6 +2,8 @@ package io.binnacle.admission.quota;
 
 import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.kinds.quota.EvaluatorRegistry;
+import io.binnacle.kinds.quota.QuotaUsageLookup;
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -14,9 +16,16 @@ import java.util.Optional;
 /// The admission plugin ResourceQuota: adds the usage of a new or changed object to the quotas of
 /// its namespace, and denies the request when it exceeds one. The quota controller lowers the usage
 /// again, e.g. when an object is deleted. Thread-safe.
-final class ResourceQuotaAdmission implements ValidatingAdmission {
+public final class ResourceQuotaAdmission implements ValidatingAdmission {
   private final EvaluatorRegistry registry;
   private final QuotaEvaluator quotaEvaluator;
+
+  public static ResourceQuotaAdmission of(ResourceQuotaSettings settings, PluginContext context) {
+    return new ResourceQuotaAdmission(
+        new EvaluatorRegistry(context.clock(), QuotaUsageLookup.of(context.client())),
+        new QuotaEvaluator(
+            new QuotaAccessor(context.client()), new RequiredQuotas(settings.limitedResources())));
+  }
 
   ResourceQuotaAdmission(EvaluatorRegistry registry, QuotaEvaluator quotaEvaluator) {
     this.registry = registry;

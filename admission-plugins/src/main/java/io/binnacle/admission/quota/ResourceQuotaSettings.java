@@ -7,7 +7,7 @@ import java.util.List;
 /// The configuration of ResourceQuota: kube-apiserver's `ResourceQuotaConfiguration`.
 ///
 /// @param limitedResources what a namespace can use only if one of its quotas covers it
-record ResourceQuotaSettings(List<LimitedResource> limitedResources) {
+public record ResourceQuotaSettings(List<LimitedResource> limitedResources) {
 
   /// Usage that needs a quota.
   ///

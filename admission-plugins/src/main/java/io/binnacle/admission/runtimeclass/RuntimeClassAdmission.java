@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /// The admission plugin RuntimeClass: sets overhead, node selector and tolerations of new pods from
 /// their runtime class, and denies pods that conflict with it. Thread-safe.
-final class RuntimeClassAdmission implements MutatingAdmission, ValidatingAdmission {
+public final class RuntimeClassAdmission implements MutatingAdmission, ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource CLASSES =
       new GroupVersionResource("node.k8s.io", "v1", "runtimeclasses");
@@ -30,7 +30,7 @@ final class RuntimeClassAdmission implements MutatingAdmission, ValidatingAdmiss
 
   private final ObjectReader objects;
 
-  RuntimeClassAdmission(ObjectReader objects) {
+  public RuntimeClassAdmission(ObjectReader objects) {
     this.objects = objects;
   }
 

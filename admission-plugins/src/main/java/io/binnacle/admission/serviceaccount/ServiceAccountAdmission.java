@@ -1,6 +1,7 @@
 package io.binnacle.admission.serviceaccount;
 
 import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
@@ -22,7 +23,7 @@ import java.util.random.RandomGenerator;
 /// The admission plugin ServiceAccount: sets the service account of new pods to `default` if they
 /// name none, checks that it exists, and adds its image pull secrets and the volume with its token.
 /// Thread-safe.
-final class ServiceAccountAdmission implements MutatingAdmission, ValidatingAdmission {
+public final class ServiceAccountAdmission implements MutatingAdmission, ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String EPHEMERAL = "ephemeralcontainers";
   private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
@@ -33,6 +34,13 @@ final class ServiceAccountAdmission implements MutatingAdmission, ValidatingAdmi
 
   private final ServiceAccountLookup accounts;
   private final RandomGenerator random;
+
+  public static ServiceAccountAdmission of(PluginContext context) {
+    return new ServiceAccountAdmission(
+        new ServiceAccountLookup(
+            context.objects(), new ServiceAccountLookup.Sleep(context.random())),
+        context.random());
+  }
 
   ServiceAccountAdmission(ServiceAccountLookup accounts, RandomGenerator random) {
     this.accounts = accounts;

@@ -13,7 +13,7 @@ import java.util.List;
 
 /// The admission plugin DefaultStorageClass: sets the storage class of new claims without one to
 /// the default class. Thread-safe.
-final class DefaultStorageClass implements MutatingAdmission {
+public final class DefaultStorageClass implements MutatingAdmission {
   private static final GroupVersionResource CLAIMS =
       GroupVersionResource.core("persistentvolumeclaims");
   private static final GroupVersionResource CLASSES =
@@ -29,7 +29,7 @@ final class DefaultStorageClass implements MutatingAdmission {
 
   private final ObjectReader objects;
 
-  DefaultStorageClass(ObjectReader objects) {
+  public DefaultStorageClass(ObjectReader objects) {
     this.objects = objects;
   }
 

@@ -13,7 +13,7 @@ import java.util.List;
 
 /// The admission plugin TaintNodesByCondition: new nodes get the taint `not-ready`, so that no pods
 /// are scheduled before the node's conditions are known. Thread-safe.
-final class TaintNodesByCondition implements MutatingAdmission {
+public final class TaintNodesByCondition implements MutatingAdmission {
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final String NOT_READY = "node.kubernetes.io/not-ready";
   private static final String NO_SCHEDULE = "NoSchedule";

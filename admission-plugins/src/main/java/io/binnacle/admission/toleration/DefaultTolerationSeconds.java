@@ -14,12 +14,12 @@ import java.util.Optional;
 
 /// The admission plugin DefaultTolerationSeconds: pods tolerate nodes that are not ready or
 /// unreachable for a while, unless they have such tolerations themselves. Thread-safe.
-final class DefaultTolerationSeconds implements MutatingAdmission {
+public final class DefaultTolerationSeconds implements MutatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
 
   private final List<Toleration> defaults;
 
-  DefaultTolerationSeconds(DefaultTolerationSettings settings) {
+  public DefaultTolerationSeconds(DefaultTolerationSettings settings) {
     this.defaults =
         List.of(
             toleration("node.kubernetes.io/not-ready", settings.notReadySeconds()),

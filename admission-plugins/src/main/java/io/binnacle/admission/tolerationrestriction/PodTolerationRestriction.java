@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /// The admission plugin PodTolerationRestriction: gives new pods the default tolerations of their
 /// namespace, and refuses tolerations that their namespace does not allow. Thread-safe.
-final class PodTolerationRestriction implements MutatingAdmission, ValidatingAdmission {
+public final class PodTolerationRestriction implements MutatingAdmission, ValidatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String DEFAULTS = "scheduler.alpha.kubernetes.io/defaultTolerations";
   private static final String ALLOWED = "scheduler.alpha.kubernetes.io/tolerationsWhitelist";
@@ -33,6 +33,12 @@ final class PodTolerationRestriction implements MutatingAdmission, ValidatingAdm
   private final List<Toleration> clusterDefaults;
   private final List<Toleration> clusterAllowed;
   private final PluginContext server;
+
+  public static PodTolerationRestriction of(
+      PodTolerationRestrictionSettings settings, PluginContext context) {
+    return new PodTolerationRestriction(
+        settings.defaultTolerations(), settings.whitelist(), context);
+  }
 
   PodTolerationRestriction(
       List<ConfiguredToleration> clusterDefaults,

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// whose labels the pod gets, or on a pod that is created with a node. Thread-safe.
 ///
 /// @param objects reads nodes
-record PodTopologyLabels(ObjectReader objects) implements MutatingAdmission {
+public record PodTopologyLabels(ObjectReader objects) implements MutatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final List<String> LABELS =

@@ -8,7 +8,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 
 /// The admission plugin AlwaysAdmit, which allows every request: others may still deny it.
 /// Deprecated in Kubernetes. Thread-safe.
-final class AlwaysAdmit implements ValidatingAdmission {
+public final class AlwaysAdmit implements ValidatingAdmission {
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return true;

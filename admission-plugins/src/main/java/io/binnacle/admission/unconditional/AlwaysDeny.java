@@ -10,7 +10,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 
 /// The admission plugin AlwaysDeny, which denies every write, deletion and connection, the server's
 /// own too. Deprecated in Kubernetes. Thread-safe.
-final class AlwaysDeny implements MutatingAdmission {
+public final class AlwaysDeny implements MutatingAdmission {
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return true;

@@ -3,6 +3,7 @@ package io.binnacle.admission.webhook;
 import io.binnacle.admission.webhook.WebhookIndex.Match;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -18,11 +19,20 @@ import java.util.Optional;
 /// The admission plugin MutatingAdmissionWebhook: calls the webhooks of
 /// MutatingWebhookConfigurations one after the other. Each receives the object with the changes of
 /// those before it.
-final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Checkable {
+public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Checkable {
   private static final String AUDIT_KEY_PREFIX = "mutation.webhook.admission.k8s.io/";
 
   private final ConfiguredWebhooks webhooks;
   private final FailurePolicy failurePolicy = new FailurePolicy();
+
+  public static MutatingAdmissionWebhook of(WebhookSettings settings, PluginContext context) {
+    return new MutatingAdmissionWebhook(
+        new ConfiguredWebhooks(
+            "mutatingwebhookconfigurations",
+            /* mutating= */ true,
+            settings.kubeConfigFile(),
+            context));
+  }
 
   MutatingAdmissionWebhook(ConfiguredWebhooks webhooks) {
     this.webhooks = webhooks;

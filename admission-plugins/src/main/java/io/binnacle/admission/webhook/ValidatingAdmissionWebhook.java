@@ -3,6 +3,7 @@ package io.binnacle.admission.webhook;
 import io.binnacle.admission.webhook.WebhookIndex.Match;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -19,11 +20,20 @@ import java.util.function.Supplier;
 /// The admission plugin ValidatingAdmissionWebhook: calls the webhooks of
 /// ValidatingWebhookConfigurations concurrently. If several deny the request, the client gets the
 /// error of the first in their order.
-final class ValidatingAdmissionWebhook implements ValidatingAdmission, Lifecycle, Checkable {
+public final class ValidatingAdmissionWebhook implements ValidatingAdmission, Lifecycle, Checkable {
   private static final String FAILED_OPEN = "failed-open.validating.webhook.admission.k8s.io/";
 
   private final ConfiguredWebhooks webhooks;
   private final FailurePolicy failurePolicy = new FailurePolicy();
+
+  public static ValidatingAdmissionWebhook of(WebhookSettings settings, PluginContext context) {
+    return new ValidatingAdmissionWebhook(
+        new ConfiguredWebhooks(
+            "validatingwebhookconfigurations",
+            /* mutating= */ false,
+            settings.kubeConfigFile(),
+            context));
+  }
 
   ValidatingAdmissionWebhook(ConfiguredWebhooks webhooks) {
     this.webhooks = webhooks;

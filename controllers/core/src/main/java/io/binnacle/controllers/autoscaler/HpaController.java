@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Scales workloads by their metrics. Reads the metrics of each autoscaler at fixed intervals,
 /// since no events report their changes.
-final class HpaController implements Controller {
+public final class HpaController implements Controller {
   private static final GroupVersionResource AUTOSCALERS =
       new GroupVersionResource("autoscaling", "v2", "horizontalpodautoscalers");
 
@@ -34,7 +34,8 @@ final class HpaController implements Controller {
   private final AutoscaledPods pods;
   private final Map<ObjectKey, ScalingHistory> histories = new ConcurrentHashMap<>();
 
-  HpaController(HpaSettings settings, PluginContext context) {
+  public HpaController(HpaSettings settings, PluginContext context) throws SpiException {
+    settings.check();
     this.settings = settings;
     this.context = context;
     this.autoscalers = context.informer(AUTOSCALERS);

@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /// Signs the public ConfigMap `cluster-info` with each bootstrap token, so that new nodes can
 /// verify the configuration of the cluster.
-final class BootstrapSigner implements Controller {
+public final class BootstrapSigner implements Controller {
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
   private static final ObjectKey CLUSTER_INFO = new ObjectKey("kube-public", "cluster-info");
   private static final String SIGNATURE_PREFIX = "jws-kubeconfig-";
@@ -30,7 +30,7 @@ final class BootstrapSigner implements Controller {
   private final Informer secrets;
   private final Clock clock;
 
-  BootstrapSigner(PluginContext context) {
+  public BootstrapSigner(PluginContext context) {
     this.configMaps = context.informer(CONFIG_MAPS);
     this.secrets = context.informer(BootstrapTokenSecret.SECRETS);
     this.clock = context.clock();

@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.Optional;
 
 /// Deletes bootstrap tokens that have expired.
-final class TokenCleaner implements Controller {
+public final class TokenCleaner implements Controller {
   private static final int NOT_FOUND = 404;
 
   private final Informer secrets;
   private final Clock clock;
 
-  TokenCleaner(PluginContext context) {
+  public TokenCleaner(PluginContext context) {
     this.secrets = context.informer(BootstrapTokenSecret.SECRETS);
     this.clock = context.clock();
   }

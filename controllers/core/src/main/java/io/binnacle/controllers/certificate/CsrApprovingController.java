@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /// Approves the requests of kubelets for client certificates, if the user who sent a request has
 /// the permission.
-final class CsrApprovingController implements Controller {
+public final class CsrApprovingController implements Controller {
   private static final GroupVersionResource ACCESS_REVIEWS =
       new GroupVersionResource("authorization.k8s.io", "v1", "subjectaccessreviews");
   private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
@@ -29,7 +29,7 @@ final class CsrApprovingController implements Controller {
   private final Informer requests;
   private final Clock clock;
 
-  CsrApprovingController(PluginContext context) {
+  public CsrApprovingController(PluginContext context) {
     this.requests = context.informer(Csrs.RESOURCE);
     this.clock = context.clock();
   }

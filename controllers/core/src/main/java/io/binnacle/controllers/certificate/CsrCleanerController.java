@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Optional;
 
 /// Deletes CertificateSigningRequests at the end of their [Retention].
-final class CsrCleanerController implements Controller {
+public final class CsrCleanerController implements Controller {
   private static final int NOT_FOUND = 404;
 
   private final Informer requests;
   private final Clock clock;
 
-  CsrCleanerController(PluginContext context) {
+  public CsrCleanerController(PluginContext context) {
     this.requests = context.informer(Csrs.RESOURCE);
     this.clock = context.clock();
   }

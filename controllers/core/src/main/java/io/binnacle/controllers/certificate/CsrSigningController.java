@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Signs the approved requests of upstream's signers.
-final class CsrSigningController implements Controller {
+public final class CsrSigningController implements Controller {
   private final SigningSettings settings;
   private final Optional<Path> serverKeys;
   private final Informer requests;
@@ -32,7 +32,7 @@ final class CsrSigningController implements Controller {
   private final RandomGenerator random;
 
   /// @throws SpiException when a configured authority cannot be used
-  CsrSigningController(SigningSettings settings, PluginContext context) throws SpiException {
+  public CsrSigningController(SigningSettings settings, PluginContext context) throws SpiException {
     this.settings = settings;
     this.serverKeys = context.serverKeys();
     this.requests = context.informer(Csrs.RESOURCE);

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /// Approves the requests of kubelets for serving certificates that [KubeletServingPolicy] allows.
 /// It denies none: the Node's status may be behind, and an administrator may know better.
-final class KubeletServingApprover implements Controller, RoleOwner {
+public final class KubeletServingApprover implements Controller, RoleOwner {
   /// How often a request is checked for changes in objects other than its Node.
   private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
@@ -36,7 +36,7 @@ final class KubeletServingApprover implements Controller, RoleOwner {
   private final Informer.Index pendingByRequester;
   private final KubeletServingPolicy policy;
 
-  KubeletServingApprover(KubeletServingSettings settings, PluginContext context) {
+  public KubeletServingApprover(KubeletServingSettings settings, PluginContext context) {
     this.requests = context.informer(Csrs.RESOURCE);
     this.pendingByRequester = requests.index(PENDING_REQUESTER);
     this.policy =

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 ///   the addresses of the API server, so they can impersonate it.
 /// @param serverAddresses more DNS names and IP addresses of API servers, which other Nodes must
 ///   not get a certificate for
-record KubeletServingSettings(
+public record KubeletServingSettings(
     @Default("true") boolean autoApprove,
     List<String> allowedNames,
     List<String> allowedRanges,
@@ -32,7 +32,7 @@ record KubeletServingSettings(
     Optional<String> clusterCidr,
     List<String> serverNodes,
     List<String> serverAddresses) {
-  KubeletServingSettings {
+  public KubeletServingSettings {
     allowedNames = List.copyOf(allowedNames);
     allowedRanges = List.copyOf(allowedRanges);
     serverNodes = List.copyOf(serverNodes);

@@ -28,7 +28,7 @@ import java.util.Optional;
 ///   `kubernetes.io/kube-apiserver-client`
 /// @param clusterSigningLegacyUnknownCertFile the CA certificate for `kubernetes.io/legacy-unknown`
 /// @param clusterSigningLegacyUnknownKeyFile the CA key for `kubernetes.io/legacy-unknown`
-record SigningSettings(
+public record SigningSettings(
     Optional<Path> clusterSigningCertFile,
     Optional<Path> clusterSigningKeyFile,
     @Default("8760h") Duration clusterSigningDuration,
@@ -40,7 +40,7 @@ record SigningSettings(
     Optional<Path> clusterSigningKubeApiserverClientKeyFile,
     Optional<Path> clusterSigningLegacyUnknownCertFile,
     Optional<Path> clusterSigningLegacyUnknownKeyFile) {
-  SigningSettings {
+  public SigningSettings {
     if (!clusterSigningDuration.isPositive()) {
       throw new IllegalArgumentException("cluster-signing-duration must be positive");
     }

@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /// Creates the ConfigMap `kube-root-ca.crt` in each namespace, and restores it after changes. Pods
 /// mount it together with their token.
-final class RootCaPublisher implements Controller {
+public final class RootCaPublisher implements Controller {
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
   private static final String NAME = "kube-root-ca.crt";
@@ -44,14 +44,14 @@ final class RootCaPublisher implements Controller {
   /// The settings, named as kube-controller-manager's flags.
   ///
   /// @param rootCaFile the CA bundle to publish; defaults to the cluster CA
-  record Settings(Optional<Path> rootCaFile) {}
+  public record Settings(Optional<Path> rootCaFile) {}
 
   private RootCaPublisher(PluginContext context) {
     this.namespaces = context.informer(NAMESPACES);
     this.configMaps = context.informer(CONFIG_MAPS);
   }
 
-  static RootCaPublisher of(Settings settings, PluginContext context) throws SpiException {
+  public static RootCaPublisher of(Settings settings, PluginContext context) throws SpiException {
     RootCaPublisher publisher = new RootCaPublisher(context);
     Path file =
         settings

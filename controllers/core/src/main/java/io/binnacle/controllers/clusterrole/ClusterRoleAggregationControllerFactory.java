@@ -1,6 +1,6 @@
 package io.binnacle.controllers.clusterrole;
 
-import io.binnacle.controllers.meta.KubeControllerFactory;
+import io.binnacle.controllers.meta.BuiltInController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerFactory;
@@ -8,8 +8,8 @@ import java.util.List;
 
 /// Creates the [ClusterRoleAggregationController]. Unlike the other controllers of
 /// kube-controller-manager, it has a field manager of its own, since it uses server-side apply.
-final class ClusterRoleAggregationControllerFactory
-    implements ControllerFactory<KubeControllerFactory.NoSettings> {
+public final class ClusterRoleAggregationControllerFactory
+    implements ControllerFactory<BuiltInController.NoSettings> {
   @Override
   public String name() {
     return "clusterrole-aggregation-controller";
@@ -21,17 +21,17 @@ final class ClusterRoleAggregationControllerFactory
   }
 
   @Override
-  public Class<KubeControllerFactory.NoSettings> configType() {
-    return KubeControllerFactory.NoSettings.class;
+  public Class<BuiltInController.NoSettings> configType() {
+    return BuiltInController.NoSettings.class;
   }
 
   @Override
-  public Controller create(KubeControllerFactory.NoSettings settings, PluginContext context) {
+  public Controller create(BuiltInController.NoSettings settings, PluginContext context) {
     return new ClusterRoleAggregationController(context);
   }
 
   @Override
   public String leaseName() {
-    return KubeControllerFactory.LEASE;
+    return BuiltInController.KUBE_CONTROLLER_MANAGER;
   }
 }

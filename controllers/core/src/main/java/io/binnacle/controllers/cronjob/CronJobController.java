@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Creates Jobs by the schedules of CronJobs, and deletes old Jobs.
-final class CronJobController implements Controller {
+public final class CronJobController implements Controller {
   static final GroupVersionResource CRON_JOBS = new GroupVersionResource("batch", "v1", "cronjobs");
   static final GroupVersionKind KIND = new GroupVersionKind("batch", "v1", "CronJob");
   static final GroupVersionResource JOBS = new GroupVersionResource("batch", "v1", "jobs");
@@ -42,9 +42,8 @@ final class CronJobController implements Controller {
   private final ZoneId defaultZone;
   private Optional<ReconcileQueue> queue = Optional.empty();
 
-  /// @param defaultZone the time zone of CronJobs that specify none
-  CronJobController(ZoneId defaultZone, PluginContext context) {
-    this.defaultZone = defaultZone;
+  public CronJobController(CronJobSettings settings, PluginContext context) {
+    this.defaultZone = settings.zone();
     this.cronJobs = context.informer(CRON_JOBS);
     this.jobs = context.informer(JOBS);
     this.refManager = new ControllerRefManager(CRON_JOBS, KIND, JOBS, jobs);

@@ -37,7 +37,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /// Runs a pod of each DaemonSet on every node that must have one.
-final class DaemonSetController implements Controller {
+public final class DaemonSetController implements Controller {
   static final GroupVersionResource DAEMON_SETS =
       new GroupVersionResource("apps", "v1", "daemonsets");
   static final GroupVersionKind KIND = new GroupVersionKind("apps", "v1", "DaemonSet");
@@ -53,7 +53,7 @@ final class DaemonSetController implements Controller {
   private final Clock clock;
   private final RetryLimit retryLimit = new RetryLimit();
 
-  DaemonSetController(PluginContext context) {
+  public DaemonSetController(PluginContext context) {
     this.daemonSets = context.informer(DAEMON_SETS);
     this.nodes = context.informer(Nodes.RESOURCE);
     this.refManager =

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Rolls out the pod templates of Deployments by ReplicaSets.
-final class DeploymentController implements Controller {
+public final class DeploymentController implements Controller {
   static final GroupVersionResource RESOURCE =
       new GroupVersionResource("apps", "v1", "deployments");
   static final GroupVersionKind KIND = new GroupVersionKind("apps", "v1", "Deployment");
@@ -37,7 +37,7 @@ final class DeploymentController implements Controller {
   private final ControllerRefManager podRefManager;
   private final Clock clock;
 
-  DeploymentController(PluginContext context) {
+  public DeploymentController(PluginContext context) {
     this.deployments = context.informer(RESOURCE);
     this.replicaSets = context.informer(ReplicaSets.RESOURCE);
     this.refManager = new ControllerRefManager(RESOURCE, KIND, ReplicaSets.RESOURCE, replicaSets);

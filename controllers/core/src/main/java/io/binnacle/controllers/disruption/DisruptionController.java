@@ -31,7 +31,7 @@ import java.util.Optional;
 
 /// Maintains the status of PodDisruptionBudgets, by which the API server decides whether a pod may
 /// be evicted.
-final class DisruptionController implements Controller {
+public final class DisruptionController implements Controller {
   private static final GroupVersionResource BUDGETS =
       new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
 
@@ -41,7 +41,7 @@ final class DisruptionController implements Controller {
   private final WorkloadScales scales;
   private final Clock clock;
 
-  DisruptionController(PluginContext context) {
+  public DisruptionController(PluginContext context) {
     this.budgets = context.informer(BUDGETS);
     this.pods = context.informer(Pods.RESOURCE);
     this.podsByLabel = new PodsByLabel(pods);

@@ -7,6 +7,7 @@ import io.binnacle.controllers.pod.EndpointSubsets;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.ServicePods;
 import io.binnacle.controllers.pod.TriggerTimes;
+import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -30,7 +31,7 @@ import java.util.Optional;
 
 /// Maintains the Endpoints of Services that select pods. Endpoints are the predecessor of
 /// EndpointSlices.
-final class EndpointsController implements Controller {
+public final class EndpointsController implements Controller {
   private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
   private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
   private static final String MANAGER = "endpoint-controller";
@@ -47,9 +48,13 @@ final class EndpointsController implements Controller {
   private final TriggerTimes triggerTimes = new TriggerTimes();
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
-  /// @param batchPeriod how long a change of a pod may wait, so that several are handled together
-  EndpointsController(Duration batchPeriod, PluginContext context) {
-    this.batches = new BatchPeriod(batchPeriod);
+  /// The settings, named like the flags of kube-controller-manager.
+  ///
+  /// @param endpointUpdatesBatchPeriod how long to delay Pod changes in order to batch them
+  public record Settings(@Default("0s") Duration endpointUpdatesBatchPeriod) {}
+
+  public EndpointsController(Settings settings, PluginContext context) {
+    this.batches = new BatchPeriod(settings.endpointUpdatesBatchPeriod());
     this.services = context.informer(ServicePods.SERVICES);
     this.endpoints = context.informer(ENDPOINTS);
     this.servicePods = new ServicePods(context.informer(Pods.RESOURCE), services);

@@ -30,7 +30,7 @@ import java.util.Optional;
 
 /// Maintains the EndpointSlices of Services that select pods. They contain the addresses, ports and
 /// conditions of the pods, by which kube-proxy and others send traffic to them.
-final class EndpointSliceController implements Controller {
+public final class EndpointSliceController implements Controller {
   private final int capacity;
   private final BatchPeriod batches;
   private final Informer services;
@@ -41,7 +41,9 @@ final class EndpointSliceController implements Controller {
   private final TriggerTimes triggerTimes = new TriggerTimes();
   private final TopologyHints topologyHints;
 
-  EndpointSliceController(EndpointSliceSettings settings, PluginContext context) {
+  public EndpointSliceController(EndpointSliceSettings settings, PluginContext context)
+      throws SpiException {
+    settings.check();
     this.capacity = settings.maxEndpointsPerSlice();
     this.batches = new BatchPeriod(settings.endpointsliceUpdatesBatchPeriod());
     Informer pods = context.informer(Pods.RESOURCE);

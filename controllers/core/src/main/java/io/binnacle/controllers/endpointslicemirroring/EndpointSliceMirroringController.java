@@ -2,6 +2,7 @@ package io.binnacle.controllers.endpointslicemirroring;
 
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.ManagedSlices;
+import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Controller;
@@ -19,7 +20,10 @@ import java.util.Optional;
 
 /// Copies Endpoints that users have created, for Services without a selector, to EndpointSlices,
 /// since clients such as kube-proxy read only EndpointSlices.
-final class EndpointSliceMirroringController implements Controller {
+public final class EndpointSliceMirroringController implements Controller {
+  /// The maximum number of endpoints that the API server accepts in a slice.
+  private static final int MAX_CAPACITY = 1000;
+
   private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
   private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
 
@@ -33,9 +37,22 @@ final class EndpointSliceMirroringController implements Controller {
   private final Informer endpoints;
   private final ManagedSlices slices;
 
-  /// @param capacity the maximum number of addresses of a subset that are copied
-  EndpointSliceMirroringController(int capacity, PluginContext context) {
-    this.capacity = capacity;
+  /// The settings, named like the flags of kube-controller-manager.
+  ///
+  /// @param mirroringMaxEndpointsPerSubset the maximum number of addresses to mirror from each
+  ///   subset
+  public record Settings(@Default("1000") int mirroringMaxEndpointsPerSubset) {}
+
+  public EndpointSliceMirroringController(Settings settings, PluginContext context)
+      throws SpiException {
+    this.capacity = settings.mirroringMaxEndpointsPerSubset();
+    if (capacity < 1 || capacity > MAX_CAPACITY) {
+      throw SpiException.misconfigured(
+          "mirroring-max-endpoints-per-subset must be between 1 and "
+              + MAX_CAPACITY
+              + ", not "
+              + capacity);
+    }
     this.services = context.informer(SERVICES);
     this.endpoints = context.informer(ENDPOINTS);
     this.slices =

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /// Creates the PersistentVolumeClaims of pods' ephemeral volumes. The garbage collector deletes
 /// them with their pods.
-final class EphemeralVolumeController implements Controller {
+public final class EphemeralVolumeController implements Controller {
   private static final GroupVersionResource CLAIMS =
       GroupVersionResource.core("persistentvolumeclaims");
 
@@ -31,7 +31,7 @@ final class EphemeralVolumeController implements Controller {
   private final Informer claims;
   private final Informer.Index podsByClaim;
 
-  EphemeralVolumeController(PluginContext context) {
+  public EphemeralVolumeController(PluginContext context) {
     pods = context.informer(Pods.RESOURCE);
     claims = context.informer(CLAIMS);
     podsByClaim = PodClaims.index(pods);

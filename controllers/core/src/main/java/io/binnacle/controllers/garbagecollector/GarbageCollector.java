@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 ///
 /// The keys that it reconciles are those of [GraphNode#queueKey], and the names of aggregated API
 /// groups, which have no slash.
-final class GarbageCollector implements Controller, Lifecycle {
+public final class GarbageCollector implements Controller, Lifecycle {
   /// The key whose reconciliation reads the served kinds again.
   private static final ObjectKey SERVED_KINDS = new ObjectKey("", "");
 
@@ -49,7 +49,7 @@ final class GarbageCollector implements Controller, Lifecycle {
 
   private Optional<ReconcileQueue> queue = Optional.empty();
 
-  GarbageCollector(PluginContext context) {
+  public GarbageCollector(PluginContext context) {
     this.graph =
         new OwnerGraph(
             node -> enqueue(node.queueKey()), node -> withUnknownOwner.contains(node.queueKey()));

@@ -31,7 +31,7 @@ import java.util.function.Function;
 ///
 /// Its keys are those of Jobs. A key without a name stands for the pods of a namespace that have
 /// the finalizer but no controller.
-final class JobController implements Controller {
+public final class JobController implements Controller {
   static final GroupVersionResource JOBS = new GroupVersionResource("batch", "v1", "jobs");
   static final GroupVersionKind KIND = new GroupVersionKind("batch", "v1", "Job");
 
@@ -48,7 +48,7 @@ final class JobController implements Controller {
   /// The backoff of the Job with a uid. A new Job with the same name starts without a backoff.
   private record JobBackoff(String uid, Backoff backoff) {}
 
-  JobController(PluginContext context) {
+  public JobController(PluginContext context) {
     Informer pods = context.informer(Pods.RESOURCE);
     this.jobs = context.informer(JOBS);
     this.trackedPods = pods.index(TRACKING_JOB);

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 ///
 /// The pod templates depend only on the image repository. Servers may differ in other settings,
 /// such as the default control plane endpoint, and a failover must not replace pods.
-final class AddonController implements Controller, RoleOwner {
+public final class AddonController implements Controller, RoleOwner {
   private final List<Manifest> enabled;
   private final List<Manifest> disabled;
 
-  AddonController(AddonSettings settings) {
+  public AddonController(AddonSettings settings) {
     this.enabled = manifests(settings, /* isEnabled= */ true);
     this.disabled = manifests(settings, /* isEnabled= */ false);
   }

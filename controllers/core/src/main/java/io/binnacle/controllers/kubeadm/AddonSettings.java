@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param addons the add-ons to install; the controller uninstalls the others
 /// @param kubeProxy KubeProxyConfiguration fields, merged over the defaults
 /// @param corefile the configuration of CoreDNS, which replaces the default
-record AddonSettings(
+public record AddonSettings(
     String controlPlaneEndpoint,
     Optional<String> clusterCidr,
     @Default(ClusterConfiguration.DEFAULT_SERVICE_RANGE) String serviceClusterIpRange,
@@ -24,7 +24,7 @@ record AddonSettings(
     Optional<ObjectValue> kubeProxy,
     Optional<String> corefile) {
 
-  AddonSettings {
+  public AddonSettings {
     addons = List.copyOf(addons);
     addons.forEach(Addon::requireKnown);
     var _ =

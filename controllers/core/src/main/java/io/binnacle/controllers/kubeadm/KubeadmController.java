@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Maintains the ConfigMaps and RBAC objects that `kubeadm join` expects.
-final class KubeadmController implements Controller, RoleOwner {
+public final class KubeadmController implements Controller, RoleOwner {
   private static final ObjectKey CLUSTER_INFO = new ObjectKey("kube-public", "cluster-info");
 
   /// The bindings that enable the automatic approval of client certificates. Administrators delete
@@ -48,7 +48,8 @@ final class KubeadmController implements Controller, RoleOwner {
 
   /// Takes the CA bundle from its file, never from a published copy, which users may be able to
   /// edit.
-  static KubeadmController of(KubeadmSettings settings, PluginContext context) throws SpiException {
+  public static KubeadmController of(KubeadmSettings settings, PluginContext context)
+      throws SpiException {
     KubeadmController controller = new KubeadmController(settings);
     Path file =
         settings

@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param kubelet KubeletConfiguration fields for joining nodes, merged over the defaults
 /// @param rootCaFile the CA bundle for `cluster-info`; defaults to that of
 ///   `root-ca-certificate-publisher-controller`, or else to the cluster CA
-record KubeadmSettings(
+public record KubeadmSettings(
     String controlPlaneEndpoint,
     Optional<String> clusterCidr,
     @Default(ClusterConfiguration.DEFAULT_SERVICE_RANGE) String serviceClusterIpRange,
@@ -23,7 +23,7 @@ record KubeadmSettings(
     Optional<ObjectValue> kubelet,
     Optional<Path> rootCaFile) {
 
-  KubeadmSettings {
+  public KubeadmSettings {
     var _ =
         ClusterConfiguration.parse(
             controlPlaneEndpoint, clusterCidr, serviceClusterIpRange, imageRepository);

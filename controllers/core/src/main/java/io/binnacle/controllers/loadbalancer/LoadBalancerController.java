@@ -4,6 +4,7 @@ import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.RealNodes;
+import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -27,7 +28,7 @@ import java.util.function.Function;
 
 /// Gives each Service of the type LoadBalancer an address of a pool, as a cloud does. Services with
 /// a `loadBalancerClass`, or with an address from outside the pool, belong to other controllers.
-final class LoadBalancerController implements Controller {
+public final class LoadBalancerController implements Controller {
   private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
   private static final String FINALIZER = "service.kubernetes.io/load-balancer-cleanup";
   private static final String EXCLUDED_NODE =
@@ -46,8 +47,14 @@ final class LoadBalancerController implements Controller {
   private final Informer.Index byAddress;
   private final AtomicBoolean hasSeenRealNode = new AtomicBoolean();
 
-  LoadBalancerController(AddressPool pool, PluginContext context) {
-    this.pool = pool;
+  /// The settings of the controller.
+  ///
+  /// @param addressPool the IP range for load balancer addresses. The default is reserved for
+  ///   documentation, so no traffic reaches a real network
+  public record Settings(@Default("192.0.2.0/24") String addressPool) {}
+
+  public LoadBalancerController(Settings settings, PluginContext context) throws SpiException {
+    this.pool = AddressPool.parse(settings.addressPool());
     this.services = context.informer(SERVICES);
     this.nodes = context.informer(Nodes.RESOURCE);
     this.realNodes = new RealNodes(nodes);

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// It learns the ranges in use from the nodes: it receives all existing nodes before it reconciles
 /// the first.
-final class NodeIpamController implements Controller {
+public final class NodeIpamController implements Controller {
   private static final Logger LOG = LoggerFactory.getLogger(NodeIpamController.class);
   private static final int NOT_FOUND = 404;
 
@@ -47,11 +47,11 @@ final class NodeIpamController implements Controller {
 
   private record Reservation(String nodeUid, List<Subnet> ranges) {}
 
-  NodeIpamController(NodeIpamSettings settings, PluginContext context) {
+  public NodeIpamController(NodeIpamSettings settings, PluginContext context) {
     this(settings, context.informer(Nodes.RESOURCE));
   }
 
-  NodeIpamController(NodeIpamSettings settings, Informer nodes) {
+  public NodeIpamController(NodeIpamSettings settings, Informer nodes) {
     this.nodes = nodes;
     this.pools = settings.allocateNodeCidrs() ? settings.pools() : List.of();
   }

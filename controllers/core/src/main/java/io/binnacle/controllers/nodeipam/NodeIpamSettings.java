@@ -14,7 +14,7 @@ import java.util.Optional;
 ///   IPv6
 /// @param nodeCidrMaskSizeIpv4 the IPv4 prefix length in a dual-stack cluster
 /// @param nodeCidrMaskSizeIpv6 the IPv6 prefix length in a dual-stack cluster
-record NodeIpamSettings(
+public record NodeIpamSettings(
     @Default("false") boolean allocateNodeCidrs,
     @Default("") String clusterCidr,
     @Default("") String serviceClusterIpRange,
@@ -28,7 +28,7 @@ record NodeIpamSettings(
   /// take too much memory.
   private static final int MAX_SUBNET_BITS = 16;
 
-  NodeIpamSettings {
+  public NodeIpamSettings {
     if (allocateNodeCidrs) {
       check(parse(clusterCidr), nodeCidrMaskSize, nodeCidrMaskSizeIpv4, nodeCidrMaskSizeIpv6);
       var _ = parse(serviceClusterIpRange);

@@ -28,7 +28,7 @@ import java.util.Optional;
 ///
 /// Heartbeats are only recorded. Every few seconds a pass over all nodes in memory finds those that
 /// have been silent for too long or whose taints are out of date, and only these are reconciled.
-final class NodeLifecycleController implements Controller {
+public final class NodeLifecycleController implements Controller {
   private static final GroupVersionResource LEASES =
       new GroupVersionResource("coordination.k8s.io", "v1", "leases");
   private static final String LEASE_NAMESPACE = "kube-node-lease";
@@ -50,7 +50,7 @@ final class NodeLifecycleController implements Controller {
   private final NodeUpdates updates;
   private Optional<ReconcileQueue> queue = Optional.empty();
 
-  NodeLifecycleController(NodeLifecycleSettings settings, PluginContext context) {
+  public NodeLifecycleController(NodeLifecycleSettings settings, PluginContext context) {
     this.settings = settings;
     this.nodes = context.informer(Nodes.RESOURCE);
     this.pods = context.informer(Pods.RESOURCE);

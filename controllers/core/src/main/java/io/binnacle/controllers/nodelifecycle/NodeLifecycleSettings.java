@@ -15,7 +15,7 @@ import java.time.Duration;
 /// @param largeClusterSizeThreshold the number of nodes above which a zone is large; a small,
 ///   unhealthy zone gets no `NoExecute` taints
 /// @param unhealthyZoneThreshold the fraction of failed nodes at which a zone is unhealthy
-record NodeLifecycleSettings(
+public record NodeLifecycleSettings(
     @Default("5s") Duration nodeMonitorPeriod,
     @Default("50s") Duration nodeMonitorGracePeriod,
     @Default("1m") Duration nodeStartupGracePeriod,
@@ -23,7 +23,7 @@ record NodeLifecycleSettings(
     @Default("0.01") double secondaryNodeEvictionRate,
     @Default("50") int largeClusterSizeThreshold,
     @Default("0.55") double unhealthyZoneThreshold) {
-  NodeLifecycleSettings {
+  public NodeLifecycleSettings {
     if (!nodeMonitorPeriod.isPositive()) {
       throw new IllegalArgumentException("node-monitor-period must be positive");
     }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Annotates nodes with the time for which their kubelets may cache Secrets and ConfigMaps.
-final class NodeTtlController implements Controller {
+public final class NodeTtlController implements Controller {
   private static final String ANNOTATION = "node.alpha.kubernetes.io/ttl";
 
   /// The key under which the nodes are counted. No node can have this name.
@@ -33,7 +33,7 @@ final class NodeTtlController implements Controller {
   private volatile KubeletCacheTtl ttl = KubeletCacheTtl.NONE;
   private Optional<ReconcileQueue> queue = Optional.empty();
 
-  NodeTtlController(PluginContext context) {
+  public NodeTtlController(PluginContext context) {
     this.nodes = context.informer(Nodes.RESOURCE);
   }
 

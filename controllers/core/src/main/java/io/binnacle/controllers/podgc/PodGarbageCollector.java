@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Deletes pods that no kubelet will ever delete: those of nodes that no longer exist or are out of
 /// service, those that were deleted before they had a node, and the oldest ended pods when there
 /// are too many.
-final class PodGarbageCollector implements Controller {
+public final class PodGarbageCollector implements Controller {
   /// The key under which the ended pods are counted. No node can have this name.
   private static final ObjectKey ENDED_PODS = new ObjectKey("", "(ended pods)");
 
@@ -53,7 +53,7 @@ final class PodGarbageCollector implements Controller {
 
   private Optional<ReconcileQueue> queue = Optional.empty();
 
-  PodGarbageCollector(PodGarbageCollectorSettings settings, PluginContext context) {
+  public PodGarbageCollector(PodGarbageCollectorSettings settings, PluginContext context) {
     this.settings = settings;
     this.pods = context.informer(Pods.RESOURCE);
     this.nodes = context.informer(Nodes.RESOURCE);

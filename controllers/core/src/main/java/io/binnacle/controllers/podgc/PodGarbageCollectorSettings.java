@@ -9,5 +9,5 @@ import java.time.Duration;
 ///   deleted; 0 means no limit
 /// @param orphanQuarantine how long a node must be missing before its Pods are deleted; not
 ///   configurable in kube-controller-manager
-record PodGarbageCollectorSettings(
+public record PodGarbageCollectorSettings(
     @Default("12500") int terminatedPodGcThreshold, @Default("40s") Duration orphanQuarantine) {}

@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /// Computes the usage in the status of ResourceQuotas. Admission adds what new objects use; this
 /// controller subtracts what is no longer used.
-final class ResourceQuotaController implements Controller, Lifecycle {
+public final class ResourceQuotaController implements Controller, Lifecycle {
   private static final GroupVersionResource QUOTAS = GroupVersionResource.core("resourcequotas");
 
   /// Many objects are often deleted at once: after this delay the usage is computed once for all of
@@ -43,7 +43,7 @@ final class ResourceQuotaController implements Controller, Lifecycle {
   private final MeasuredResources resources;
   private Optional<ReconcileQueue> queue = Optional.empty();
 
-  ResourceQuotaController(PluginContext context) {
+  public ResourceQuotaController(PluginContext context) {
     this.quotas = context.informer(QUOTAS);
     this.resources = new MeasuredResources(context, this::replenish);
   }

@@ -6,29 +6,17 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 
 /// A kind whose objects keep a number of identical pods: ReplicaSet or ReplicationController.
-///
-/// @param alias an older name of its controller
-/// @param serviceAccount the account as which upstream's controller acts
-record ReplicaKind(
-    GroupVersionResource resource, GroupVersionKind kind, String alias, String serviceAccount) {
+record ReplicaKind(GroupVersionResource resource, GroupVersionKind kind) {
   static final ReplicaKind REPLICA_SET =
       new ReplicaKind(
           new GroupVersionResource("apps", "v1", "replicasets"),
-          new GroupVersionKind("apps", "v1", "ReplicaSet"),
-          "replicaset",
-          "replicaset-controller");
+          new GroupVersionKind("apps", "v1", "ReplicaSet"));
 
   /// The older form of ReplicaSets.
   static final ReplicaKind REPLICATION_CONTROLLER =
       new ReplicaKind(
           GroupVersionResource.core("replicationcontrollers"),
-          new GroupVersionKind("", "v1", "ReplicationController"),
-          "replicationcontroller",
-          "replication-controller");
-
-  String controllerName() {
-    return alias + "-controller";
-  }
+          new GroupVersionKind("", "v1", "ReplicationController"));
 
   boolean isReplicaSet() {
     return equals(REPLICA_SET);

@@ -30,7 +30,7 @@ import java.util.Optional;
 
 /// Creates and deletes pods, so that each ReplicaSet or ReplicationController has as many as its
 /// `spec.replicas` says.
-final class ReplicaSetController implements Controller {
+public final class ReplicaSetController implements Controller {
   /// How many pods one reconciliation may create or delete, as upstream's `BurstReplicas`.
   private static final int BURST = 500;
 
@@ -44,7 +44,15 @@ final class ReplicaSetController implements Controller {
   private final Clock clock;
   private final RetryLimit retryLimit = new RetryLimit();
 
-  ReplicaSetController(ReplicaKind kind, PluginContext context) {
+  public static ReplicaSetController ofReplicaSets(PluginContext context) {
+    return new ReplicaSetController(ReplicaKind.REPLICA_SET, context);
+  }
+
+  public static ReplicaSetController ofReplicationControllers(PluginContext context) {
+    return new ReplicaSetController(ReplicaKind.REPLICATION_CONTROLLER, context);
+  }
+
+  private ReplicaSetController(ReplicaKind kind, PluginContext context) {
     this.kind = kind;
     this.owners = context.informer(kind.resource());
     this.refManager =

@@ -24,7 +24,7 @@ import java.util.function.Function;
 /// ended.
 ///
 /// It reconciles ResourceClaims and pods. The keys of pods have a prefix that no name can have.
-final class ResourceClaimController implements Controller {
+public final class ResourceClaimController implements Controller {
   static final GroupVersionResource CLAIMS =
       new GroupVersionResource("resource.k8s.io", "v1", "resourceclaims");
   static final GroupVersionResource TEMPLATES =
@@ -42,7 +42,7 @@ final class ResourceClaimController implements Controller {
   private final ResourceClaimCreation creation;
   private final ResourceClaimRelease release;
 
-  ResourceClaimController(PluginContext context) {
+  public ResourceClaimController(PluginContext context) {
     pods = context.informer(Pods.RESOURCE);
     claims = context.informer(CLAIMS);
     podsByClaim = pods.index(CLAIMS_OF_POD);

@@ -19,7 +19,7 @@ import java.util.List;
 
 /// Creates the service account `default` in each namespace, which pods use unless they name
 /// another.
-final class DefaultAccountController implements Controller {
+public final class DefaultAccountController implements Controller {
   static final GroupVersionResource ACCOUNTS = GroupVersionResource.core("serviceaccounts");
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
   private static final String DEFAULT = "default";
@@ -27,7 +27,7 @@ final class DefaultAccountController implements Controller {
   private final Informer namespaces;
   private final Informer accounts;
 
-  DefaultAccountController(PluginContext context) {
+  public DefaultAccountController(PluginContext context) {
     this.namespaces = context.informer(NAMESPACES);
     this.accounts = context.informer(ACCOUNTS);
   }

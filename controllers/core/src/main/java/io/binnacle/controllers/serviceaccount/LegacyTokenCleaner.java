@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /// Invalidates and later deletes the tokens that older releases of Kubernetes have created for each
 /// service account, if they have not been used for a long time. Runs once a day.
-final class LegacyTokenCleaner implements Controller {
+public final class LegacyTokenCleaner implements Controller {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
 
@@ -48,8 +48,8 @@ final class LegacyTokenCleaner implements Controller {
   ///
   /// @param legacyServiceAccountTokenCleanUpPeriod how long a legacy token must be unused before it
   ///   is cleaned up
-  record Settings(@Default("8760h") Duration legacyServiceAccountTokenCleanUpPeriod) {
-    Settings {
+  public record Settings(@Default("8760h") Duration legacyServiceAccountTokenCleanUpPeriod) {
+    public Settings {
       if (!legacyServiceAccountTokenCleanUpPeriod.isPositive()) {
         throw new IllegalArgumentException(
             "legacy-service-account-token-clean-up-period must be positive");
@@ -57,7 +57,7 @@ final class LegacyTokenCleaner implements Controller {
     }
   }
 
-  LegacyTokenCleaner(Settings settings, PluginContext context) {
+  public LegacyTokenCleaner(Settings settings, PluginContext context) {
     this.secrets = context.informer(TokenController.SECRETS);
     this.accounts = context.informer(DefaultAccountController.ACCOUNTS);
     this.pods = context.informer(PODS);

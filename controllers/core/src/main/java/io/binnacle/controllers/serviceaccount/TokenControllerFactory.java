@@ -1,6 +1,6 @@
 package io.binnacle.controllers.serviceaccount;
 
-import io.binnacle.controllers.meta.KubeControllerFactory;
+import io.binnacle.controllers.meta.BuiltInController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.TokenTrust;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Creates the controller of tokens. It acts as kube-controller-manager itself, as upstream's does.
-final class TokenControllerFactory implements ControllerFactory<TokenSettings> {
+public final class TokenControllerFactory implements ControllerFactory<TokenSettings> {
   /// The issuer of tokens in Secrets when the server issues no tokens itself.
   private static final String LEGACY_ISSUER = "kubernetes/serviceaccount";
 
@@ -74,12 +74,12 @@ final class TokenControllerFactory implements ControllerFactory<TokenSettings> {
 
   @Override
   public String leaseName() {
-    return KubeControllerFactory.LEASE;
+    return BuiltInController.KUBE_CONTROLLER_MANAGER;
   }
 
   @Override
   public String fieldManager() {
-    return KubeControllerFactory.LEASE;
+    return BuiltInController.KUBE_CONTROLLER_MANAGER;
   }
 
   @Override

@@ -34,7 +34,7 @@ import java.util.TreeMap;
 
 /// Creates, replaces and deletes the pods of StatefulSets, each of which has an ordinal and volumes
 /// of its own.
-final class StatefulSetController implements Controller {
+public final class StatefulSetController implements Controller {
   static final GroupVersionResource RESOURCE =
       new GroupVersionResource("apps", "v1", "statefulsets");
   static final GroupVersionKind KIND = new GroupVersionKind("apps", "v1", "StatefulSet");
@@ -48,7 +48,7 @@ final class StatefulSetController implements Controller {
   private final Clock clock;
   private final RetryLimit retryLimit = new RetryLimit();
 
-  StatefulSetController(PluginContext context) {
+  public StatefulSetController(PluginContext context) {
     this.sets = context.informer(RESOURCE);
     this.volumeClaims = context.informer(VolumeClaims.RESOURCE);
     this.refManager =

@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Deletes the pods that use a device with a `NoExecute` taint that their claim does not tolerate,
 /// or tolerates only for a time.
-final class DeviceTaintEvictionController implements Controller {
+public final class DeviceTaintEvictionController implements Controller {
   private static final GroupVersionResource CLAIMS =
       new GroupVersionResource("resource.k8s.io", "v1", "resourceclaims");
   private static final GroupVersionResource SLICES =
@@ -46,7 +46,7 @@ final class DeviceTaintEvictionController implements Controller {
   /// The pods that will be deleted, with their uids.
   private final Map<ObjectKey, String> planned = new ConcurrentHashMap<>();
 
-  DeviceTaintEvictionController(PluginContext context) {
+  public DeviceTaintEvictionController(PluginContext context) {
     this.pods = context.informer(Pods.RESOURCE);
     this.claims = new DeviceClaims(context.informer(CLAIMS));
     this.taints = new DeviceTaints(context.informer(SLICES));

@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Deletes the pods of a node with a `NoExecute` taint that they do not tolerate, or tolerate only
 /// for a time.
-final class TaintEvictionController implements Controller {
+public final class TaintEvictionController implements Controller {
   private static final PodEviction EVICTION =
       new PodEviction(
           new Disruption(
@@ -45,7 +45,7 @@ final class TaintEvictionController implements Controller {
   /// A pod that tolerates the taints of its node only until a certain time.
   private record Planned(String uid, Instant due) {}
 
-  TaintEvictionController(PluginContext context) {
+  public TaintEvictionController(PluginContext context) {
     this.nodes = context.informer(Nodes.RESOURCE);
     this.pods = context.informer(Pods.RESOURCE);
     this.podsByNode = new PodsByNode(pods);

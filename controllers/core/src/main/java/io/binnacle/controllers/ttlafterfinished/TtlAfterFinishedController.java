@@ -24,13 +24,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Deletes a Job and its dependents `spec.ttlSecondsAfterFinished` seconds after its end.
-final class TtlAfterFinishedController implements Controller {
+public final class TtlAfterFinishedController implements Controller {
   static final GroupVersionResource JOBS = new GroupVersionResource("batch", "v1", "jobs");
 
   private final Informer jobs;
   private final Clock clock;
 
-  TtlAfterFinishedController(PluginContext context) {
+  public TtlAfterFinishedController(PluginContext context) {
     this.jobs = context.informer(JOBS);
     this.clock = context.clock();
   }

@@ -4,6 +4,7 @@ import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.volumeattachment.WantedVolumes.Wanted;
+import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 
 /// Creates and deletes the VolumeAttachments of nodes, and writes to the status of nodes which
 /// volumes are attached. It reconciles nodes, and detaches only [KnownVolumes].
-final class AttachDetachController implements Controller {
+public final class AttachDetachController implements Controller {
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final Function<ObjectValue, List<String>> NODE_OF_ATTACHMENT =
       AttachDetachController::nodeOfAttachment;
@@ -48,7 +49,11 @@ final class AttachDetachController implements Controller {
   private final DetachPolicy detachPolicy;
   private final AttachmentEvents events = new AttachmentEvents();
 
-  AttachDetachController(AttachDetachPlugin.Settings settings, PluginContext context) {
+  /// @param disableForceDetachOnTimeout whether volumes stay attached to a failed node until an
+  ///   administrator adds the out-of-service taint
+  public record Settings(@Default("false") boolean disableForceDetachOnTimeout) {}
+
+  public AttachDetachController(Settings settings, PluginContext context) {
     nodes = context.informer(NODES);
     nodesByInTreeVolume = nodes.index(IN_TREE_VOLUMES);
     Informer attachments = context.informer(Attachment.RESOURCE);

@@ -17,7 +17,7 @@ import java.util.Map;
 
 /// Gives a cluster a default StorageClass with simulated volumes, once. A ConfigMap records that,
 /// so that the class stays as the user leaves it: changed, no longer the default, or deleted.
-final class DefaultStorageClassController implements Controller, RoleOwner {
+public final class DefaultStorageClassController implements Controller, RoleOwner {
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
 
   private final ObjectValue storageClass = load("default-storage-class.yaml");

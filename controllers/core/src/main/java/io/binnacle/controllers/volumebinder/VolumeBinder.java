@@ -3,6 +3,7 @@ package io.binnacle.controllers.volumebinder;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.PodClaims;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -21,7 +22,7 @@ import java.util.Optional;
 
 /// Binds claims and volumes to each other. It reconciles claims, whose keys have a namespace, and
 /// volumes, whose keys have none.
-final class VolumeBinder implements Controller {
+public final class VolumeBinder implements Controller {
   /// The key whose reconciliation queues all unbound claims, in case a trigger has missed one.
   private static final ObjectKey RETRY = new ObjectKey("", "");
 
@@ -37,7 +38,15 @@ final class VolumeBinder implements Controller {
   private final WaitReports reports = new WaitReports();
   private Optional<ReconcileQueue> queue = Optional.empty();
 
-  VolumeBinder(VolumeBinderPlugin.Settings settings, PluginContext context) {
+  /// @param enableDynamicProvisioning whether to provision volumes for PVCs that have no matching
+  ///   volume
+  /// @param simulatedVolumes whether to create volumes without storage for PVCs whose StorageClass
+  ///   has the provisioner `binnacle.io/simulated`; intended for Pods on hollow nodes
+  public record Settings(
+      @Default("true") boolean enableDynamicProvisioning,
+      @Default("true") boolean simulatedVolumes) {}
+
+  public VolumeBinder(Settings settings, PluginContext context) {
     objects = new StorageObjects(context);
     binder = new PvcBinder(objects, new VolumeProvisioner(settings, objects));
     reclaimer =

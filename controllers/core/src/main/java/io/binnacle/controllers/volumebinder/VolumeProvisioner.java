@@ -16,10 +16,10 @@ final class VolumeProvisioner {
   /// The prefix of the names of in-tree volume plugins, which are or were part of Kubernetes.
   private static final String IN_TREE_PREFIX = "kubernetes.io/";
 
-  private final VolumeBinderPlugin.Settings settings;
+  private final VolumeBinder.Settings settings;
   private final StorageObjects objects;
 
-  VolumeProvisioner(VolumeBinderPlugin.Settings settings, StorageObjects objects) {
+  VolumeProvisioner(VolumeBinder.Settings settings, StorageObjects objects) {
     this.settings = settings;
     this.objects = objects;
   }

@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /// Enlarges simulated volumes when their claims request more storage. All other volumes are
 /// enlarged by external controllers, which watch the claims themselves.
-final class VolumeExpander implements Controller {
+public final class VolumeExpander implements Controller {
   private static final GroupVersionResource CLAIMS =
       GroupVersionResource.core("persistentvolumeclaims");
   private static final GroupVersionKind CLAIM =
@@ -36,7 +36,7 @@ final class VolumeExpander implements Controller {
 
   private final Informer claims;
 
-  VolumeExpander(PluginContext context) {
+  public VolumeExpander(PluginContext context) {
     claims = context.informer(CLAIMS);
   }
 

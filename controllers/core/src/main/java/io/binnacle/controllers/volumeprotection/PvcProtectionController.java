@@ -23,7 +23,7 @@ import java.util.function.Function;
 ///
 /// It reconciles namespaces: the claims of a namespace are often deleted together, and one list of
 /// its pods is then enough for all.
-final class PvcProtectionController implements Controller {
+public final class PvcProtectionController implements Controller {
   private static final ProtectedResource CLAIMS = ProtectedResource.CLAIMS;
 
   /// The namespace of a claim whose finalizer may have to be added or removed; nothing for other
@@ -34,7 +34,7 @@ final class PvcProtectionController implements Controller {
   private final Informer.Index unfinishedClaims;
   private final Informer.Index podsByClaim;
 
-  PvcProtectionController(PluginContext context) {
+  public PvcProtectionController(PluginContext context) {
     unfinishedClaims = context.informer(CLAIMS.resource()).index(NAMESPACE_OF_UNFINISHED);
     podsByClaim = PodClaims.index(context.informer(Pods.RESOURCE));
   }

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Delays the deletion of VolumeAttributesClasses until no claim and no volume uses them.
-final class VolumeAttributesClassProtectionController implements Controller {
+public final class VolumeAttributesClassProtectionController implements Controller {
   private static final ProtectedResource CLASSES = ProtectedResource.ATTRIBUTES_CLASSES;
 
   /// The classes of a volume or a claim: the one that it has, and the one that it is changing to.
@@ -26,7 +26,7 @@ final class VolumeAttributesClassProtectionController implements Controller {
   private final Informer.Index claimsByClass;
   private final Informer.Index volumesByClass;
 
-  VolumeAttributesClassProtectionController(PluginContext context) {
+  public VolumeAttributesClassProtectionController(PluginContext context) {
     classes = context.informer(CLASSES.resource());
     claimsByClass = context.informer(ProtectedResource.CLAIMS.resource()).index(CLASSES_OF);
     volumesByClass = context.informer(ProtectedResource.VOLUMES.resource()).index(CLASSES_OF);

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /// Delays the deletion of PersistentVolumes until they are no longer bound to a claim.
-final class VolumeProtectionController implements Controller {
+public final class VolumeProtectionController implements Controller {
   private static final ProtectedResource VOLUMES = ProtectedResource.VOLUMES;
 
   private final Informer volumes;
 
-  VolumeProtectionController(PluginContext context) {
+  public VolumeProtectionController(PluginContext context) {
     volumes = context.informer(VOLUMES.resource());
   }
 

@@ -4,6 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.ControllersPlugin;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.controller.ControllerFactory;
@@ -43,8 +44,10 @@ class BootstrapTokenTest {
   }
 
   @Test
-  void upstreamRunsTheControllersWhenAskedAlone() {
-    assertThat(new BootstrapTokenPlugin().controllers())
+  void controllersAreDisabledByDefault() {
+    assertThat(new ControllersPlugin().controllers())
+        .filteredOn(
+            factory -> factory.name().matches("(bootstrap-signer|token-cleaner)-controller"))
         .hasSize(2)
         .noneMatch(ControllerFactory::isOnByDefault);
   }

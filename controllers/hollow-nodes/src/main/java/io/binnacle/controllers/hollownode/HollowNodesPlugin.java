@@ -1,13 +1,22 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.hollownode.ingress.HollowIngressController;
+import io.binnacle.controllers.hollownode.metrics.MetricsReaderRole;
+import io.binnacle.controllers.meta.BuiltInController;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
 import java.util.List;
 
-/// Offers the controller `hollow-nodes`.
+/// Lists the controllers that simulate nodes, and what depends on nodes.
 public final class HollowNodesPlugin implements Plugin {
   @Override
   public List<ControllerFactory<?>> controllers() {
-    return List.of(new HollowNodesFactory());
+    return List.of(
+        new HollowNodesFactory(),
+        BuiltInController.optional(
+            "hollow-ingress-controller",
+            HollowIngressController.Settings.class,
+            HollowIngressController::new),
+        BuiltInController.optional("hollow-metrics-controller", _ -> new MetricsReaderRole()));
   }
 }

@@ -1,0 +1,165 @@
+package io.binnacle.admission;
+
+import io.binnacle.admission.antiaffinity.HardAntiAffinityTopology;
+import io.binnacle.admission.certificate.CertificateApproval;
+import io.binnacle.admission.certificate.CertificateSigning;
+import io.binnacle.admission.certificate.CertificateSubjectRestriction;
+import io.binnacle.admission.claimresize.PersistentVolumeClaimResize;
+import io.binnacle.admission.declaredfeature.NodeDeclaredFeatureValidator;
+import io.binnacle.admission.eventrate.EventRateLimit;
+import io.binnacle.admission.eventrate.EventRateSettings;
+import io.binnacle.admission.extendedresource.ExtendedResourceToleration;
+import io.binnacle.admission.externalip.DenyServiceExternalIps;
+import io.binnacle.admission.featuregate.InactiveAdmission;
+import io.binnacle.admission.imagepolicy.ImagePolicySettings;
+import io.binnacle.admission.imagepolicy.ImagePolicyWebhook;
+import io.binnacle.admission.imagepull.AlwaysPullImages;
+import io.binnacle.admission.ingressclass.DefaultIngressClass;
+import io.binnacle.admission.limitrange.LimitRanger;
+import io.binnacle.admission.namespace.NamespaceAutoProvision;
+import io.binnacle.admission.namespace.NamespaceExists;
+import io.binnacle.admission.namespace.NamespaceLifecycle;
+import io.binnacle.admission.node.NodeRestriction;
+import io.binnacle.admission.nodeselector.PodNodeSelectorSettings;
+import io.binnacle.admission.owner.OwnerReferencePermissions;
+import io.binnacle.admission.podresize.PodResizeValidator;
+import io.binnacle.admission.podsecurity.PodSecurityAdmission;
+import io.binnacle.admission.podsecurity.PodSecuritySettings;
+import io.binnacle.admission.priority.PriorityAdmission;
+import io.binnacle.admission.protection.StorageObjectInUseProtection;
+import io.binnacle.admission.quota.ResourceQuotaAdmission;
+import io.binnacle.admission.quota.ResourceQuotaSettings;
+import io.binnacle.admission.runtimeclass.RuntimeClassAdmission;
+import io.binnacle.admission.serviceaccount.ServiceAccountAdmission;
+import io.binnacle.admission.storageclass.DefaultStorageClass;
+import io.binnacle.admission.taint.TaintNodesByCondition;
+import io.binnacle.admission.toleration.DefaultTolerationSeconds;
+import io.binnacle.admission.toleration.DefaultTolerationSettings;
+import io.binnacle.admission.tolerationrestriction.PodTolerationRestriction;
+import io.binnacle.admission.tolerationrestriction.PodTolerationRestrictionSettings;
+import io.binnacle.admission.topology.PodTopologyLabels;
+import io.binnacle.admission.unconditional.AlwaysAdmit;
+import io.binnacle.admission.unconditional.AlwaysDeny;
+import io.binnacle.admission.webhook.MutatingAdmissionWebhook;
+import io.binnacle.admission.webhook.ValidatingAdmissionWebhook;
+import io.binnacle.admission.webhook.WebhookSettings;
+import io.binnacle.spi.Plugin;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.admission.AdmissionFactory;
+import io.binnacle.spi.admission.AdmissionPlugin;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/// Lists the admission plugins, in the order in which kube-apiserver calls them.
+public final class BuiltInAdmissionPlugin implements Plugin {
+  /// An empty configuration.
+  public record NoSettings() {}
+
+  @Override
+  public List<AdmissionFactory<?>> admission() {
+    return List.of(
+        of("always-admit", 10, _ -> new AlwaysAdmit()),
+        of("namespace-auto-provision", 50, context -> new NamespaceAutoProvision(context.client())),
+        of("namespace-lifecycle", 100, context -> new NamespaceLifecycle(context.objects())),
+        of("namespace-exists", 150, context -> new NamespaceExists(context.objects())),
+        of("limit-pod-hard-anti-affinity-topology", 160, _ -> new HardAntiAffinityTopology()),
+        of("limit-ranger", 200, context -> new LimitRanger(context.objects())),
+        of("service-account", 300, ServiceAccountAdmission::of),
+        of(
+            "node-restriction",
+            400,
+            context -> new NodeRestriction(context.objects(), context.authorizer())),
+        of("taint-nodes-by-condition", 500, _ -> new TaintNodesByCondition()),
+        of("always-pull-images", 550, _ -> new AlwaysPullImages()),
+        new Factory<>(
+            "image-policy-webhook", 600, ImagePolicySettings.class, ImagePolicyWebhook::of),
+        new Factory<>("pod-security", 700, PodSecuritySettings.class, PodSecurityAdmission::of),
+        new Factory<>(
+            "pod-node-selector",
+            750,
+            PodNodeSelectorSettings.class,
+            (settings, _) -> settings.plugin()),
+        of("priority", 800, context -> new PriorityAdmission(context.objects())),
+        new Factory<>(
+            "default-toleration-seconds",
+            900,
+            DefaultTolerationSettings.class,
+            (settings, _) -> new DefaultTolerationSeconds(settings)),
+        new Factory<>(
+            "pod-toleration-restriction",
+            950,
+            PodTolerationRestrictionSettings.class,
+            PodTolerationRestriction::of),
+        new Factory<>(
+            "event-rate-limit",
+            1_000,
+            EventRateSettings.class,
+            (settings, context) -> new EventRateLimit(settings, context.ticker())),
+        of("extended-resource-toleration", 1_050, _ -> new ExtendedResourceToleration()),
+        of("default-storage-class", 1_100, context -> new DefaultStorageClass(context.objects())),
+        of("storage-object-in-use-protection", 1_200, _ -> new StorageObjectInUseProtection()),
+        inactive("pod-group-protection", 1_250),
+        of(
+            "owner-references-permission-enforcement",
+            1_300,
+            context -> new OwnerReferencePermissions(context.authorizer())),
+        of(
+            "persistent-volume-claim-resize",
+            1_400,
+            context -> new PersistentVolumeClaimResize(context.objects())),
+        of("runtime-class", 1_500, context -> new RuntimeClassAdmission(context.objects())),
+        of("certificate-approval", 1_600, CertificateApproval::of),
+        of("certificate-signing", 1_700, CertificateSigning::of),
+        inactive("cluster-trust-bundle-attest", 1_800),
+        of("certificate-subject-restriction", 1_900, _ -> new CertificateSubjectRestriction()),
+        of("default-ingress-class", 2_000, context -> new DefaultIngressClass(context.objects())),
+        of("deny-service-external-ips", 2_100, _ -> new DenyServiceExternalIps()),
+        of("pod-topology-labels", 2_200, context -> new PodTopologyLabels(context.objects())),
+        inactive("pod-group-workload-exists", 2_300),
+        of(
+            "node-declared-feature-validator",
+            2_400,
+            context -> new NodeDeclaredFeatureValidator(context.objects())),
+        inactive("job-validation", 2_500),
+        of("pod-resize-validator", 2_600, context -> new PodResizeValidator(context.objects())),
+        // After the plugins that set defaults, so that webhooks receive complete objects.
+        new Factory<>(
+            "mutating-admission-webhook",
+            6_200,
+            WebhookSettings.class,
+            MutatingAdmissionWebhook::of),
+        new Factory<>(
+            "validating-admission-webhook",
+            6_400,
+            WebhookSettings.class,
+            ValidatingAdmissionWebhook::of),
+        // So late that no usage is added for a request that another plugin denies.
+        new Factory<>(
+            "resource-quota", 9_000, ResourceQuotaSettings.class, ResourceQuotaAdmission::of),
+        of("always-deny", 9_100, _ -> new AlwaysDeny()));
+  }
+
+  private static AdmissionFactory<?> of(
+      String name, int order, Function<PluginContext, AdmissionPlugin> constructor) {
+    return new Factory<>(name, order, NoSettings.class, (_, context) -> constructor.apply(context));
+  }
+
+  /// Returns a plugin that kube-apiserver enables by default, but that does nothing while its
+  /// feature gate is disabled. It exists so that flags can name it.
+  private static AdmissionFactory<?> inactive(String name, int order) {
+    return of(name, order, _ -> new InactiveAdmission());
+  }
+
+  private record Factory<C extends Record>(
+      String name,
+      int order,
+      Class<C> configType,
+      BiFunction<C, PluginContext, AdmissionPlugin> constructor)
+      implements AdmissionFactory<C> {
+    @Override
+    public AdmissionPlugin create(C settings, PluginContext context) {
+      return constructor.apply(settings, context);
+    }
+  }
+}

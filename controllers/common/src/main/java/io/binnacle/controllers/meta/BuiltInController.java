@@ -1,0 +1,129 @@
+package io.binnacle.controllers.meta;
+
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.controller.ControllerFactory;
+import io.binnacle.spi.model.UserInfo;
+import java.util.List;
+import java.util.Optional;
+
+/// The factory of a built-in controller.
+///
+/// @param aliases older names that `--controllers` also accepts, e.g. `job`
+/// @param program the Kubernetes program that has this controller. Its name is that of the Lease,
+///   so that the real program can take over, and that of the field manager
+/// @param serviceAccount the account in `kube-system` as which the controller acts
+public record BuiltInController<C extends Record>(
+    String name,
+    Class<C> configType,
+    Creator<C> creator,
+    List<String> aliases,
+    Optional<String> program,
+    String serviceAccount,
+    String eventComponent,
+    boolean isOnByDefault)
+    implements ControllerFactory<C> {
+  public static final String KUBE_CONTROLLER_MANAGER = "kube-controller-manager";
+
+  /// There is nothing to configure.
+  public record NoSettings() {}
+
+  /// Creates an instance of a controller that has settings.
+  @FunctionalInterface
+  public interface Creator<C> {
+    Controller create(C settings, PluginContext context) throws SpiException;
+  }
+
+  /// Creates an instance of a controller that has no settings.
+  @FunctionalInterface
+  public interface PlainCreator {
+    Controller create(PluginContext context) throws SpiException;
+  }
+
+  /// Returns a controller of kube-controller-manager. Its service account and the component in its
+  /// Events have its name.
+  public static <C extends Record> BuiltInController<C> of(
+      String name, Class<C> settings, Creator<C> creator) {
+    return new BuiltInController<>(
+        name, settings, creator, List.of(), Optional.of(KUBE_CONTROLLER_MANAGER), name, name, true);
+  }
+
+  public static BuiltInController<NoSettings> of(String name, PlainCreator creator) {
+    return of(name, NoSettings.class, (_, context) -> creator.create(context));
+  }
+
+  /// Returns a controller that Kubernetes lacks. It is disabled by default.
+  public static <C extends Record> BuiltInController<C> optional(
+      String name, Class<C> settings, Creator<C> creator) {
+    return new BuiltInController<>(
+        name, settings, creator, List.of(), Optional.empty(), name, name, false);
+  }
+
+  public static BuiltInController<NoSettings> optional(String name, PlainCreator creator) {
+    return optional(name, NoSettings.class, (_, context) -> creator.create(context));
+  }
+
+  public BuiltInController<C> withAlias(String alias) {
+    return new BuiltInController<>(
+        name,
+        configType,
+        creator,
+        List.of(alias),
+        program,
+        serviceAccount,
+        eventComponent,
+        isOnByDefault);
+  }
+
+  public BuiltInController<C> withProgram(String other) {
+    return new BuiltInController<>(
+        name,
+        configType,
+        creator,
+        aliases,
+        Optional.of(other),
+        serviceAccount,
+        eventComponent,
+        isOnByDefault);
+  }
+
+  public BuiltInController<C> withAccount(String account) {
+    return new BuiltInController<>(
+        name, configType, creator, aliases, program, account, eventComponent, isOnByDefault);
+  }
+
+  public BuiltInController<C> withEventComponent(String component) {
+    return new BuiltInController<>(
+        name, configType, creator, aliases, program, serviceAccount, component, isOnByDefault);
+  }
+
+  public BuiltInController<C> disabledByDefault() {
+    return new BuiltInController<>(
+        name, configType, creator, aliases, program, serviceAccount, eventComponent, false);
+  }
+
+  @Override
+  public Controller create(C settings, PluginContext context) throws SpiException {
+    return creator.create(settings, context);
+  }
+
+  @Override
+  public String leaseName() {
+    return program.orElseGet(ControllerFactory.super::leaseName);
+  }
+
+  @Override
+  public String fieldManager() {
+    return program.orElse(name);
+  }
+
+  @Override
+  public UserInfo user() {
+    return UserInfo.of(
+        "system:serviceaccount:kube-system:" + serviceAccount,
+        "system:serviceaccounts",
+        "system:serviceaccounts:kube-system",
+        UserInfo.ALL_AUTHENTICATED);
+  }
+}
