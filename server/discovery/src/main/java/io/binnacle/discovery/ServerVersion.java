@@ -8,6 +8,7 @@ import java.util.TreeMap;
 public final class ServerVersion {
   public static final String MAJOR = "1";
   public static final String MINOR = "36";
+  public static final String MAJOR_MINOR = MAJOR + "." + MINOR;
   public static final String KUBERNETES = "v1.36.3+binnacle";
 
   private static final Map<String, String> LABELS =

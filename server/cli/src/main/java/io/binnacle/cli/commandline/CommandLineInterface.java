@@ -50,16 +50,6 @@ public final class CommandLineInterface {
     }
   }
 
-  /// Returns the configuration that a command would run with.
-  ///
-  /// @param words the command and its flags
-  /// @throws SpiException with the message that the command would print
-  public Configuration configurationOf(String... words) throws SpiException {
-    return new CommandParser(environment, starter)
-        .settingFlags(words)
-        .configuration(environment.variables());
-  }
-
   private int execute(Invocation invocation) throws SpiException {
     UnknownVariables.of(environment.variables()).forEach(environment::warn);
     Configuration configuration = invocation.settings().configuration(environment.variables());
@@ -82,7 +72,7 @@ public final class CommandLineInterface {
     boolean hasCommand =
         !words.isEmpty()
             && (!words.getFirst().startsWith("-")
-                || List.of(HELP, "-h", CommandSpecs.HELP_ALL).contains(words.getFirst()));
+                || List.of(HELP, "-h", SettingFlags.HELP_ALL).contains(words.getFirst()));
     if (!hasCommand) {
       words.addFirst(DEFAULT_COMMAND);
     }

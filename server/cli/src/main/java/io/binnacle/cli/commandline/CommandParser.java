@@ -4,11 +4,9 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.server.ServerStarter;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -62,23 +60,8 @@ final class CommandParser {
     try {
       return invocation(innermost(parserFor(words).parseArgs(words)));
     } catch (ParameterException e) {
-      throw usageError(e);
+      throw UsageErrors.of(e);
     }
-  }
-
-  /// Returns the settings among the words, which begin with a command.
-  ///
-  /// @throws StartException when the words are wrong
-  SettingFlags settingFlags(String... words) throws StartException {
-    try {
-      return settingFlags(innermost(parserFor(words).parseArgs(words)));
-    } catch (ParameterException e) {
-      throw usageError(e);
-    }
-  }
-
-  private static StartException usageError(ParameterException cause) {
-    return new StartException(ErrorKind.CALLER, UsageErrors.of(cause), cause);
   }
 
   /// Returns a parser in which the commands that the arguments may name have all their flags.
@@ -90,7 +73,7 @@ final class CommandParser {
     for (Iterator<IncompleteCommand> each = incompleteCommands.iterator(); each.hasNext(); ) {
       IncompleteCommand command = each.next();
       if (hasArgumentFile || words.contains(command.spec().name())) {
-        CommandSpecs.addSettings(command.spec(), command.listedSettings());
+        SettingFlags.addTo(command.spec(), command.listedSettings()::lists);
         each.remove();
       }
     }
@@ -118,7 +101,7 @@ final class CommandParser {
     CommandDefinition definition = Objects.requireNonNull(definitions.get(parsed.commandSpec()));
     if (isHelpRequested(parsed)) {
       CommandHelp help = new CommandHelp(parsed.commandSpec().qualifiedName(), definition);
-      boolean complete = parsed.hasMatchedOption(CommandSpecs.HELP_ALL);
+      boolean complete = parsed.hasMatchedOption(SettingFlags.HELP_ALL);
       environment.out().print(complete ? HelpScreen.complete(help) : HelpScreen.brief(help));
       environment.out().flush();
       return Optional.empty();
@@ -133,7 +116,7 @@ final class CommandParser {
     return Optional.of(
         new Invocation(
             definition.command().get(),
-            settingFlags(parsed),
+            SettingFlags.of(parsed),
             arguments(parsed, definition.parameters()),
             definition.listedSettings().orElse(CommandSettings.NONE)));
   }
@@ -175,26 +158,8 @@ final class CommandParser {
     return word;
   }
 
-  private static SettingFlags settingFlags(ParseResult parsed) {
-    EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
-    for (Setting setting : Setting.values()) {
-      if (parsed.hasMatchedOption(setting.flag())) {
-        flags.put(
-            setting,
-            setting.isRepeatable()
-                ? setting.join(parsed.matchedOptionValue(setting.flag(), List.<String>of()))
-                : parsed.matchedOptionValue(setting.flag(), ""));
-      }
-    }
-    return new SettingFlags(
-        flags,
-        parsed.hasMatchedOption(SettingFlags.CONFIG)
-            ? Optional.of(parsed.matchedOptionValue(SettingFlags.CONFIG, ""))
-            : Optional.empty());
-  }
-
   private static boolean isHelpRequested(ParseResult parsed) {
-    return parsed.isUsageHelpRequested() || parsed.hasMatchedOption(CommandSpecs.HELP_ALL);
+    return parsed.isUsageHelpRequested() || parsed.hasMatchedOption(SettingFlags.HELP_ALL);
   }
 
   private static ParseResult innermost(ParseResult parsed) {

@@ -19,7 +19,7 @@ final class HelpScreen {
           "Help",
           List.of(
               HelpEntry.of("-h, --help", "Show the common flags."),
-              HelpEntry.of(CommandSpecs.HELP_ALL, "Show all flags with their full descriptions."),
+              HelpEntry.of(SettingFlags.HELP_ALL, "Show all flags with their full descriptions."),
               HelpEntry.of("-V, --version", "Print the version.")));
 
   private final StringBuilder text = new StringBuilder();

@@ -1,7 +1,10 @@
 package io.binnacle.cli.commandline;
 
 import io.binnacle.cli.configuration.Setting;
+import io.binnacle.discovery.ServerVersion;
 import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.spi.ErrorKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,14 +21,18 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /// Describes an error in the command line, in one line that names the wrong word and what to write
 /// instead.
-final class UsageErrors {
+public final class UsageErrors {
   /// The flags with which kube-apiserver, kind and minikube select another API.
   private static final Set<String> API_SELECTION_FLAGS =
       Set.of("--feature-gates", "--runtime-config", "--kubernetes-version", "--emulated-version");
 
   private UsageErrors() {}
 
-  static String of(ParameterException failure) {
+  public static StartException of(ParameterException failure) {
+    return new StartException(ErrorKind.CALLER, message(failure), failure);
+  }
+
+  private static String message(ParameterException failure) {
     return switch (failure) {
       case UnmatchedArgumentException unknown ->
           unknown(unknown.getUnmatched().getFirst(), unknown.getCommandLine().getCommandSpec());
@@ -40,7 +47,7 @@ final class UsageErrors {
 
   /// Returns the message for an argument that is missing, or is empty because of an unset shell
   /// variable.
-  static String missing(ArgSpec missing, CommandSpec command) {
+  public static String missing(ArgSpec missing, CommandSpec command) {
     if (missing instanceof OptionSpec option) {
       return option.longestName() + ": " + option.paramLabel() + " is missing";
     }
@@ -54,7 +61,7 @@ final class UsageErrors {
   }
 
   /// Returns the message for a group of commands, such as `member`, without one of its commands.
-  static String incomplete(CommandSpec group) {
+  public static String incomplete(CommandSpec group) {
     return group.qualifiedName()
         + " needs one of these commands: "
         + String.join(", ", group.subcommands().keySet());
@@ -78,13 +85,13 @@ final class UsageErrors {
     if (API_SELECTION_FLAGS.contains(flag)) {
       return flag
           + ": is not supported; Binnacle serves only Kubernetes "
-          + VersionCommand.KUBERNETES
+          + ServerVersion.MAJOR_MINOR
           + " with its default feature gates and API versions";
     }
     if (flag.equals("--image")) {
       return flag
           + ": is not supported; a cluster needs no node image, and serves Kubernetes "
-          + VersionCommand.KUBERNETES;
+          + ServerVersion.MAJOR_MINOR;
     }
     List<String> knownFlags = new ArrayList<>();
     // The settings come last, in the order of their declaration, which begins with the more common

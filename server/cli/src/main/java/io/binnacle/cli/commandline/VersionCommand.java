@@ -3,13 +3,12 @@ package io.binnacle.cli.commandline;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cluster.release.ThisRelease;
+import io.binnacle.discovery.ServerVersion;
 import io.binnacle.spi.SpiVersion;
 
 /// Prints the version.
 final class VersionCommand {
   /// The Kubernetes version of the API.
-  static final String KUBERNETES = "1.36";
-
   private VersionCommand() {}
 
   static int run(CommandEnvironment environment) {
@@ -19,7 +18,7 @@ final class VersionCommand {
             "binnacle "
                 + ThisRelease.version()
                 + " (Kubernetes "
-                + KUBERNETES
+                + ServerVersion.MAJOR_MINOR
                 + ", SPI "
                 + SpiVersion.CURRENT
                 + ", Java "

@@ -1,7 +1,7 @@
 package io.binnacle.cli.embedded;
 
 import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.commandline.CommandLineInterface;
+import io.binnacle.cli.commandline.SettingFlags;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.logging.ErrorStreamLogging;
@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The settings of a control plane within another program: the flags of `binnacle dev`, read as the
 /// command line reads them. The environment variables of the program are ignored.
@@ -51,15 +50,7 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
     PrintStream nowhere =
         new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     CommandEnvironment environment = new CommandEnvironment(nowhere, nowhere, DEFAULTS, jarFolder);
-    CommandLineInterface commands =
-        new CommandLineInterface(
-            environment,
-            (_, _) -> {
-              throw new StartException(ErrorKind.INTERNAL, "no command is run here");
-            });
-    Configuration configuration =
-        commands.configurationOf(
-            Stream.concat(Stream.of("dev"), flags.stream()).toArray(String[]::new));
+    Configuration configuration = SettingFlags.parse("binnacle dev", flags).configuration(DEFAULTS);
     checkKeepsNoData(configuration);
     checkServesNoEtcd(configuration);
     if (configuration.isSet(Setting.LOG_LEVEL)) {

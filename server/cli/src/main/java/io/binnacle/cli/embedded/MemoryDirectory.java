@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /// The data directory of a control plane within a program: a file system in memory, which is
 /// garbage collected after its last use. The server reads and writes its certificates there as on a
 /// disk.
-final class MemoryDirectory {
+public final class MemoryDirectory {
   private static final Configuration FILES =
       Configuration.unix().toBuilder()
           .setAttributeViews("basic", "owner", "posix")
@@ -16,7 +16,7 @@ final class MemoryDirectory {
 
   private MemoryDirectory() {}
 
-  static Path create() {
+  public static Path create() {
     return Jimfs.newFileSystem(FILES).getPath("/binnacle");
   }
 }

@@ -1,87 +1,14 @@
 package io.binnacle.cli.envtest;
 
 import io.binnacle.cli.Main;
-import io.binnacle.cli.envtest.flags.ApiServerFlags;
-import io.binnacle.cli.envtest.flags.ApiServerFlags.Translation;
-import io.binnacle.cli.envtest.flags.KnownFlags;
-import io.binnacle.cli.envtest.flags.ParsedFlags;
-import io.binnacle.spi.SpiException;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
-/// The main class of the program `kube-apiserver` in the folder for envtest. It passes its flags to
-/// the process [Etcd], which runs the API server, and ends when that server has stopped.
+/// The main class of envtest's `kube-apiserver`. Assets folders that earlier releases wrote contain
+/// its name.
 public final class ApiServer {
-  private static final long STOP_SECONDS = 15;
-
   private ApiServer() {}
 
   public static void main(String[] arguments) {
-    Translation translation;
-    try {
-      translation =
-          ApiServerFlags.translate(
-              ParsedFlags.parse(KnownFlags.ofApiServer(), List.of(arguments)),
-              System.getenv(),
-              Path.of("").toAbsolutePath());
-    } catch (SpiException e) {
-      System.exit(ProgramErrors.ofApiServerFlags(e));
-      return;
-    }
-    translation.warnings().forEach(ProgramErrors::warn);
-    Optional<EtcdConnection> etcd;
-    try {
-      etcd = EtcdConnection.open(translation.etcd());
-    } catch (IOException e) {
-      System.exit(ProgramErrors.ofMissingEtcd(translation.etcd(), e));
-      return;
-    }
-    if (etcd.isPresent()) {
-      System.exit(runInEtcd(etcd.get(), translation.arguments()));
-    }
-    runInThisProcess(translation);
-  }
-
-  private static int runInEtcd(EtcdConnection etcd, List<String> flags) {
-    CountDownLatch ended = new CountDownLatch(1);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(etcd, ended), "shutdown"));
-    try (etcd) {
-      return etcd.run(flags, System.err);
-    } catch (IOException e) {
-      return ProgramErrors.ofStoppedEtcd();
-    } finally {
-      ended.countDown();
-    }
-  }
-
-  /// The shutdown hook. After a signal, stops the server and ends this process with status 0
-  /// instead of 143; when the server has ended by itself, does nothing.
-  private static void stop(EtcdConnection etcd, CountDownLatch ended) {
-    if (ended.getCount() == 0) {
-      return;
-    }
-    try {
-      etcd.stop();
-      boolean clean = ended.await(STOP_SECONDS, TimeUnit.SECONDS);
-      Runtime.getRuntime().halt(clean ? 0 : ProgramErrors.FAILURE);
-    } catch (IOException gone) {
-      Runtime.getRuntime().halt(0);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /// Runs the server in this process, for tests that use another etcd than this folder's.
-  private static void runInThisProcess(Translation translation) {
-    ProgramErrors.warnOfOtherEtcd(translation.etcd());
-    ParentProcessMonitor.start();
-    List<String> flags = new ArrayList<>(List.of("dev", "--ephemeral"));
-    flags.addAll(translation.arguments());
-    Main.main(flags.toArray(String[]::new));
+    ApiServerProgram.run(List.of(arguments), Main::main);
   }
 }

@@ -1,44 +1,17 @@
 package io.binnacle.cli.envtest;
 
 import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.envtest.flags.EtcdFlags;
 import io.binnacle.cli.jvm.CacheTraining;
-import io.binnacle.cli.jvm.ServerPreload;
-import io.binnacle.spi.SpiException;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 
-/// The main class of the program `etcd` in the folder for envtest. It keeps the objects in memory
-/// and runs an API server for each process `kube-apiserver`.
-///
-/// The servers run in this process, so that a restarted one finds the objects of its predecessor,
-/// and so that this JVM can load their classes before the test starts the first.
+/// The main class of envtest's `etcd`. Assets folders that earlier releases wrote contain its name.
 public final class Etcd {
   private Etcd() {}
 
   public static void main(String[] arguments) {
-    try {
-      EtcdFlags flags = EtcdFlags.parse(List.of(arguments));
-      ServerOutput.install();
-      ParentProcessMonitor.start();
-      Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
-      try (ApiServerListener socket = ApiServerListener.open(flags.dataDirectory());
-          ClientPort port =
-              ClientPort.open(
-                  flags.clientUrls(), ClientPort.SOCKET_PATH, socket.path().toString())) {
-        Runtime.getRuntime().addShutdownHook(new Thread(socket::close, "shutdown"));
-        port.start();
-        // A process `kube-apiserver` that connects meanwhile waits in the socket's queue.
-        ServerPreload.start().await();
-        CacheTraining.startIfNeeded(Clock.systemUTC(), Setting.EPHEMERAL.flag());
-        socket.serve(jar.resolveSibling(""));
-      }
-    } catch (SpiException e) {
-      System.exit(ProgramErrors.ofEtcdFlags(e));
-    } catch (IOException e) {
-      System.exit(ProgramErrors.ofEtcd(e));
-    }
+    EtcdProgram.run(
+        List.of(arguments),
+        () -> CacheTraining.startIfNeeded(Clock.systemUTC(), Setting.EPHEMERAL.flag()));
   }
 }

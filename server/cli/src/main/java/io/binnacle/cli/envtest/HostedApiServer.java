@@ -1,7 +1,7 @@
 package io.binnacle.cli.envtest;
 
 import io.binnacle.cli.embedded.EmbeddedSettings;
-import io.binnacle.cli.embedded.InMemorySettings;
+import io.binnacle.cli.embedded.MemoryDirectory;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.options.ServerEnvironment;
@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Runs the API server of a program `kube-apiserver` in this process.
-final class HostedApiServer {
+public final class HostedApiServer {
   private HostedApiServer() {}
 
   /// Runs a server until it fails or is told to stop.
@@ -27,7 +27,7 @@ final class HostedApiServer {
   }
 
   /// Starts and stops a server, so that the classes are loaded before a test needs them.
-  static void warmUp(Path jarFolder) {
+  public static void warmUp(Path jarFolder) {
     CompletableFuture<Void> started = new CompletableFuture<>();
     try (SharedMemoryStore objects = new SharedMemoryStore()) {
       int _ = run(List.of("--authorization-mode=RBAC"), jarFolder, objects, started, started);
@@ -41,7 +41,8 @@ final class HostedApiServer {
       SharedMemoryStore objects,
       CompletableFuture<?> stop,
       CompletableFuture<Void> started) {
-    try (EmbeddedSettings settings = InMemorySettings.of(flags, jarFolder)) {
+    try (EmbeddedSettings settings =
+        EmbeddedSettings.of(flags, jarFolder, MemoryDirectory.create())) {
       PluginRegistry plugins = settings.plugins().withStorage(objects);
       try (BinnacleServer server =
           BinnacleServer.begin(settings.options(), plugins, environment(settings, started))) {

@@ -6,7 +6,6 @@ import io.binnacle.cli.envtest.flags.ApiServerFlags.Translation;
 import io.binnacle.cli.envtest.flags.EtcdFlags;
 import io.binnacle.cli.envtest.flags.KnownFlags;
 import io.binnacle.cli.envtest.flags.ParsedFlags;
-import io.binnacle.cli.envtest.run.ControlPlaneHost;
 import io.binnacle.cli.jvm.ServerPreload;
 import io.binnacle.cli.process.JarLocation;
 import io.binnacle.spi.SpiException;
@@ -25,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// Runs every `etcd` and `kube-apiserver` of `binnacle envtest` in this process. Thread-safe.
-public final class SharedHost implements ControlPlaneHost {
+public final class SharedHost {
   private final Path jarFolder = JarLocation.folder();
   private final Map<String, HostedEtcd> etcds = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> preloaded = new CompletableFuture<>();
@@ -35,7 +34,11 @@ public final class SharedHost implements ControlPlaneHost {
   /// @param stopped completes when the program `etcd` has ended
   private record HostedEtcd(SharedMemoryStore objects, CompletableFuture<?> stopped) {}
 
-  @Override
+  /// Starts to serve the scripts, and continues until the process ends.
+  ///
+  /// @param queue the named pipe to which the scripts write their requests
+  /// @param warnings receives each distinct warning once, since envtest discards the output of the
+  ///   scripts
   public void start(Path queue, Consumer<String> warnings) throws IOException {
     ServerOutput.install();
     // A pipe that is also open for writing does not end when a script closes it.
@@ -44,7 +47,7 @@ public final class SharedHost implements ControlPlaneHost {
     Thread.ofPlatform().daemon().name("envtest-queue").start(() -> accept(pipe, queue, warnings));
   }
 
-  @Override
+  /// Whether the script `kube-apiserver` was called.
   public boolean hasRunApiServer() {
     return hasRunApiServer;
   }

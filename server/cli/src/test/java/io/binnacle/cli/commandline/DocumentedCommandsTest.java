@@ -21,7 +21,7 @@ class DocumentedCommandsTest {
   private static final Pattern SHELL_BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
   private static final Pattern FLAG = Pattern.compile("--.+|-[a-zA-Z]");
   private static final List<String> HELP_FLAGS =
-      List.of("-h", "--help", CommandSpecs.HELP_ALL, "-V", "--version");
+      List.of("-h", "--help", SettingFlags.HELP_ALL, "-V", "--version");
 
   @Test
   void documentedCommandsAndFlagsExist() throws IOException {

@@ -2,10 +2,11 @@ package io.binnacle.cli.settings;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.cli.embedded.EmbeddedSettings;
+import io.binnacle.cli.commandline.SettingFlags;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,8 +28,11 @@ class AuditSettingsTest {
   void errorsNameTheFlag(String flag, String error) {
     assertThatThrownBy(
             () ->
-                EmbeddedSettings.of(
-                    List.of("--audit-log-path=" + folder.resolve("log"), flag), folder, folder))
+                AuditSettings.of(
+                    SettingFlags.parse(
+                            "binnacle dev",
+                            List.of("--audit-log-path=" + folder.resolve("log"), flag))
+                        .configuration(Map.of())))
         .isInstanceOf(SpiException.class)
         .hasMessageContaining(error);
   }

@@ -4,6 +4,7 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.envtest.SharedHost;
 import io.binnacle.cli.envtest.assets.AssetsFolder;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cli.process.LauncherMonitor;
@@ -20,9 +21,6 @@ import java.util.Map;
 public final class EnvtestCommand {
   public static final Parameter COMMAND =
       Parameter.remainingWords("COMMAND", "Command to run, followed by its arguments.");
-
-  // A name instead of a class literal: the host depends on the command line, which uses this class.
-  private static final String HOST_CLASS = "io.binnacle.cli.envtest.SharedHost";
 
   private static final String NO_CONTROL_PLANE =
       "the command started no control plane, so no test ran on Binnacle; check"
@@ -48,7 +46,7 @@ public final class EnvtestCommand {
       var _ =
           AssetsFolder.callingHost(workspace.requests())
               .write(workspace.assets(), variables.getOrDefault("PATH", ""));
-      ControlPlaneHost host = newHost();
+      SharedHost host = new SharedHost();
       host.start(workspace.createQueue(), environment::warn);
       int status = command.run(workspace);
       if (TestCommand.hasRun(status) && !host.hasRunApiServer()) {
@@ -67,17 +65,6 @@ public final class EnvtestCommand {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitStatus.FAILURE;
-    }
-  }
-
-  private static ControlPlaneHost newHost() {
-    try {
-      return Class.forName(HOST_CLASS)
-          .asSubclass(ControlPlaneHost.class)
-          .getConstructor()
-          .newInstance();
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot create " + HOST_CLASS, e);
     }
   }
 }
