@@ -19,10 +19,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>embedded</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>launcher</artifactId>
     </dependency>
     <dependency>
@@ -51,10 +47,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>audit</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>encryption</artifactId>
     </dependency>
     <dependency>
@@ -68,31 +60,6 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>etcd-protocol</artifactId>
-    </dependency>
-    <!-- The built-in plugins, which ServiceLoader finds. -->
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>backend-etcd</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>backend-h2-single</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>backend-raft-mapdb</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>auth-plugins</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>admission-plugins</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>controllers</artifactId>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -108,18 +75,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>clients</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>scheduler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>hollow-nodes</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>manifests</artifactId>
     </dependency>
     <dependency>
@@ -127,16 +82,20 @@
       <artifactId>options</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.jimfs</groupId>
-      <artifactId>jimfs</artifactId>
+      <groupId>io.binnacle</groupId>
+      <artifactId>process</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>settings</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>embedded-server</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

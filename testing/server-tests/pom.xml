@@ -43,6 +43,11 @@
       <artifactId>tls</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>embedded-server</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 
   <profiles>

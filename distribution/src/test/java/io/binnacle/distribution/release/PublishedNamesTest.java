@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.client.ApiClient;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.kernel.plugin.ConfigBinder;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.settings.Setting;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Polling;
 import java.io.InputStream;

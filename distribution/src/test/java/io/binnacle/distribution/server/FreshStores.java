@@ -1,8 +1,8 @@
 package io.binnacle.distribution.server;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.server.KernelServer;
 import io.binnacle.cli.commandline.CommandLineInterface;
+import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.NodeServer;
 import java.io.BufferedReader;
 import java.io.IOException;

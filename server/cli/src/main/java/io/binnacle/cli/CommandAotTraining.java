@@ -1,10 +1,10 @@
 package io.binnacle.cli;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.cli.jvm.JvmReplacement;
-import io.binnacle.cli.process.JarLocation;
 import io.binnacle.launcher.Launcher;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.JarLocation;
 import io.binnacle.server.lifecycle.StartException;
 import java.util.List;
 import java.util.Map;

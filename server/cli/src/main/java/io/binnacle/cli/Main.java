@@ -1,18 +1,18 @@
 package io.binnacle.cli;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.server.KernelServer;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.cli.jvm.CacheTraining;
 import io.binnacle.cli.jvm.JvmReplacement;
-import io.binnacle.cli.jvm.ServerPreload;
-import io.binnacle.cli.logging.ErrorStreamLogging;
-import io.binnacle.cli.logging.LogLevelHandler;
-import io.binnacle.cli.process.ExitStatus;
-import io.binnacle.cli.process.HeapMonitor;
-import io.binnacle.cli.process.JarLocation;
-import io.binnacle.cli.process.UncaughtErrorHandler;
 import io.binnacle.launcher.ServerJvm;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.process.HeapMonitor;
+import io.binnacle.process.JarLocation;
+import io.binnacle.process.ServerPreload;
+import io.binnacle.process.UncaughtErrorHandler;
+import io.binnacle.process.logging.ErrorStreamLogging;
+import io.binnacle.process.logging.LogLevelHandler;
 import io.binnacle.server.NodeServer;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

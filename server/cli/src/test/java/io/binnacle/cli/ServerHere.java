@@ -3,13 +3,13 @@ package io.binnacle.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.client.ApiClient;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.command.server.ServerStarter.RunningServer;
 import io.binnacle.cli.commandline.CommandLineInterface;
-import io.binnacle.cli.logging.LogLevelHandler;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.logging.LogLevelHandler;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.lifecycle.StartException;
 import java.io.ByteArrayOutputStream;

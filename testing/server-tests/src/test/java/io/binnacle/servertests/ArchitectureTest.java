@@ -49,6 +49,9 @@ class ArchitectureTest {
               "options",
               "doctor",
               "server",
+              "process",
+              "settings",
+              "embeddedserver",
               "cli")
           .map(name -> "io.binnacle." + name + "..")
           .toArray(String[]::new);
@@ -84,7 +87,7 @@ class ArchitectureTest {
                       slice
                           .getNamePart(1)
                           .matches(
-                              "(backend.raft|kernel|apimachinery|server|clients|kinds|apis|cluster|options|customresources|controllermanager|observability|dashboard|cli)\\b.*")))
+                              "(backend.raft|kernel|apimachinery|server|clients|kinds|apis|cluster|options|customresources|controllermanager|observability|dashboard|process|settings|embeddedserver|cli)\\b.*")))
           .should()
           .beFreeOfCycles()
           .because("each package can be understood with those below it");
@@ -198,7 +201,12 @@ class ArchitectureTest {
       noClasses()
           .that(
               resideInAnyPackage(SERVER_MODULES)
-                  .and(DescribedPredicate.not(resideInAPackage("io.binnacle.cli.."))))
+                  .and(
+                      DescribedPredicate.not(
+                          resideInAnyPackage(
+                              "io.binnacle.settings..",
+                              "io.binnacle.embeddedserver..",
+                              "io.binnacle.cli.."))))
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(with(PLUGIN_MODULES, "io.binnacle.mvcc..", "io.binnacle.etcd.."))

@@ -89,7 +89,7 @@ final class LibraryRules {
   @ArchTest
   static final ArchRule filesInMemoryStayInEmbedded =
       fence(
-          "io.binnacle.cli.embedded..",
+          "io.binnacle.embeddedserver..",
           "only control planes within a program have no disk",
           "com.google.common.jimfs..");
 
@@ -131,10 +131,13 @@ final class LibraryRules {
 
   @ArchTest
   static final ArchRule picocliStaysInTheCommandLine =
-      fence(
-          "io.binnacle.cli.commandline..",
-          "the command line's library is a detail of the command line",
-          "picocli..");
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.binnacle.cli.commandline..", "io.binnacle.settings.flags..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("picocli..")
+          .because("the command line's library is a detail of the command line");
 
   @ArchTest
   static final ArchRule bouncyCastleStaysInTlsAndCrypto =

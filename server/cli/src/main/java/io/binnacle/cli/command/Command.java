@@ -1,6 +1,7 @@
 package io.binnacle.cli.command;
 
-import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
 
 /// Runs a command with its configuration.

@@ -1,10 +1,11 @@
 package io.binnacle.cli.command;
 
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.files.PathParser;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Files;
 import java.nio.file.Path;

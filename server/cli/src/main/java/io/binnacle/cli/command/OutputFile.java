@@ -5,6 +5,7 @@ import io.binnacle.files.DurableFile;
 import io.binnacle.files.OutputPath;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.launcher.FileOwnershipCheck;
+import io.binnacle.process.CommandEnvironment;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

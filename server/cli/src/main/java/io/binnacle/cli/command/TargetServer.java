@@ -1,12 +1,13 @@
 package io.binnacle.cli.command;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.cli.client.ApiClient;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Value;
 import java.io.File;

@@ -1,10 +1,10 @@
 package io.binnacle.cli.commandline;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.NamedClusters;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 
 /// Rejects a flag that seems to select a cluster where it does not. Every command accepts all

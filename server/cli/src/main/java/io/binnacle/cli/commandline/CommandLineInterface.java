@@ -1,12 +1,13 @@
 package io.binnacle.cli.commandline;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.server.ServerStarter;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.configuration.UnknownVariables;
-import io.binnacle.cli.logging.ErrorStreamLogging;
-import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.process.logging.ErrorStreamLogging;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.UnknownVariables;
+import io.binnacle.settings.flags.SettingFlags;
 import io.binnacle.spi.SpiException;
 import java.util.ArrayList;
 import java.util.List;

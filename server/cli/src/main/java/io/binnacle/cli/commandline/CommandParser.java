@@ -1,10 +1,12 @@
 package io.binnacle.cli.commandline;
 
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.server.ServerStarter;
+import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.flags.SettingFlags;
+import io.binnacle.settings.flags.UsageErrors;
 import io.binnacle.spi.ErrorKind;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.binnacle.cli.commandline;
 
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.settings.EtcdStoreSettings;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.EtcdStoreSettings;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,6 +1,7 @@
 package io.binnacle.cli.commandline;
 
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.settings.flags.SettingFlags;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

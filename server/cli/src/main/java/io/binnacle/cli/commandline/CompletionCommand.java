@@ -2,11 +2,11 @@ package io.binnacle.cli.commandline;
 
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.settings.Configuration;
 import java.util.List;
 import java.util.function.Supplier;
 import picocli.AutoComplete;

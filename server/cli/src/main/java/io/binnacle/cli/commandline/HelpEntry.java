@@ -1,7 +1,8 @@
 package io.binnacle.cli.commandline;
 
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.configuration.Setting;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.flags.SettingFlags;
 
 /// A row of the help or the reference: a flag, an argument or a command.
 ///

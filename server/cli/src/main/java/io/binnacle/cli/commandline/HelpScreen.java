@@ -1,6 +1,7 @@
 package io.binnacle.cli.commandline;
 
 import io.binnacle.cli.commandline.CommandDefinition.Example;
+import io.binnacle.settings.flags.SettingFlags;
 import java.util.ArrayList;
 import java.util.List;
 

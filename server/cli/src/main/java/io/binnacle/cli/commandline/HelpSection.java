@@ -1,7 +1,7 @@
 package io.binnacle.cli.commandline;
 
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.configuration.Topic;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

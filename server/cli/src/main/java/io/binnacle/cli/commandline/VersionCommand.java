@@ -1,9 +1,9 @@
 package io.binnacle.cli.commandline;
 
-import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.discovery.ServerVersion;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiVersion;
 
 /// Prints the version.

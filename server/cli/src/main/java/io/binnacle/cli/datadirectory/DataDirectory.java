@@ -1,7 +1,5 @@
 package io.binnacle.cli.datadirectory;
 
-import io.binnacle.cli.ownership.DirectoryTrust;
-import java.nio.file.LinkOption;
 import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.files.DurableDirectory;
@@ -11,6 +9,7 @@ import io.binnacle.files.ReadAccess;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.server.storage.StoreOnlyData;
+import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.ErrorKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,6 +19,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;

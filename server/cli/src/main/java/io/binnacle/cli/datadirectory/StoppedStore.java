@@ -1,9 +1,5 @@
 package io.binnacle.cli.datadirectory;
 
-import io.binnacle.cli.ownership.DirectoryTrust;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.settings.EnabledExtensions;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupHeader;
 import io.binnacle.cluster.backup.BackupOutput;
@@ -16,6 +12,10 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.ownership.DirectoryTrust;
+import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Salvage;

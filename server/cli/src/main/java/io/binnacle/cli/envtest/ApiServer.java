@@ -1,6 +1,7 @@
 package io.binnacle.cli.envtest;
 
 import io.binnacle.cli.Main;
+import io.binnacle.embeddedserver.envtest.ApiServerProgram;
 import java.util.List;
 
 /// The main class of envtest's `kube-apiserver`. Assets folders that earlier releases wrote contain

@@ -1,10 +1,11 @@
 package io.binnacle.cli.envtest;
 
-import io.binnacle.cli.envtest.flags.ApiServerFlags;
-import io.binnacle.cli.envtest.flags.EtcdFlags;
-import io.binnacle.cli.envtest.flags.KnownFlags;
-import io.binnacle.cli.envtest.flags.ParsedFlags;
 import io.binnacle.cli.jvm.TrainingRun;
+import io.binnacle.embeddedserver.envtest.HostedApiServer;
+import io.binnacle.embeddedserver.envtest.flags.ApiServerFlags;
+import io.binnacle.embeddedserver.envtest.flags.EtcdFlags;
+import io.binnacle.embeddedserver.envtest.flags.KnownFlags;
+import io.binnacle.embeddedserver.envtest.flags.ParsedFlags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,8 @@
 package io.binnacle.cli.envtest;
 
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.jvm.CacheTraining;
+import io.binnacle.embeddedserver.envtest.EtcdProgram;
+import io.binnacle.settings.Setting;
 import java.time.Clock;
 import java.util.List;
 

@@ -1,5 +1,4 @@
-/// Programs named `kube-apiserver` and `etcd` that run Binnacle, for envtest and other tools that
-/// start the originals. They take the flags of the originals.
+/// The main classes of the stand-ins for envtest, and of the training of their AOT cache.
 @NullMarked
 package io.binnacle.cli.envtest;
 

@@ -1,9 +1,9 @@
 package io.binnacle.cli.jvm;
 
-import io.binnacle.cli.process.JarLocation;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.launcher.AotCache;
 import io.binnacle.launcher.ServerJvm;
+import io.binnacle.process.JarLocation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,16 +1,16 @@
 package io.binnacle.cli.jvm;
 
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.process.ExitStatus;
-import io.binnacle.cli.process.JarLocation;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.launcher.ServerJvm;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.process.JarLocation;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.File;

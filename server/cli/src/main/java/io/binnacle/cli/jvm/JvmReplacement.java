@@ -1,9 +1,9 @@
 package io.binnacle.cli.jvm;
 
-import io.binnacle.cli.process.JarLocation;
 import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.launcher.Launcher;
 import io.binnacle.launcher.ServerJvm;
+import io.binnacle.process.JarLocation;
 import java.io.File;
 import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;

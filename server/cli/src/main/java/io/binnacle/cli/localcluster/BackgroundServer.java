@@ -1,14 +1,14 @@
 package io.binnacle.cli.localcluster;
 
-import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.process.ExitStatus;
-import io.binnacle.cli.process.JarLocation;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.launcher.ServerJvm;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.process.JarLocation;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Setting;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;

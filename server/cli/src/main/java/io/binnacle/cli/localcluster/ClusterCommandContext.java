@@ -1,16 +1,16 @@
 package io.binnacle.cli.localcluster;
 
-import java.util.Optional;
-import io.binnacle.cli.ownership.DirectoryTrust;
-import io.binnacle.launcher.FileOwnershipCheck;
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.launcher.FileOwnershipCheck;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /// One run of a [ClusterCommand].
 public record ClusterCommandContext(

@@ -1,12 +1,12 @@
 package io.binnacle.cli.localcluster;
 
 import io.binnacle.cli.command.NamedClusters;
-import io.binnacle.cli.ownership.DirectoryTrust;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
+import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.binnacle.cli.localcluster;
 
 import io.binnacle.cli.command.NamedClusters;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.manifests.StartupManifests;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.EnumMap;

@@ -2,10 +2,10 @@ package io.binnacle.cli.localcluster;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.binnacle.cli.localcluster;
 
-import io.binnacle.cli.command.cluster.FormatFlag;
-import io.binnacle.cli.ownership.DirectoryTrust;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
-import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.command.cluster.FormatFlag;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;

@@ -2,10 +2,10 @@ package io.binnacle.cli.localcluster;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.files.DurableFile;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.binnacle.cli.localcluster;
 
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Setting;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;

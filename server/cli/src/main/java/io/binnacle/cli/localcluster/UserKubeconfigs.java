@@ -1,26 +1,26 @@
 package io.binnacle.cli.localcluster;
 
-import io.binnacle.files.FileErrors;
-import java.nio.file.attribute.PosixFilePermission;
-import java.util.Set;
-import java.io.IOException;
-import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.cli.client.KubeconfigEditor;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TargetServer;
-import io.binnacle.cli.configuration.Setting;
+import io.binnacle.files.FileErrors;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The kubeconfig files that kubectl would read: that of `--kubeconfig`, else those in

@@ -1,6 +1,7 @@
 package io.binnacle.cli.command;
 
 import io.binnacle.cli.commandline.CommandLineInterface;
+import io.binnacle.process.CommandEnvironment;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

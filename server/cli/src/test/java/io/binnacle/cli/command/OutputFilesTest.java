@@ -3,7 +3,7 @@ package io.binnacle.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.ServerHere;
-import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

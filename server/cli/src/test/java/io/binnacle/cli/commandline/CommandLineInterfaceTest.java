@@ -3,7 +3,7 @@ package io.binnacle.cli.commandline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
-import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.process.ExitStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

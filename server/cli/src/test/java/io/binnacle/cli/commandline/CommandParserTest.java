@@ -2,8 +2,9 @@ package io.binnacle.cli.commandline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.configuration.Setting;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.flags.SettingFlags;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -2,6 +2,7 @@ package io.binnacle.cli.commandline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.settings.flags.SettingFlags;
 import io.binnacle.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.binnacle.cli.commandline;
 
-import io.binnacle.cli.configuration.Setting;
+import io.binnacle.settings.Setting;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

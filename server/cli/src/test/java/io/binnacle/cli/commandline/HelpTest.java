@@ -2,12 +2,12 @@ package io.binnacle.cli.commandline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.commandline.CommandDefinition.Example;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.configuration.Topic;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.Topic;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.cli.client.ManagedKubeconfigContext;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.command.NamedClusters;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.files.DurableDirectory;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

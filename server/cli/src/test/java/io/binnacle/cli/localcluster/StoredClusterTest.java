@@ -2,9 +2,9 @@ package io.binnacle.cli.localcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.CommandRun;
-import io.binnacle.cli.configuration.Setting;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Setting;
 import io.binnacle.tls.Pki;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

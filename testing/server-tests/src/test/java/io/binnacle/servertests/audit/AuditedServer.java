@@ -1,6 +1,6 @@
 package io.binnacle.servertests.audit;
 
-import io.binnacle.cli.embedded.EmbeddedSettings;
+import io.binnacle.embeddedserver.EmbeddedSettings;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.tls.ClientTls;
 import java.io.IOException;

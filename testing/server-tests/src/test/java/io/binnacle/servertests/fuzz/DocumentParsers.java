@@ -214,7 +214,7 @@ final class DocumentParsers {
 
   private static Object manifests(String text) throws Throwable {
     try {
-      return call("cli.embedded.ManifestDocuments.read", List.of(new Manifest("f", text)));
+      return call("embeddedserver.ManifestDocuments.read", List.of(new Manifest("f", text)));
     } catch (ControlPlaneException refusal) {
       return false;
     }

@@ -10,8 +10,6 @@ import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.ConfigurationFile;
 import io.binnacle.clients.webhook.WebhookUsers;
 import io.binnacle.encryption.EncryptionConfiguration;
 import io.binnacle.files.PemFile;
@@ -19,6 +17,8 @@ import io.binnacle.files.TextFile;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.observability.tracing.TracingConfiguration;
 import io.binnacle.options.authorization.AuthorizationConfiguration;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.ConfigurationFile;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
@@ -66,7 +66,8 @@ final class FileParsers {
     return List.of(
         Parser.ofDocument("configuration", FileParsers::configuration),
         Parser.ofDocument(
-            "admission-file", input -> call("cli.settings.AdmissionControlFile.read", file(input))),
+            "admission-file",
+            input -> call("settings.server.AdmissionControlFile.read", file(input))),
         Parser.ofDocument(
             "audit-policy", input -> call("audit.AuditPolicyReader.read", file(input))),
         Parser.ofDocument("authentication-file", FileParsers::authentication),

@@ -1,6 +1,6 @@
 package io.binnacle.servertests.fuzz;
 
-import io.binnacle.cli.embedded.ObservedStore;
+import io.binnacle.embeddedserver.ObservedStore;
 import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.mvcc.memory.MemoryBackend;
 import io.binnacle.spi.Ticker;

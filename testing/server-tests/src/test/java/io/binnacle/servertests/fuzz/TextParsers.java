@@ -127,7 +127,7 @@ final class TextParsers {
   }
 
   private static Object byteCount(String text) throws Throwable {
-    return ((OptionalLong) call("cli.configuration.ByteCount.parse", text)).isPresent();
+    return ((OptionalLong) call("settings.ByteCount.parse", text)).isPresent();
   }
 
   /// The first letter chooses the layout.

@@ -1,12 +1,8 @@
 package io.binnacle.cli.command.cluster;
 
-import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
 import io.binnacle.cli.datadirectory.StoppedStore;
-import io.binnacle.cli.settings.PluginFolder;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.FileChecks;
 import io.binnacle.cluster.doctor.Finding;
@@ -14,8 +10,12 @@ import io.binnacle.cluster.doctor.Severity;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;

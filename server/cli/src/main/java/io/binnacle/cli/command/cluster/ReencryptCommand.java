@@ -1,11 +1,11 @@
 package io.binnacle.cli.command.cluster;
 
 import io.binnacle.cli.client.ApiClient;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TargetServer;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;

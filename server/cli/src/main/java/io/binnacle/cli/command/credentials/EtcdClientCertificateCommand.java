@@ -2,13 +2,13 @@ package io.binnacle.cli.command.credentials;
 
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.ownership.DirectoryTrust;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.EtcdPki;
 import java.nio.file.Path;

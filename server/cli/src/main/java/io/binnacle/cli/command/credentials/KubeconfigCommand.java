@@ -1,13 +1,13 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.cli.ownership.DirectoryTrust;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TargetServer;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.files.FileErrors;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.ErrorKind;
 import java.io.IOException;
 import java.nio.file.Files;

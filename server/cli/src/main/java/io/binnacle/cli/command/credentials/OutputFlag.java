@@ -1,10 +1,10 @@
 package io.binnacle.cli.command.credentials;
 
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.files.FileErrors;
+import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;

@@ -1,14 +1,9 @@
 package io.binnacle.cli.command.data;
 
-import io.binnacle.cli.settings.SettingsRecorder;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.TargetServer;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
@@ -17,6 +12,11 @@ import io.binnacle.cluster.backup.BackupOutput;
 import io.binnacle.cluster.backup.RecoveryFileCollector;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.files.FileErrors;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.SettingsRecorder;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.OutputStream;

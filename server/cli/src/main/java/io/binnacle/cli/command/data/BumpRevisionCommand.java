@@ -1,12 +1,12 @@
 package io.binnacle.cli.command.data;
 
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.datadirectory.StoppedStore;
-import io.binnacle.cli.process.ExitStatus;
-import io.binnacle.cli.settings.PluginFolder;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.SpiException;
 
 /// Raises the revision of a database that has gone back in time.

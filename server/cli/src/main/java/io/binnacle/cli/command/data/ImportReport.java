@@ -1,12 +1,12 @@
 package io.binnacle.cli.command.data;
 
-import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.settings.EtcdStoreSettings;
 import io.binnacle.cluster.migration.ClusterSettings;
 import io.binnacle.cluster.migration.ObjectImport;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.EtcdStoreSettings;
 import io.binnacle.tls.ImportedPki;
 import java.io.PrintStream;
 import java.util.List;

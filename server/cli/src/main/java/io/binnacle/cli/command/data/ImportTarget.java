@@ -1,7 +1,5 @@
 package io.binnacle.cli.command.data;
 
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
 import io.binnacle.etcd.snapshot.StoreState;
@@ -15,6 +13,8 @@ import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.server.storage.StoreOnlyData;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.tls.ImportedPki;

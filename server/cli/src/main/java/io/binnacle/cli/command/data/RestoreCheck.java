@@ -1,16 +1,16 @@
 package io.binnacle.cli.command.data;
 
-import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.settings.SettingsRecorder;
 import io.binnacle.cluster.backup.RecordedSettings;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.ObjectFile;
+import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.encryption.OfflineEncryption;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.SettingsRecorder;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.tls.CaHash;

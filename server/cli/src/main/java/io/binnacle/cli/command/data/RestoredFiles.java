@@ -1,11 +1,11 @@
 package io.binnacle.cli.command.data;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
+import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.tls.CaHash;

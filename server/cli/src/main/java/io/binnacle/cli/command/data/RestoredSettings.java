@@ -1,15 +1,15 @@
 package io.binnacle.cli.command.data;
 
-import java.util.Map;
+import io.binnacle.apimachinery.codec.YamlWriter;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.SettingsRecorder;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
-import io.binnacle.cli.configuration.Setting;
+import java.util.Map;
 import java.util.TreeMap;
-import io.binnacle.apimachinery.codec.YamlWriter;
-import io.binnacle.cli.settings.SettingsRecorder;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The configuration file that `restore` writes. Whoever has a backup's key can forge its settings,
 /// so those that could run code become comments.

@@ -1,21 +1,21 @@
 package io.binnacle.cli.command.data;
 
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
-import io.binnacle.cli.process.ExitStatus;
-import io.binnacle.cli.settings.EnabledExtensions;
-import io.binnacle.cli.settings.PluginFolder;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.EnabledExtensions;
+import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageStatus;

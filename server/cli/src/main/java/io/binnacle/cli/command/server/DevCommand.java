@@ -2,14 +2,14 @@ package io.binnacle.cli.command.server;
 
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TargetServer;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.datadirectory.DataDirectory;
-import io.binnacle.cli.settings.EnabledExtensions;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.PeerSettings;
 import java.nio.file.Path;

@@ -1,20 +1,20 @@
 package io.binnacle.cli.command.server;
 
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.ConfigurationFile;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.datadirectory.DataDirectory;
-import io.binnacle.cli.logging.ErrorStreamLogging;
-import io.binnacle.cli.settings.EnabledExtensions;
-import io.binnacle.cli.settings.ServerSettings;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.process.logging.ErrorStreamLogging;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.ConfigurationFile;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.EnabledExtensions;
+import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;

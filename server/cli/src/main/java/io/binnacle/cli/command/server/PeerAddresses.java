@@ -1,9 +1,9 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.apimachinery.address.HostAndPort;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,15 +1,15 @@
 package io.binnacle.cli.command.server;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TextTable;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.process.ExitStatus;
-import io.binnacle.cli.settings.EnabledExtensions;
-import io.binnacle.cli.settings.PluginFolder;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.LoadedPlugin;
 import io.binnacle.kernel.plugin.PluginProblem;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.server.EnabledExtensions;
+import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.SpiException;
 import java.util.Comparator;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.binnacle.cli.command.server;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.ShellWords;
 import io.binnacle.cli.command.TargetServer;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.binnacle.cli.command.server;
 
-import io.binnacle.cli.process.ExitStatus;
-import io.binnacle.cli.process.LauncherMonitor;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.process.LauncherMonitor;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;

@@ -2,12 +2,12 @@ package io.binnacle.cli.envtest.assets;
 
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.cli.command.ShellWords;
-import io.binnacle.cli.configuration.Setting;
-import io.binnacle.cli.envtest.flags.KnownFlags;
 import io.binnacle.discovery.ServerVersion;
+import io.binnacle.embeddedserver.envtest.flags.KnownFlags;
 import io.binnacle.launcher.AotCache;
 import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.launcher.ServerJvm;
+import io.binnacle.settings.Setting;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

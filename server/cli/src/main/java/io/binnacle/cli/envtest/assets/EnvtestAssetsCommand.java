@@ -1,13 +1,13 @@
 package io.binnacle.cli.envtest.assets;
 
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.ShellWords;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.files.FileErrors;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;

@@ -1,15 +1,15 @@
 package io.binnacle.cli.envtest.run;
 
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.configuration.Configuration;
-import io.binnacle.cli.envtest.SharedHost;
 import io.binnacle.cli.envtest.assets.AssetsFolder;
-import io.binnacle.cli.process.ExitStatus;
-import io.binnacle.cli.process.LauncherMonitor;
+import io.binnacle.embeddedserver.envtest.SharedHost;
 import io.binnacle.files.FileErrors;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.process.LauncherMonitor;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.File;

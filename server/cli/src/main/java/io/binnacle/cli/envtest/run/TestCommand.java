@@ -1,8 +1,8 @@
 package io.binnacle.cli.envtest.run;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.files.PathParser;
 import io.binnacle.launcher.Launcher;
+import io.binnacle.process.CommandEnvironment;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;

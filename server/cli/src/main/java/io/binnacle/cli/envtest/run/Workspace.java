@@ -1,7 +1,7 @@
 package io.binnacle.cli.envtest.run;
 
 import io.binnacle.apimachinery.jar.JarResource;
-import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.process.CommandEnvironment;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;

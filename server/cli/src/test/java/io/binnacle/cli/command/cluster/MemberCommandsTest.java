@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.cli.command.CommandRun;
-import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.cli.command.CommandRun;
-import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.Pki;
 import java.nio.file.Files;

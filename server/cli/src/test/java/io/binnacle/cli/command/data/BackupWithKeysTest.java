@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.command.CommandRun;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupHeader;
 import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.backup.BackupOutput;
 import io.binnacle.files.DurableDirectory;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.OutputStream;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.datadirectory.DataDirectory;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.StoreRevision;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;

@@ -3,7 +3,7 @@ package io.binnacle.cli.command.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
-import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.testing.ReservedPorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;

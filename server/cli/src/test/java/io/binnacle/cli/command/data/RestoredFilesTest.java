@@ -1,19 +1,20 @@
 package io.binnacle.cli.command.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Map;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.binnacle.cluster.backup.RecoveryFiles;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.binnacle.spi.value.Bytes;
+
 import io.binnacle.cluster.backup.RecordedSettings;
-import org.junit.jupiter.params.provider.CsvSource;
+import io.binnacle.cluster.backup.RecoveryFiles;
+import io.binnacle.settings.ConfigurationFile;
+import io.binnacle.spi.value.Bytes;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import io.binnacle.cli.configuration.ConfigurationFile;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RestoredFilesTest {
   @TempDir private Path data;

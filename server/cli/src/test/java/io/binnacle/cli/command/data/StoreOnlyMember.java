@@ -2,10 +2,10 @@ package io.binnacle.cli.command.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.command.server.KernelServer;
 import io.binnacle.cli.commandline.CommandLineInterface;
+import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.NodeServer;
 import io.binnacle.testing.ReservedPorts;
 import java.io.ByteArrayOutputStream;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.datadirectory.DataDirectory;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.server.storage.OfflineStore;
 import java.nio.file.Files;
 import java.nio.file.Path;

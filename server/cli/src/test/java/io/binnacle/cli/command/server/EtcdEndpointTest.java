@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.cli.client.ApiClient;
-import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.commandline.CommandLineInterface;
-import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cluster.join.StoredJoinTokens;
 import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.files.PemFile;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.server.NodeServer;
 import io.binnacle.server.storage.StoreOnlyData;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,5 +1,0 @@
-/// Control planes within the JVM of another program, as the module `embedded` describes them.
-@NullMarked
-package io.binnacle.cli.embedded;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// What to distrust in a data or cluster directory that another local user can modify.
-@NullMarked
-package io.binnacle.cli.ownership;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Turns the configuration into the options of a server ([ServerSettings]) and the extensions to
-/// enable ([EnabledExtensions]), one class per feature.
-@NullMarked
-package io.binnacle.cli.settings;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package io.binnacle.embeddedserver;
+
+import io.binnacle.embedded.Fault.Effect;
+import io.binnacle.embeddedserver.FaultRules.Subject;
+import io.binnacle.kernel.time.ControlledTime;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.webhook.WebhookClient;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Calls admission webhooks, with the faults that the program has injected. Thread-safe; blocks.
+record ControlledWebhooks(WebhookClient webhooks, FaultRules faults, ControlledTime time)
+    implements WebhookClient {
+  private static final int UNAVAILABLE = 503;
+
+  @Override
+  public ObjectValue call(ObjectValue clientConfig, ObjectValue review, Duration timeout)
+      throws CallFailure {
+    return webhooks.call(clientConfig, review, timeout);
+  }
+
+  @Override
+  public ObjectValue call(
+      String webhook, ObjectValue clientConfig, ObjectValue review, Duration timeout)
+      throws CallFailure {
+    Optional<Effect> effect = faults.match(Subject.ofWebhook(webhook));
+    return switch (effect.orElse(null)) {
+      case Effect.Refuse(int status) -> throw failure(status);
+      case Effect.FailAfterCommit(int status) -> {
+        var _ = webhooks.call(webhook, clientConfig, review, timeout);
+        throw failure(status);
+      }
+      case Effect.Delay(Duration delay) -> {
+        boolean isTooLong = delay.compareTo(timeout) >= 0;
+        sleep(isTooLong ? timeout : delay);
+        if (isTooLong) {
+          throw new CallFailure(
+              "failed to call webhook: Post \""
+                  + clientConfig.text("url").orElse("the webhook's Service")
+                  + "\": context deadline exceeded",
+              UNAVAILABLE);
+        }
+        yield webhooks.call(webhook, clientConfig, review, timeout.minus(delay));
+      }
+      case null, default -> webhooks.call(webhook, clientConfig, review, timeout);
+    };
+  }
+
+  private static CallFailure failure(int status) {
+    return new CallFailure(
+        "failed to call webhook: the server responded with " + status + ": a fault was injected",
+        status);
+  }
+
+  private void sleep(Duration duration) throws CallFailure {
+    try {
+      time.sleep(duration);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CallFailure("failed to call webhook: context canceled", UNAVAILABLE, e);
+    }
+  }
+}

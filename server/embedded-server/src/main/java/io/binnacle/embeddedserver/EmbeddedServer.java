@@ -1,0 +1,208 @@
+package io.binnacle.embeddedserver;
+
+import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.embedded.Fault;
+import io.binnacle.embedded.FaultHandle;
+import io.binnacle.embedded.HttpCall;
+import io.binnacle.embedded.HttpReply;
+import io.binnacle.embedded.Manifest;
+import io.binnacle.embedded.ObjectChange;
+import io.binnacle.embedded.WebhookCertificate;
+import io.binnacle.options.ServerEnvironment;
+import io.binnacle.server.BinnacleServer;
+import io.binnacle.spi.SpiException;
+import io.binnacle.tls.LoopbackCertificate;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// A control plane in this process. Thread-safe.
+final class EmbeddedServer implements EmbeddedControlPlane {
+  /// How long to wait for the server's caches to receive a change. A busy server is never idle.
+  private static final Duration MAX_WAIT_FOR_CACHES = Duration.ofSeconds(10);
+
+  private final SharedSettings settings;
+  private final BinnacleServer server;
+  private final TestInstrumentation instruments;
+  private final RequestSender requests;
+  private final ToolRequests toolRequests;
+  private final AtomicBoolean closed = new AtomicBoolean();
+  private Optional<WebhookCertificate> webhookCertificate = Optional.empty();
+
+  private EmbeddedServer(
+      SharedSettings settings, BinnacleServer server, TestInstrumentation instruments) {
+    this.settings = settings;
+    this.server = server;
+    this.instruments = instruments;
+    this.requests = new RequestSender(server);
+    this.toolRequests = new ToolRequests(requests);
+  }
+
+  /// Starts a server for this program.
+  @FunctionalInterface
+  private interface Starter {
+    BinnacleServer start(EmbeddedSettings settings, ServerEnvironment environment)
+        throws SpiException, InterruptedException;
+  }
+
+  /// Starts a control plane, which closes the settings when it stops.
+  static EmbeddedServer start(EmbeddedSettings settings) throws SpiException, InterruptedException {
+    return start(
+        new SharedSettings(settings),
+        new TestInstrumentation(),
+        (own, environment) -> BinnacleServer.start(own.options(), own.plugins(), environment));
+  }
+
+  private static EmbeddedServer start(
+      SharedSettings settings, TestInstrumentation instruments, Starter starter)
+      throws SpiException, InterruptedException {
+    EmbeddedSettings own = settings.retain();
+    boolean started = false;
+    try {
+      BinnacleServer server = starter.start(own, instruments.environment());
+      started = true;
+      instruments.started();
+      return new EmbeddedServer(settings, server, instruments);
+    } finally {
+      if (!started) {
+        settings.release();
+      }
+    }
+  }
+
+  @Override
+  public HttpReply send(HttpCall call) {
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      return requests.send(call);
+    }
+  }
+
+  @Override
+  public void apply(List<Manifest> manifests) {
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      ManifestApplication.apply(manifests, requests::send);
+    }
+  }
+
+  @Override
+  public URI listen() {
+    return SeparateThread.call(server::listen);
+  }
+
+  @Override
+  public String kubeconfig() {
+    return SeparateThread.call(
+        () -> {
+          server.listen();
+          return server.adminKubeconfig();
+        });
+  }
+
+  @Override
+  public EmbeddedControlPlane fork() {
+    return SeparateThread.call(
+        () -> start(settings, instruments.fork(), (_, environment) -> server.fork(environment)));
+  }
+
+  @Override
+  public Instant now() {
+    return instruments.now();
+  }
+
+  @Override
+  public void advance(Duration duration) {
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      instruments.advance(duration);
+    }
+  }
+
+  @Override
+  public boolean awaitQuiescence(Duration timeout) throws InterruptedException {
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      return instruments.awaitQuiescence(timeout);
+    }
+  }
+
+  @Override
+  public FaultHandle inject(Fault fault) {
+    FaultRuleValidator.check(fault.requests(), servedResources());
+    return instruments.inject(fault);
+  }
+
+  @Override
+  public List<String> unmatchedFaults() {
+    List<FaultRules.Unmatched> unmatched = instruments.unmatchedFaults();
+    if (unmatched.isEmpty() || closed.get()) {
+      return List.of();
+    }
+    ServedResources served = servedResources();
+    return unmatched.stream().map(fault -> fault.describe(served)).toList();
+  }
+
+  private ServedResources servedResources() {
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      return new ServedResources(toolRequests);
+    }
+  }
+
+  @Override
+  public synchronized WebhookCertificate webhookCertificate() {
+    if (webhookCertificate.isEmpty()) {
+      // TLS checks certificates by the system's clock.
+      LoopbackCertificate created =
+          SeparateThread.call(() -> LoopbackCertificate.create("webhooks", Clock.systemUTC()));
+      webhookCertificate =
+          Optional.of(
+              new WebhookCertificate(created.caPem(), created.certificatePem(), created.keyPem()));
+    }
+    return webhookCertificate.get();
+  }
+
+  @Override
+  public void redirectWebhooks(String service, int port) {
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      new WebhookRedirection(toolRequests, service, port, webhookCertificate()).run();
+      instruments.awaitIdle(MAX_WAIT_FOR_CACHES);
+    }
+  }
+
+  @Override
+  public String clientTimeline() {
+    return instruments.clientTimeline();
+  }
+
+  @Override
+  public List<ObjectChange> history(String path) {
+    return instruments.history(path, this::servedResources);
+  }
+
+  @Override
+  public String timeline() {
+    return instruments.timeline();
+  }
+
+  @Override
+  public void close() {
+    if (closed.compareAndSet(false, true)) {
+      // An earlier interrupt, such as that of a test's timeout, must not cut the stop short.
+      boolean interrupted = Thread.interrupted();
+      try {
+        SeparateThread.call(
+            () -> {
+              requests.close();
+              server.close();
+              settings.release();
+              return true;
+            });
+      } finally {
+        if (interrupted) {
+          Thread.currentThread().interrupt();
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package io.binnacle.embeddedserver;
+
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.options.ServerOptions;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.logging.ErrorStreamLogging;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.flags.SettingFlags;
+import io.binnacle.settings.server.EnabledExtensions;
+import io.binnacle.settings.server.EtcdSettings;
+import io.binnacle.settings.server.PluginFolder;
+import io.binnacle.settings.server.ServerSettings;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The settings of a control plane within another program: the flags of `binnacle dev`, read as the
+/// command line reads them. The environment variables of the program are ignored.
+///
+/// @param options the options for the server
+/// @param plugins the plugins that the options name; closed with the settings
+public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
+    implements AutoCloseable {
+  /// The settings whose defaults differ from those of `binnacle dev`.
+  private static final Map<String, String> DEFAULTS =
+      Map.of(
+          Setting.EPHEMERAL.variable(), "true",
+          Setting.SECURE_PORT.variable(), "0");
+
+  /// The log level unless a flag sets it. Only errors are logged, since programs have a log of
+  /// their own.
+  private static final String QUIET = "error";
+
+  /// Reads the flags.
+  ///
+  /// @param jarFolder the directory of the jar, which may contain the directory `plugins`
+  /// @param data the data directory
+  /// @throws SpiException with the message that the command line would print
+  public static EmbeddedSettings of(List<String> flags, Path jarFolder, Path data)
+      throws SpiException {
+    PrintStream nowhere =
+        new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    CommandEnvironment environment = new CommandEnvironment(nowhere, nowhere, DEFAULTS, jarFolder);
+    Configuration configuration = SettingFlags.parse("binnacle dev", flags).configuration(DEFAULTS);
+    checkKeepsNoData(configuration);
+    checkServesNoEtcd(configuration);
+    if (configuration.isSet(Setting.LOG_LEVEL)) {
+      ErrorStreamLogging.setLevel(configuration.text(Setting.LOG_LEVEL));
+    } else {
+      ErrorStreamLogging.setDefaultLevel(QUIET);
+    }
+    PluginRegistry plugins = PluginFolder.load(configuration, environment);
+    try {
+      EnabledExtensions.checkSections(configuration, plugins);
+      EnabledExtensions extensions = EnabledExtensions.of(configuration);
+      extensions.check(plugins);
+      return new EmbeddedSettings(
+          ServerSettings.of(configuration, data, Optional.empty(), extensions, plugins), plugins);
+    } catch (SpiException | RuntimeException e) {
+      plugins.close();
+      throw e;
+    }
+  }
+
+  private static void checkKeepsNoData(Configuration configuration) throws StartException {
+    for (Setting setting : List.of(Setting.DATA_DIR, Setting.BACKUP_DIR)) {
+      if (configuration.isSet(setting)) {
+        throw refusal(configuration, setting);
+      }
+    }
+    if (!configuration.isTrue(Setting.EPHEMERAL)) {
+      throw refusal(configuration, Setting.EPHEMERAL);
+    }
+    if (configuration.isSet(Setting.STORE)
+        && !configuration.text(Setting.STORE).equals(EnabledExtensions.MEMORY)) {
+      throw refusal(configuration, Setting.STORE);
+    }
+  }
+
+  private static void checkServesNoEtcd(Configuration configuration) throws ConfigurationException {
+    if (EtcdSettings.isOn(configuration)) {
+      throw new ConfigurationException(
+          configuration.sourceOf(
+              configuration.isTrue(Setting.STORE_ONLY) ? Setting.STORE_ONLY : Setting.ETCD_PORT),
+          "cannot be set here: an embedded control plane has no etcd endpoint");
+    }
+    EtcdSettings.check(configuration);
+  }
+
+  private static StartException refusal(Configuration configuration, Setting setting) {
+    return new StartException(
+        ErrorKind.CALLER,
+        configuration.sourceOf(setting)
+            + ": cannot be set here: an embedded control plane keeps its objects in memory");
+  }
+
+  @Override
+  public void close() {
+    plugins.close();
+  }
+}

@@ -1,0 +1,175 @@
+package io.binnacle.embeddedserver;
+
+import io.binnacle.embedded.Fault;
+import io.binnacle.embedded.Fault.Effect;
+import io.binnacle.embedded.FaultHandle;
+import io.binnacle.embedded.RequestMatch;
+import io.binnacle.kernel.exchange.WatchBody;
+import io.binnacle.kernel.request.RequestInfo;
+import io.binnacle.kernel.request.RequestInfo.PathInfo;
+import io.binnacle.kernel.request.RequestInfo.ResourceInfo;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// The faults that a program has injected, the newest first. Thread-safe.
+final class FaultRules {
+  /// The user of the server's own requests. A fault only matches them if it names this user.
+  static final String SERVER = "system:apiserver";
+
+  private final List<Rule> rules = new CopyOnWriteArrayList<>();
+
+  /// The rules, removed or not, whose count nobody has read.
+  private final Queue<Rule> unmatched = new ConcurrentLinkedQueue<>();
+
+  /// The watches that are open, by their response bodies.
+  private final Map<WatchBody, Subject> openWatches = new ConcurrentHashMap<>();
+
+  /// A fault that no request has matched.
+  ///
+  /// @param missedWatch whether it would have matched a watch that was open when it was injected
+  record Unmatched(Fault fault, boolean missedWatch) {
+    /// @param served to tell whether the resource was mistyped
+    String describe(ServedResources served) {
+      RequestMatch match = fault.requests();
+      return "\"%s\" on \"%s\"".formatted(match.verb(), match.resource())
+          + (match.namespace().isEmpty() ? "" : " in namespace " + match.namespace())
+          + (match.name().isEmpty() ? "" : " named " + match.name())
+          + (match.user().isEmpty() ? "" : " by " + match.user())
+          + ", "
+          + fault.effect()
+          + FaultRuleValidator.unknownResource(match, served)
+              .or(this::otherReason)
+              .map(reason -> ": " + reason)
+              .orElse("");
+    }
+
+    private Optional<String> otherReason() {
+      if (missedWatch) {
+        return Optional.of("the watch was already open; add the rule before the watch starts");
+      }
+      return fault.requests().verb().equals("create") && !fault.requests().name().isEmpty()
+          ? Optional.of("a create request has no name, except for a subresource")
+          : Optional.empty();
+    }
+  }
+
+  /// The properties of a request or of a webhook call that a [RequestMatch] is compared with.
+  record Subject(String verb, String resource, String namespace, String name, String user) {
+    static final String WEBHOOK = "webhook";
+
+    static Subject of(String user, RequestInfo info) {
+      return switch (info) {
+        case PathInfo path -> new Subject(path.verbWord(), path.path(), "", "", user);
+        case ResourceInfo resource ->
+            new Subject(
+                resource.verbWord(),
+                resource.resource().qualifiedResource()
+                    + (resource.subresource().isEmpty() ? "" : "/" + resource.subresource()),
+                resource.namespace(),
+                resource.name().isEmpty() ? resource.selectedName() : resource.name(),
+                user);
+      };
+    }
+
+    static Subject ofWebhook(String name) {
+      return new Subject(WEBHOOK, name, "", "", "");
+    }
+
+    private boolean isMatchedBy(Fault fault) {
+      RequestMatch match = fault.requests();
+      boolean isPossible =
+          switch (fault.effect()) {
+            case Effect.DropWatch _, Effect.DelayEvents _, Effect.ExpireWatch _ ->
+                verb.equals("watch");
+            case Effect.Refuse _, Effect.FailAfterCommit _, Effect.Delay _ ->
+                // A fault for all requests does not apply to calls of webhooks.
+                !verb.equals(WEBHOOK) || match.verb().equals(WEBHOOK);
+          };
+      return isPossible
+          && (match.user().isEmpty() ? !user.equals(SERVER) : match.user().equals(user))
+          && matches(match.verb(), verb)
+          && matches(match.resource(), resource)
+          && matches(match.namespace(), namespace)
+          && matches(match.name(), name);
+    }
+
+    private static boolean matches(String wanted, String actual) {
+      return isWildcard(wanted) || wanted.equals(actual);
+    }
+  }
+
+  private final class Rule implements FaultHandle {
+    private final Fault fault;
+    private final AtomicInteger matched = new AtomicInteger();
+    private final boolean missedWatch;
+
+    Rule(Fault fault) {
+      this.fault = fault;
+      this.missedWatch = openWatches.values().stream().anyMatch(watch -> watch.isMatchedBy(fault));
+    }
+
+    /// Whether the fault applies to a request. Counts the request, up to the number of times that
+    /// the fault is to occur.
+    boolean match(Subject subject) {
+      return subject.isMatchedBy(fault)
+          && matched.getAndUpdate(count -> Math.min(count + 1, fault.times())) < fault.times();
+    }
+
+    @Override
+    public int matched() {
+      unmatched.remove(this);
+      return matched.get();
+    }
+
+    @Override
+    public void close() {
+      rules.remove(this);
+    }
+  }
+
+  FaultHandle add(Fault fault) {
+    Rule rule = new Rule(fault);
+    unmatched.add(rule);
+    rules.addFirst(rule);
+    return rule;
+  }
+
+  static boolean isWildcard(String word) {
+    return word.isEmpty() || word.equals("*");
+  }
+
+  /// Returns the faults that no request has matched, the oldest first.
+  List<Unmatched> unmatched() {
+    return unmatched.stream()
+        .filter(rule -> rule.matched.get() == 0)
+        .map(rule -> new Unmatched(rule.fault, rule.missedWatch))
+        .toList();
+  }
+
+  /// Records that a watch is open.
+  ///
+  /// @return to be called when it is closed
+  Runnable noteWatch(WatchBody body, Subject subject) {
+    openWatches.put(body, subject);
+    return () -> openWatches.remove(body);
+  }
+
+  /// Returns the effect of the newest fault that matches a request, and counts the request for it.
+  Optional<Effect> match(Subject subject) {
+    return rules.stream()
+        .filter(rule -> rule.match(subject))
+        .findFirst()
+        .map(rule -> rule.fault.effect());
+  }
+
+  /// Whether there are no faults, so that requests need not be compared.
+  boolean isEmpty() {
+    return rules.isEmpty();
+  }
+}

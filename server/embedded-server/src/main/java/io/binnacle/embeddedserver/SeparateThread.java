@@ -1,0 +1,61 @@
+package io.binnacle.embeddedserver;
+
+import io.binnacle.embedded.ControlPlaneException;
+import io.binnacle.spi.SpiException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/// Calls the server on a new thread for each call. On a thread of the program, libraries would
+/// leave thread-local values that keep the server's classes in memory.
+final class SeparateThread {
+  private SeparateThread() {}
+
+  /// Waits for the result. An interrupt is passed on to the call.
+  ///
+  /// @throws ControlPlaneException when the call fails by an [SpiException] or is interrupted
+  static <T> T call(Callable<T> task) {
+    FutureTask<T> result = new FutureTask<>(task);
+    boolean interruptedBefore = Thread.interrupted();
+    Thread thread =
+        Thread.ofVirtual()
+            .name("control-plane")
+            .start(
+                () -> {
+                  // If the caller passed it on, the call might have ended by then.
+                  if (interruptedBefore) {
+                    Thread.currentThread().interrupt();
+                  }
+                  try (ContextClassLoader _ = ContextClassLoader.enter()) {
+                    result.run();
+                  }
+                });
+    boolean interrupted = interruptedBefore;
+    try {
+      while (true) {
+        try {
+          return result.get();
+        } catch (InterruptedException e) {
+          interrupted = true;
+          thread.interrupt();
+        }
+      }
+    } catch (ExecutionException e) {
+      throw unchecked(e.getCause() == null ? e : e.getCause());
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private static RuntimeException unchecked(Throwable failure) {
+    return switch (failure) {
+      case RuntimeException itself -> itself;
+      case Error fatal -> throw fatal;
+      case InterruptedException _ ->
+          new ControlPlaneException("interrupted while waiting for the control plane", failure);
+      default -> new ControlPlaneException(String.valueOf(failure.getMessage()), failure);
+    };
+  }
+}

@@ -1,0 +1,25 @@
+package io.binnacle.embeddedserver;
+
+/// The settings of a control plane and its forks, closed when the last of these has stopped.
+/// Thread-safe.
+final class SharedSettings {
+  private final EmbeddedSettings settings;
+  private int users;
+
+  SharedSettings(EmbeddedSettings settings) {
+    this.settings = settings;
+  }
+
+  /// Each call is followed by one of [#release].
+  synchronized EmbeddedSettings retain() {
+    users++;
+    return settings;
+  }
+
+  synchronized void release() {
+    users--;
+    if (users == 0) {
+      settings.close();
+    }
+  }
+}

@@ -1,0 +1,232 @@
+package io.binnacle.embeddedserver;
+
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.embedded.Fault;
+import io.binnacle.embedded.Fault.Effect;
+import io.binnacle.embedded.FaultHandle;
+import io.binnacle.embedded.ObjectChange;
+import io.binnacle.embeddedserver.FaultRules.Subject;
+import io.binnacle.kernel.exchange.AuditObject;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.registry.WrappedBackend;
+import io.binnacle.kernel.rendering.StatusRendering;
+import io.binnacle.kernel.request.RequestInfo;
+import io.binnacle.kernel.request.RequestInterceptor;
+import io.binnacle.kernel.time.ControlledTime;
+import io.binnacle.options.ServerEnvironment;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.CommitResult;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Controls and observes an embedded control plane for tests: advances its clock, injects faults,
+/// and records requests and changes of objects. Each control plane has its own. Thread-safe.
+final class TestInstrumentation implements RequestInterceptor {
+  private static final Bytes EVENTS = Bytes.utf8("/registry/events/");
+
+  /// The origin of the changes that this thread makes.
+  private static final ScopedValue<ChangeOrigin> ORIGIN = ScopedValue.newInstance();
+
+  private final ControlledTime time;
+  private final FaultRules faults = new FaultRules();
+  private final ObjectHistory history = new ObjectHistory();
+  private final Timeline timeline = new Timeline();
+
+  /// Kept apart, so that the server's own requests do not push out those of the test.
+  private final Timeline clientTimeline = new Timeline();
+
+  private final StatusRendering statuses = new StatusRendering(BuiltInApis.catalog().schemas());
+
+  TestInstrumentation() {
+    this(Duration.ZERO);
+  }
+
+  private TestInstrumentation(Duration advanced) {
+    this.time = new ControlledTime(advanced);
+  }
+
+  /// The parts of the server that this program replaces.
+  ServerEnvironment environment() {
+    return new ServerEnvironment(
+        time,
+        this,
+        webhooks -> new ControlledWebhooks(webhooks, faults, time),
+        backend -> new WrappedBackend(backend, new ObservedStore(backend.store(), this::record)),
+        /* listensAtStart= */ false,
+        /* runsNamespaceController= */ true);
+  }
+
+  Instant now() {
+    return time.clock().instant();
+  }
+
+  /// Called around each request, those of the server and its controllers included.
+  @Override
+  public Response intercept(
+      UserInfo user, RequestInfo info, RawRequest request, Supplier<Response> next) {
+    if (ToolRequests.isSending()) {
+      return next.get();
+    }
+    Instant began = now();
+    long start = System.nanoTime();
+    Subject subject = Subject.of(user.name(), info);
+    Optional<Effect> effect = faults.isEmpty() ? Optional.empty() : faults.match(subject);
+    Response response =
+        ScopedValue.where(ORIGIN, ChangeOrigin.of(user.name(), info, request))
+            .call(() -> respond(effect, subject, info, request, next));
+    // The server's own reads are left out, since they only clutter the timeline.
+    if (!user.name().equals(FaultRules.SERVER) || !request.method().equals("GET")) {
+      String query = request.query().text();
+      Timeline.Request line =
+          new Timeline.Request(
+              began,
+              user.name(),
+              info.verbWord(),
+              request.path() + (query.isEmpty() ? "" : "?" + query),
+              response.status(),
+              Duration.ofNanos(System.nanoTime() - start),
+              effect.map(met -> "  (fault: " + met + ")").orElse("") + failureMessage(response));
+      timeline.add(line);
+      if (effect.isPresent() || !request.client().isInternal()) {
+        clientTimeline.add(line);
+      }
+    }
+    return response;
+  }
+
+  private static String failureMessage(Response response) {
+    return response.status() >= 400
+            && response instanceof Response.Content content
+            && content.auditObject() instanceof AuditObject.StatusObject(ObjectValue status)
+        ? status.text("message").map(text -> "  " + text.replaceAll("\\R", " ")).orElse("")
+        : "";
+  }
+
+  private Response respond(
+      Optional<Effect> effect,
+      Subject subject,
+      RequestInfo info,
+      RawRequest request,
+      Supplier<Response> next) {
+    return switch (effect.orElse(null)) {
+      case Effect.Refuse(int status) -> refuse(status, info, request);
+      case Effect.FailAfterCommit(int status) -> {
+        Response response = next.get();
+        if (response.status() >= 300) {
+          yield response;
+        }
+        end(response);
+        yield refuse(status, info, request);
+      }
+      case Effect.Delay(Duration delay) -> {
+        try {
+          time.sleep(delay);
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+          yield refuse(503, info, request);
+        }
+        yield controlled(next.get(), Optional.empty(), subject, request);
+      }
+      case null, default -> controlled(next.get(), effect, subject, request);
+    };
+  }
+
+  /// Closes a response that is not sent to the client, if it is a stream.
+  private static void end(Response response) {
+    switch (response) {
+      case Response.Watch watch -> watch.body().close();
+      case Response.Proxied proxied -> proxied.body().close();
+      case Response.Upgrade upgrade -> upgrade.tunnel().close();
+      case Response.Content _, Response.LargeContent _ -> {}
+    }
+  }
+
+  private Response refuse(int status, RequestInfo info, RawRequest request) {
+    return statuses.failure(
+        InjectedErrors.of(status, info, request), request.headers(), request.query());
+  }
+
+  private Response controlled(
+      Response response, Optional<Effect> effect, Subject subject, RawRequest request) {
+    // Without a network connection it is unknown when the program reads the events of a watch.
+    boolean countsAsWork = !(request.client() instanceof ProgramConnection);
+    return response instanceof Response.Watch watch
+        ? new Response.Watch(
+            watch.status(),
+            watch.contentType(),
+            watch.headers(),
+            new ControlledWatch(
+                watch.body(), time, effect, countsAsWork, faults.noteWatch(watch.body(), subject)))
+        : response;
+  }
+
+  private void record(Commit commit, CommitResult.Committed result) {
+    Instant now = now();
+    history.add(
+        result.revision(),
+        now,
+        ORIGIN.orElse(ChangeOrigin.SERVER),
+        commit.changes(),
+        result.previous());
+    for (Change change : commit.changes()) {
+      if (change instanceof Change.Put put && put.key().startsWith(EVENTS)) {
+        timeline.addEvent(now, put.value());
+        clientTimeline.addEvent(now, put.value());
+      }
+    }
+  }
+
+  /// Must be called when the control plane is ready. Clears the timeline, which does not contain
+  /// the start.
+  void started() {
+    timeline.clear();
+    clientTimeline.clear();
+  }
+
+  /// Returns the instrumentation for a fork of the control plane. Its clock continues from the
+  /// present time, and it has no faults and no history.
+  TestInstrumentation fork() {
+    return new TestInstrumentation(time.advanced());
+  }
+
+  void advance(Duration duration) {
+    time.advance(duration);
+  }
+
+  boolean awaitQuiescence(Duration timeout) throws InterruptedException {
+    return time.awaitQuiescence(timeout);
+  }
+
+  FaultHandle inject(Fault fault) {
+    return faults.add(fault);
+  }
+
+  List<FaultRules.Unmatched> unmatchedFaults() {
+    return faults.unmatched();
+  }
+
+  /// Waits until the caches have all changes, but not longer than the timeout.
+  void awaitIdle(Duration timeout) {
+    var _ = time.awaitIdle(timeout);
+  }
+
+  String clientTimeline() {
+    return clientTimeline.toString();
+  }
+
+  List<ObjectChange> history(String path, Supplier<ServedResources> served) {
+    return history.of(path, served);
+  }
+
+  String timeline() {
+    return timeline.toString();
+  }
+}

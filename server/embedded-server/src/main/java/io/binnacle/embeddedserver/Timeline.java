@@ -1,0 +1,108 @@
+package io.binnacle.embeddedserver;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/// The last requests and Events of a control plane, at most [#MAX_LINES], which take a few
+/// megabytes. Thread-safe.
+final class Timeline {
+  private static final int MAX_LINES = 20_000;
+
+  private final Deque<Line> lines = new ArrayDeque<>();
+  private long forgotten;
+
+  /// Something that happened.
+  sealed interface Line {
+    Instant time();
+
+    String text();
+  }
+
+  /// @param time when the request came
+  record Request(
+      Instant time,
+      String user,
+      String verb,
+      String target,
+      int status,
+      Duration duration,
+      String note)
+      implements Line {
+    @Override
+    public String text() {
+      return String.format(
+          Locale.ROOT,
+          "%3d %-7s %s  by %s  %.1f ms%s",
+          status,
+          verb,
+          target,
+          user,
+          duration.toNanos() / 1e6,
+          note);
+    }
+  }
+
+  private record Event(Instant time, Bytes object) implements Line {
+    @Override
+    public String text() {
+      ObjectValue event = JsonReader.readStored(object.unsafeArray());
+      ObjectValue about =
+          event
+              .object("involvedObject")
+              .or(() -> event.object("regarding"))
+              .orElse(ObjectValue.empty());
+      String namespace = about.text("namespace").map(name -> name + "/").orElse("");
+      return "Event %s %s: %s %s%s: %s"
+          .formatted(
+              event.text("type").orElse(""),
+              event.text("reason").orElse(""),
+              about.text("kind").orElse(""),
+              namespace,
+              about.text("name").orElse(""),
+              event.text("message").or(() -> event.text("note")).orElse(""));
+    }
+  }
+
+  /// @param object an Event as the store has it
+  void addEvent(Instant time, Bytes object) {
+    add(new Event(time, object));
+  }
+
+  synchronized void add(Line line) {
+    lines.add(line);
+    if (lines.size() > MAX_LINES) {
+      lines.remove();
+      forgotten++;
+    }
+  }
+
+  synchronized void clear() {
+    lines.clear();
+    forgotten = 0;
+  }
+
+  /// All lines, the oldest first.
+  @Override
+  public String toString() {
+    List<Line> all;
+    String head;
+    synchronized (this) {
+      all = List.copyOf(lines);
+      head = forgotten == 0 ? "" : "(" + forgotten + " earlier lines were dropped)\n";
+    }
+    return all.stream()
+        .sorted(Comparator.comparing(Line::time))
+        .map(line -> line.time().truncatedTo(ChronoUnit.MILLIS) + "  " + line.text() + "\n")
+        .collect(Collectors.joining("", head, ""));
+  }
+}

@@ -1,0 +1,85 @@
+package io.binnacle.embeddedserver.envtest;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Listens on a Unix domain socket for processes `kube-apiserver`, and runs an API server for each.
+/// The socket is in a directory that only this user can enter, since the flags that it receives
+/// name files that the server reads and programs that it runs.
+final class ApiServerListener implements AutoCloseable {
+  /// The longest path that all systems take, by the size of `sun_path` on macOS.
+  private static final int MAX_PATH_BYTES = 103;
+
+  private final Path directory;
+  private final Path path;
+  private final ServerSocketChannel channel;
+
+  private ApiServerListener(Path directory, Path path, ServerSocketChannel channel) {
+    this.directory = directory;
+    this.path = path;
+    this.channel = channel;
+  }
+
+  /// Creates the socket in a new directory below the data directory, which the test removes, or
+  /// below the system's temporary directory if the path would be too long.
+  static ApiServerListener open(Path dataDirectory) throws IOException {
+    Path data = Files.createDirectories(dataDirectory.toAbsolutePath());
+    Path directory = Files.createTempDirectory(data, "b");
+    if (directory.resolve("s").toString().getBytes(StandardCharsets.UTF_8).length
+        > MAX_PATH_BYTES) {
+      Files.delete(directory);
+      directory = Files.createTempDirectory("b");
+    }
+    Path path = directory.resolve("s");
+    ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    channel.bind(UnixDomainSocketAddress.of(path));
+    return new ApiServerListener(directory, path, channel);
+  }
+
+  Path path() {
+    return path;
+  }
+
+  /// Runs a server for each process that connects, until the socket is closed.
+  void serve(Path jarFolder) throws IOException {
+    try (SharedMemoryStore objects = new SharedMemoryStore()) {
+      while (true) {
+        SocketChannel client = channel.accept();
+        Thread.ofPlatform()
+            .daemon()
+            .name("kube-apiserver")
+            .start(() -> run(new ServerConnection(client, jarFolder), objects));
+      }
+    } catch (ClosedChannelException closed) {
+      // The shutdown hook has closed the socket.
+    }
+  }
+
+  private static void run(ServerConnection connection, SharedMemoryStore objects) {
+    try {
+      connection.run(objects);
+    } catch (IOException gone) {
+      // The process was killed.
+    }
+  }
+
+  /// Closes the socket and removes its directory. After a signal, the shutdown hook and the main
+  /// thread both call this.
+  @Override
+  public synchronized void close() {
+    try {
+      channel.close();
+      Files.deleteIfExists(path);
+      Files.deleteIfExists(directory);
+    } catch (IOException e) {
+      System.err.println("etcd: cannot remove " + directory + ": " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.binnacle.embeddedserver.envtest;
+
+import io.binnacle.mvcc.memory.MemoryBackend;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Leases;
+import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.Store;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/// A store in memory that several servers use, one after another or at once. Its objects stay when
+/// a server stops. Thread-safe.
+final class SharedMemoryStore
+    implements StorageFactory<SharedMemoryStore.NoSettings>, AutoCloseable {
+  private static final Duration HISTORY = Duration.ofMinutes(5);
+
+  private final MemoryBackend store = new MemoryBackend(System::nanoTime, HISTORY);
+
+  SharedMemoryStore() {
+    store.start();
+  }
+
+  record NoSettings() {}
+
+  @Override
+  public String name() {
+    return "memory";
+  }
+
+  @Override
+  public Class<NoSettings> configType() {
+    return NoSettings.class;
+  }
+
+  @Override
+  public StorageBackend create(NoSettings settings, PluginContext context) {
+    return new SharedBackend(store);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+
+  /// The store as the plugin of one server, which can neither start nor close it.
+  private record SharedBackend(StorageBackend shared) implements StorageBackend {
+    @Override
+    public void start() {}
+
+    @Override
+    public void close() {}
+
+    @Override
+    public Store store() {
+      return shared.store();
+    }
+
+    @Override
+    public Leases leases() {
+      return shared.leases();
+    }
+
+    @Override
+    public Maintenance maintenance() {
+      return shared.maintenance();
+    }
+
+    @Override
+    public Optional<Membership> membership() {
+      return shared.membership();
+    }
+
+    @Override
+    public StorageHealth health() {
+      return shared.health();
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+      return shared.capabilities();
+    }
+  }
+}

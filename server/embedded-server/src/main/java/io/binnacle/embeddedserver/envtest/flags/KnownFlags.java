@@ -1,0 +1,72 @@
+package io.binnacle.embeddedserver.envtest.flags;
+
+import io.binnacle.apimachinery.jar.JarResource;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// The flags of the original `kube-apiserver` or `etcd`, by name. They are read from a text file in
+/// this package, whose first lines describe its columns. Immutable.
+public record KnownFlags(Map<String, KnownFlag> byName) {
+  private static final String ALWAYS = "always=";
+
+  /// A flag of the original program.
+  ///
+  /// @param effect what Binnacle does with the flag, as the file says: `setting`, `read`,
+  ///   `always=VALUE` or `none`
+  record KnownFlag(String name, FlagType type, String effect) {
+    /// Whether the flag sets the setting of Binnacle with the same name.
+    boolean isSetting() {
+      return effect.equals("setting");
+    }
+
+    /// Whether [ApiServerFlags] or [EtcdFlags] reads the flag.
+    boolean isRead() {
+      return effect.equals("read");
+    }
+
+    /// Whether Binnacle always behaves as this value asks for, so that the flag changes nothing.
+    boolean isFixedTo(String value) {
+      return effect.equals(ALWAYS + value);
+    }
+  }
+
+  public KnownFlags {
+    byName = Map.copyOf(byName);
+  }
+
+  public static KnownFlags ofApiServer() {
+    return read("kube-apiserver-flags.txt");
+  }
+
+  public static KnownFlags ofEtcd() {
+    return read("etcd-flags.txt");
+  }
+
+  private static KnownFlags read(String file) {
+    Map<String, KnownFlag> flags = new LinkedHashMap<>();
+    InputStream stream = JarResource.open(KnownFlags.class, file);
+    try (BufferedReader lines =
+        new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        if (!line.startsWith("#")) {
+          String[] columns = line.split(" ", 3);
+          flags.put(columns[0], new KnownFlag(columns[0], FlagType.named(columns[1]), columns[2]));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return new KnownFlags(flags);
+  }
+
+  Optional<KnownFlag> find(String name) {
+    return Optional.ofNullable(byName.get(name));
+  }
+}

@@ -1,0 +1,5 @@
+/// Control planes within the JVM of another program, as the module `embedded` describes them.
+@NullMarked
+package io.binnacle.embeddedserver;
+
+import org.jspecify.annotations.NullMarked;

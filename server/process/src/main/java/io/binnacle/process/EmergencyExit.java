@@ -1,0 +1,41 @@
+package io.binnacle.process;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/// Ends the process without a shutdown, with a message on standard error. This loses no data, since
+/// all acknowledged writes are on disk.
+final class EmergencyExit {
+  /// Bypasses `System.err`, whose lock may be held by a thread that never continues.
+  private static final FileOutputStream ERROR = new FileOutputStream(FileDescriptor.err);
+
+  private EmergencyExit() {}
+
+  /// Loads the classes that [#end] needs, while there is memory for them.
+  static void prepare() {
+    write(new byte[0]);
+    Thread none = new Thread(() -> {});
+    Runtime.getRuntime().addShutdownHook(none);
+    Runtime.getRuntime().removeShutdownHook(none);
+  }
+
+  static byte[] message(String reason) {
+    return ("binnacle: " + reason + System.lineSeparator()).getBytes(StandardCharsets.UTF_8);
+  }
+
+  /// Writes the message and ends the process, without allocating memory.
+  static void end(byte[] line) {
+    write(line);
+    Runtime.getRuntime().halt(ExitStatus.FAILURE);
+  }
+
+  private static void write(byte[] line) {
+    try {
+      ERROR.write(line);
+    } catch (IOException | OutOfMemoryError e) {
+      // There is no other place for the message.
+    }
+  }
+}

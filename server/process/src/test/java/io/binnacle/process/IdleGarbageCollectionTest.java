@@ -1,0 +1,65 @@
+package io.binnacle.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.testing.ProcessResult;
+import io.binnacle.testing.Tier;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag(Tier.FULL)
+class IdleGarbageCollectionTest {
+  @Test
+  void anIdleProcessGivesItsHeapBack() throws Exception {
+    List<String> command =
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:+UseG1GC",
+            "-Xms8m",
+            "-Xmx256m",
+            "-cp",
+            System.getProperty("java.class.path"),
+            IdleProcess.class.getName());
+    ProcessResult ended =
+        ProcessResult.of(command, Path.of("."), Map.of(), "", Duration.ofMinutes(1));
+    assertThat(ended.status()).as(ended.err()).isZero();
+  }
+
+  /// Fills its heap, drops four of five objects, and ends when the heap has shrunk to a half.
+  static final class IdleProcess {
+    private static final int ARRAYS = 1_000;
+    private static final int ARRAY_BYTES = 100_000;
+    private static final long SAMPLE_NANOS = 20_000_000;
+
+    private static final List<byte[]> DATA = new ArrayList<>();
+
+    private IdleProcess() {}
+
+    public static void main(String[] arguments) {
+      IdleGarbageCollection idle =
+          IdleGarbageCollection.ofProcess(Duration.ofMillis(200)).orElseThrow();
+      while (DATA.size() < ARRAYS) {
+        DATA.add(new byte[ARRAY_BYTES]);
+      }
+      // A heap that was marked just before the rest once counted as done.
+      System.gc();
+      idle.sample();
+      // No region becomes empty, so a marking alone frees nothing.
+      for (int i = 0; i < ARRAYS; i++) {
+        if (i % 5 != 0) {
+          DATA.set(i, new byte[0]);
+        }
+      }
+      while (Runtime.getRuntime().totalMemory() > ARRAYS * ARRAY_BYTES / 2) {
+        idle.sample();
+        LockSupport.parkNanos(SAMPLE_NANOS);
+      }
+    }
+  }
+}

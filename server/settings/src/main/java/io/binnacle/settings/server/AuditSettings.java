@@ -1,0 +1,150 @@
+package io.binnacle.settings.server;
+
+import io.binnacle.audit.AuditOptions;
+import io.binnacle.audit.AuditOptions.LogOptions;
+import io.binnacle.audit.AuditOptions.Rotation;
+import io.binnacle.audit.AuditOptions.WebhookOptions;
+import io.binnacle.audit.BatchOptions;
+import io.binnacle.audit.BatchOptions.Mode;
+import io.binnacle.audit.BatchOptions.Throttle;
+import io.binnacle.audit.TruncateOptions;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads from the configuration the options of the audit log, which are the flags of kube-apiserver
+/// and the sinks of plugins.
+final class AuditSettings {
+  private static final List<String> FORMATS = List.of("json", "legacy");
+  private static final List<String> MODES = List.of("batch", "blocking", "blocking-strict");
+  private static final List<String> VERSIONS = List.of("audit.k8s.io/v1");
+
+  private final Configuration configuration;
+
+  private AuditSettings(Configuration configuration) {
+    this.configuration = configuration;
+  }
+
+  /// @throws ConfigurationException naming the setting whose value is wrong
+  static AuditOptions of(Configuration configuration) throws ConfigurationException {
+    AuditSettings settings = new AuditSettings(configuration);
+    return new AuditOptions(
+        configuration.path(Setting.AUDIT_POLICY_FILE),
+        configuration.isSet(Setting.AUDIT_LOG_PATH)
+            ? Optional.of(settings.log())
+            : Optional.empty(),
+        configuration.isSet(Setting.AUDIT_WEBHOOK_CONFIG_FILE)
+            ? Optional.of(settings.webhook())
+            : Optional.empty(),
+        sinks(configuration));
+  }
+
+  /// Returns the sinks of plugins.
+  static List<ExtensionChoice> sinks(Configuration configuration) {
+    return configuration.list(Setting.AUDIT_SINKS).stream()
+        .map(
+            name ->
+                EnabledExtensions.choice(
+                    configuration, ExtensionPoint.AUDIT, name, Setting.AUDIT_SINKS))
+        .toList();
+  }
+
+  private LogOptions log() throws ConfigurationException {
+    oneOf(Setting.AUDIT_LOG_VERSION, VERSIONS);
+    return new LogOptions(
+        configuration.text(Setting.AUDIT_LOG_PATH),
+        new Rotation(
+            configuration.number(Setting.AUDIT_LOG_MAXSIZE),
+            configuration.number(Setting.AUDIT_LOG_MAXBACKUP),
+            configuration.number(Setting.AUDIT_LOG_MAXAGE),
+            configuration.isTrue(Setting.AUDIT_LOG_COMPRESS)),
+        oneOf(Setting.AUDIT_LOG_FORMAT, FORMATS).equals("legacy"),
+        new BatchOptions(
+            mode(Setting.AUDIT_LOG_MODE),
+            configuration.number(Setting.AUDIT_LOG_BATCH_BUFFER_SIZE),
+            configuration.number(Setting.AUDIT_LOG_BATCH_MAX_SIZE),
+            configuration.duration(Setting.AUDIT_LOG_BATCH_MAX_WAIT),
+            throttle(
+                Setting.AUDIT_LOG_BATCH_THROTTLE_ENABLE,
+                Setting.AUDIT_LOG_BATCH_THROTTLE_QPS,
+                Setting.AUDIT_LOG_BATCH_THROTTLE_BURST)),
+        truncate(
+            Setting.AUDIT_LOG_TRUNCATE_ENABLED,
+            Setting.AUDIT_LOG_TRUNCATE_MAX_BATCH_SIZE,
+            Setting.AUDIT_LOG_TRUNCATE_MAX_EVENT_SIZE));
+  }
+
+  private WebhookOptions webhook() throws ConfigurationException {
+    oneOf(Setting.AUDIT_WEBHOOK_VERSION, VERSIONS);
+    return new WebhookOptions(
+        configuration.path(Setting.AUDIT_WEBHOOK_CONFIG_FILE).orElseThrow(),
+        configuration.duration(Setting.AUDIT_WEBHOOK_INITIAL_BACKOFF),
+        new BatchOptions(
+            mode(Setting.AUDIT_WEBHOOK_MODE),
+            configuration.number(Setting.AUDIT_WEBHOOK_BATCH_BUFFER_SIZE),
+            configuration.number(Setting.AUDIT_WEBHOOK_BATCH_MAX_SIZE),
+            configuration.duration(Setting.AUDIT_WEBHOOK_BATCH_MAX_WAIT),
+            throttle(
+                Setting.AUDIT_WEBHOOK_BATCH_THROTTLE_ENABLE,
+                Setting.AUDIT_WEBHOOK_BATCH_THROTTLE_QPS,
+                Setting.AUDIT_WEBHOOK_BATCH_THROTTLE_BURST)),
+        truncate(
+            Setting.AUDIT_WEBHOOK_TRUNCATE_ENABLED,
+            Setting.AUDIT_WEBHOOK_TRUNCATE_MAX_BATCH_SIZE,
+            Setting.AUDIT_WEBHOOK_TRUNCATE_MAX_EVENT_SIZE));
+  }
+
+  private Mode mode(Setting setting) throws ConfigurationException {
+    return switch (oneOf(setting, MODES)) {
+      case "batch" -> Mode.BATCH;
+      case "blocking" -> Mode.BLOCKING;
+      default -> Mode.BLOCKING_STRICT;
+    };
+  }
+
+  private Throttle throttle(Setting enabled, Setting perSecond, Setting burst)
+      throws ConfigurationException {
+    if (!configuration.isTrue(enabled)) {
+      return Throttle.NONE;
+    }
+    Throttle throttle =
+        new Throttle(
+            Double.parseDouble(configuration.text(perSecond)), configuration.number(burst));
+    if (throttle.perSecond() <= 0) {
+      throw error(perSecond, "must be greater than 0 if throttling is enabled");
+    }
+    if (throttle.burst() <= 0) {
+      throw error(burst, "must be greater than 0 if throttling is enabled");
+    }
+    return throttle;
+  }
+
+  private TruncateOptions truncate(Setting enabled, Setting maxBatchSize, Setting maxEventSize)
+      throws ConfigurationException {
+    TruncateOptions options =
+        new TruncateOptions(
+            configuration.isTrue(enabled),
+            configuration.number(maxBatchSize),
+            configuration.number(maxEventSize));
+    if (options.maxBatchSize() < options.maxEventSize()) {
+      throw error(maxBatchSize, "must not be less than " + maxEventSize.flag());
+    }
+    return options;
+  }
+
+  private String oneOf(Setting setting, List<String> values) throws ConfigurationException {
+    String value = configuration.text(setting);
+    if (!values.contains(value)) {
+      throw error(setting, "\"" + value + "\" is not one of " + String.join(", ", values));
+    }
+    return value;
+  }
+
+  private ConfigurationException error(Setting setting, String why) {
+    return new ConfigurationException(configuration.sourceOf(setting), why);
+  }
+}

@@ -1,0 +1,290 @@
+package io.binnacle.settings.server;
+
+import io.binnacle.apis.allocation.IpFamily;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginException;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.options.ControllerOptions;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.spi.controller.ControllerFactory;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Selects the controllers, the scheduler and the hollow nodes from the configuration.
+final class ControllerSettings {
+  private static final String SCHEDULER = "scheduler";
+  private static final String HOLLOW_NODES = "hollow-nodes";
+
+  /// The controllers that `*` also selects in a new `dev` cluster with hollow nodes.
+  private static final Set<String> WITH_HOLLOW_NODES =
+      Set.of(
+          "default-storage-class-controller",
+          ControllerOptions.HOLLOW_METRICS,
+          ControllerOptions.HOLLOW_INGRESS);
+
+  private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
+  private static final String SERVICE_ACCOUNT_ADMISSION = "service-account";
+
+  /// Controllers of upstream whose work the API server always does. `--controllers` accepts their
+  /// names without effect, so that flags of kube-controller-manager can be reused.
+  private static final Set<String> BUILT_INTO_THE_SERVER =
+      Set.of(
+          "namespace-controller",
+          "namespace",
+          "service-cidr-controller",
+          "validatingadmissionpolicy-status-controller");
+
+  /// Controllers of upstream that do not exist here. `--controllers` accepts their names only if it
+  /// excludes them.
+  private static final Set<String> NOT_IMPLEMENTED =
+      Set.of(
+          "kube-apiserver-serving-clustertrustbundle-publisher-controller",
+          "podcertificaterequest-cleaner-controller",
+          "podgroup-protection-controller",
+          "resourcepoolstatusrequest-controller",
+          "selinux-warning-controller",
+          "storage-version-migrator-controller",
+          "storageversion-garbage-collector-controller");
+
+  private final Configuration configuration;
+  private final PluginRegistry plugins;
+  private final List<ExtensionChoice> enabled = new ArrayList<>();
+  private final List<ExtensionChoice> byDefault = new ArrayList<>();
+
+  private ControllerSettings(Configuration configuration, PluginRegistry plugins) {
+    this.configuration = configuration;
+    this.plugins = plugins;
+  }
+
+  /// Returns the selected controllers. Without a setting that selects them, controllers run neither
+  /// on the stores of releases that had none, nor with `--ephemeral`, since tests write statuses
+  /// themselves. `--real-nodes` selects them in both cases.
+  ///
+  /// @throws ConfigurationException when a controller does not exist
+  static ControllerOptions of(Configuration configuration, PluginRegistry plugins)
+      throws ConfigurationException, PluginException {
+    ControllerSettings selection = new ControllerSettings(configuration, plugins);
+    for (String name : selection.selectedControllers(selection::isOnByDefault)) {
+      selection.add(Setting.CONTROLLERS, name, selection.derivedSettings(name));
+    }
+    if (!configuration.text(Setting.SCHEDULER).equals("false")) {
+      selection.add(Setting.SCHEDULER, SCHEDULER, ObjectValue.empty());
+    }
+    int nodes = selection.hollowNodes();
+    if (nodes > 0) {
+      selection.add(Setting.NODES, HOLLOW_NODES, selection.hollowNodeSettings(nodes));
+    }
+    return new ControllerOptions(
+        selection.enabled,
+        selection.byDefault,
+        selection.admissionByDefault(),
+        selection.simulation(nodes));
+  }
+
+  /// Returns the controllers that differ in a new `dev` cluster; empty for other servers.
+  private Optional<List<ExtensionChoice>> simulation(int nodes)
+      throws ConfigurationException, PluginException {
+    if (configuration.isTrue(Setting.EPHEMERAL)
+        || hasRealNodes()
+        || ServerSettings.isClusterNode(configuration)) {
+      return Optional.empty();
+    }
+    List<ExtensionChoice> choices = new ArrayList<>();
+    if (nodes > 0 && plugins.names(ExtensionPoint.CONTROLLERS).contains(HOLLOW_NODES)) {
+      ObjectValue settings =
+          hollowNodeSettings(nodes)
+              .with("require-references", Value.of(true))
+              .with("run-commands", Value.of(true));
+      choices.add(choice(Setting.NODES, HOLLOW_NODES, settings));
+      for (String name : selectedControllers(_ -> true)) {
+        if (WITH_HOLLOW_NODES.contains(name)) {
+          choices.add(choice(Setting.CONTROLLERS, name, ObjectValue.empty()));
+        }
+      }
+    }
+    return Optional.of(choices);
+  }
+
+  /// @param derivedSettings apply unless the controller's section has the same keys
+  private ExtensionChoice choice(Setting setting, String name, ObjectValue derivedSettings) {
+    ObjectValue section =
+        configuration.section(ExtensionPoint.CONTROLLERS, name).orElse(ObjectValue.empty());
+    return new ExtensionChoice(
+        name,
+        ObjectValue.builder().putAll(derivedSettings).putAll(section).build(),
+        ExtensionPoint.CONTROLLERS.key() + "." + name,
+        configuration.sourceOf(setting));
+  }
+
+  private void add(Setting setting, String name, ObjectValue derivedSettings) {
+    ExtensionChoice choice = choice(setting, name, derivedSettings);
+    if (configuration.isSet(setting) || hasRealNodes()) {
+      enabled.add(choice);
+    } else if (!configuration.isTrue(Setting.EPHEMERAL)
+        && plugins.names(ExtensionPoint.CONTROLLERS).contains(name)) {
+      byDefault.add(choice);
+    }
+  }
+
+  private boolean hasRealNodes() {
+    return configuration.isTrue(Setting.REAL_NODES);
+  }
+
+  private boolean isOnByDefault(ControllerFactory<?> factory) {
+    if (!hasRealNodes()) {
+      return factory.isOnByDefault();
+    }
+    return RealNodeSettings.ADDED_CONTROLLERS.contains(factory.name())
+        || (factory.isOnByDefault()
+            && !factory.name().equals(RealNodeSettings.SIMULATED_LOAD_BALANCER));
+  }
+
+  /// Only the node that the user did not ask for yields to real nodes.
+  private ObjectValue hollowNodeSettings(int count) {
+    boolean isRequested =
+        configuration.isSet(Setting.NODES)
+            || configuration
+                .sections(ExtensionPoint.CONTROLLERS)
+                .at(HOLLOW_NODES, "count")
+                .isPresent();
+    ObjectValue.Builder settings =
+        ObjectValue.builder()
+            .put("count", Value.of(count))
+            .put("yield-to-real-nodes", Value.of(!isRequested));
+    configuration
+        .path(Setting.CLIENT_CA_FILE)
+        .ifPresent(file -> settings.put("client-ca-file", file.toString()));
+    List<IpFamily> families =
+        configuration.list(Setting.SERVICE_CLUSTER_IP_RANGE).stream()
+            .map(IpFamily::ofFirstRange)
+            .toList();
+    if (families.contains(IpFamily.IPV6)) {
+      settings.put(
+          "pod-cidr",
+          families.stream()
+              .map(
+                  family ->
+                      family == IpFamily.IPV4
+                          ? HollowNodes.IPV4_POD_CIDR
+                          : HollowNodes.IPV6_POD_CIDR)
+              .collect(Collectors.joining(",")));
+    }
+    return settings.build();
+  }
+
+  private int hollowNodes() {
+    if (configuration.isSet(Setting.NODES)) {
+      return configuration.number(Setting.NODES);
+    }
+    return ServerSettings.isClusterNode(configuration) || hasRealNodes() ? 0 : 1;
+  }
+
+  /// Returns the names that `--controllers` selects, as kube-controller-manager reads it: `*` for
+  /// all that are on by default, `NAME` for one, `-NAME` for all but one.
+  private List<String> selectedControllers(Predicate<ControllerFactory<?>> isOnByDefault)
+      throws ConfigurationException, PluginException {
+    Map<String, String> names = new HashMap<>();
+    List<String> available = new ArrayList<>();
+    Set<String> onByDefault = new HashSet<>();
+    for (String name : plugins.names(ExtensionPoint.CONTROLLERS)) {
+      if (name.equals(SCHEDULER) || name.equals(HOLLOW_NODES)) {
+        continue;
+      }
+      available.add(name);
+      names.put(name, name);
+      ExtensionChoice choice =
+          ExtensionChoice.of(ExtensionPoint.CONTROLLERS, name, Setting.CONTROLLERS.flag());
+      if (plugins.factory(ExtensionPoint.CONTROLLERS, choice)
+          instanceof ControllerFactory<?> factory) {
+        factory.aliases().forEach(alias -> names.putIfAbsent(alias, name));
+        if (isOnByDefault.test(factory)) {
+          onByDefault.add(name);
+        }
+      }
+    }
+    Set<String> included = new HashSet<>();
+    Set<String> excluded = new HashSet<>();
+    boolean includesAll = !configuration.isSet(Setting.CONTROLLERS);
+    for (String item : configuration.list(Setting.CONTROLLERS)) {
+      if (item.equals("-*")) {
+        return List.of();
+      }
+      if (item.equals("*")) {
+        includesAll = true;
+        continue;
+      }
+      boolean isExclusion = item.startsWith("-");
+      String given = isExclusion ? item.substring(1) : item;
+      if (BUILT_INTO_THE_SERVER.contains(given)
+          || (isExclusion && NOT_IMPLEMENTED.contains(given))) {
+        continue;
+      }
+      String name = names.get(given);
+      if (name == null) {
+        throw new ConfigurationException(
+            configuration.sourceOf(Setting.CONTROLLERS),
+            "\""
+                + item
+                + "\" is not in the list of known controllers"
+                + Suggestion.of(given, available));
+      }
+      (isExclusion ? excluded : included).add(name);
+    }
+    boolean all = includesAll;
+    return available.stream()
+        .filter(name -> included.contains(name) || (all && onByDefault.contains(name)))
+        .filter(name -> included.contains(name) || !excluded.contains(name))
+        .toList();
+  }
+
+  /// Returns the settings of a controller that follow from settings of the server.
+  private ObjectValue derivedSettings(String name) throws ConfigurationException {
+    if (name.equals("serviceaccount-token-controller")) {
+      return configuration
+          .path(Setting.SERVICE_ACCOUNT_SIGNING_KEY_FILE)
+          .map(key -> ObjectValue.of("service-account-private-key-file", Value.of(key.toString())))
+          .orElse(ObjectValue.empty());
+    }
+    return hasRealNodes() ? RealNodeSettings.sectionOf(configuration, name) : ObjectValue.empty();
+  }
+
+  /// Returns the admission plugin for service accounts if the controller that creates them runs by
+  /// default: pods then need their tokens.
+  private List<ExtensionChoice> admissionByDefault() {
+    return runsByDefault(SERVICE_ACCOUNTS)
+        ? EnabledExtensions.unlessSpecified(
+            configuration, SERVICE_ACCOUNT_ADMISSION, Setting.CONTROLLERS)
+        : List.of();
+  }
+
+  private boolean runsByDefault(String name) {
+    return byDefault.stream().anyMatch(choice -> choice.name().equals(name));
+  }
+
+  /// Whether `--controllers` or `--real-nodes` selects the controller of service accounts, so that
+  /// the admission plugin is enabled with it.
+  static boolean createsServiceAccounts(Configuration configuration) {
+    if (!configuration.isSet(Setting.CONTROLLERS)) {
+      return configuration.isTrue(Setting.REAL_NODES);
+    }
+    List<String> items = configuration.list(Setting.CONTROLLERS);
+    boolean isNamed = items.contains(SERVICE_ACCOUNTS) || items.contains("serviceaccount");
+    boolean isExcluded =
+        items.contains("-" + SERVICE_ACCOUNTS) || items.contains("-serviceaccount");
+    return !items.contains("-*") && (isNamed || (items.contains("*") && !isExcluded));
+  }
+}

@@ -1,0 +1,96 @@
+package io.binnacle.settings.server;
+
+import io.binnacle.cluster.backup.BackupException;
+import io.binnacle.cluster.backup.BackupKey;
+import io.binnacle.cluster.maintenance.BackupHook;
+import io.binnacle.cluster.maintenance.BackupSchedule;
+import io.binnacle.cluster.maintenance.MaintenanceOptions;
+import io.binnacle.cluster.maintenance.QuotaSetting;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.mvcc.Backup;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Reads from the configuration the options for scheduled backups and the storage quota.
+final class MaintenanceSettings {
+  private MaintenanceSettings() {}
+
+  /// @throws SpiException naming the setting with an invalid key file or hook
+  static MaintenanceOptions of(Configuration configuration, Path data) throws SpiException {
+    Optional<BackupHook> hook = hook(configuration);
+    Optional<Path> directory = configuration.path(Setting.BACKUP_DIR);
+    if (directory.isEmpty()) {
+      return new MaintenanceOptions(quota(configuration), Optional.empty());
+    }
+    return new MaintenanceOptions(
+        quota(configuration),
+        Optional.of(
+            new BackupSchedule(
+                directory.get(),
+                configuration.duration(Setting.BACKUP_INTERVAL),
+                configuration.number(Setting.BACKUP_KEEP),
+                key(configuration),
+                includesKeys(configuration)
+                    ? Optional.of(SettingsRecorder.recoveryFiles(configuration, data))
+                    : Optional.empty(),
+                hook,
+                Backup::readEntries)));
+  }
+
+  private static boolean includesKeys(Configuration configuration) throws ConfigurationException {
+    boolean isEncrypted = configuration.isSet(Setting.BACKUP_KEY_FILE);
+    if (configuration.isTrue(Setting.BACKUP_INCLUDE_KEYS) && !isEncrypted) {
+      throw new ConfigurationException(
+          configuration.sourceOf(Setting.BACKUP_INCLUDE_KEYS),
+          "must be set with --backup-key-file, because unencrypted backups never contain keys");
+    }
+    return isEncrypted && !configuration.text(Setting.BACKUP_INCLUDE_KEYS).equals("false");
+  }
+
+  private static Optional<BackupHook> hook(Configuration configuration)
+      throws ConfigurationException {
+    Optional<Path> program = configuration.path(Setting.BACKUP_HOOK);
+    if (program.isEmpty()) {
+      return Optional.empty();
+    }
+    String source = configuration.sourceOf(Setting.BACKUP_HOOK);
+    if (!configuration.isSet(Setting.BACKUP_DIR)) {
+      throw new ConfigurationException(source, "must be set with --backup-dir");
+    }
+    if (!Files.isRegularFile(program.get()) || !Files.isExecutable(program.get())) {
+      throw new ConfigurationException(
+          source,
+          program.get()
+              + " is not an executable file; specify the path of a program or script, without"
+              + " arguments");
+    }
+    return Optional.of(
+        new BackupHook(program.get(), configuration.duration(Setting.BACKUP_HOOK_TIMEOUT)));
+  }
+
+  private static QuotaSetting quota(Configuration configuration) {
+    if (configuration.isTrue(Setting.STORE_ONLY)) {
+      return new QuotaSetting.OfEtcd(EtcdSettings.quota(configuration));
+    }
+    return configuration.text(Setting.STORAGE_QUOTA).isEmpty()
+        ? new QuotaSetting.FitsHeap(
+            Runtime.getRuntime().maxMemory(), 1 - EtcdSettings.heapShare(configuration))
+        : new QuotaSetting.Fixed(configuration.bytes(Setting.STORAGE_QUOTA));
+  }
+
+  private static Optional<BackupKey> key(Configuration configuration) throws BackupException {
+    Optional<Path> file = configuration.path(Setting.BACKUP_KEY_FILE);
+    if (file.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(BackupKey.read(file.get()));
+    } catch (BackupException e) {
+      throw e.withPrefix(configuration.sourceOf(Setting.BACKUP_KEY_FILE));
+    }
+  }
+}

@@ -1,0 +1,198 @@
+package io.binnacle.settings.server;
+
+import io.binnacle.apimachinery.address.HostAndPort;
+import io.binnacle.apimachinery.name.ImageRepository;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Checks `--real-nodes` and its flags, and derives the settings of controllers from them.
+public final class RealNodeSettings {
+  private static final String KUBEADM = "kubeadm-controller";
+  private static final String ADDON = "addon-controller";
+  private static final String SERVING_APPROVER = "kubelet-serving-approver-controller";
+  private static final String NODE_IPAM = "node-ipam-controller";
+
+  /// The controllers that `--real-nodes` adds to the default ones.
+  static final Set<String> ADDED_CONTROLLERS =
+      Set.of(
+          KUBEADM,
+          ADDON,
+          "bootstrap-signer-controller",
+          "token-cleaner-controller",
+          SERVING_APPROVER);
+
+  /// The default controller that `--real-nodes` removes.
+  static final String SIMULATED_LOAD_BALANCER = "service-lb-controller";
+
+  private static final List<Setting> DEPENDENT_SETTINGS =
+      List.of(
+          Setting.CLUSTER_CIDR,
+          Setting.CONTROL_PLANE_ENDPOINT,
+          Setting.ADDONS,
+          Setting.IMAGE_REPOSITORY);
+  private static final List<String> KNOWN_ADDONS = List.of("kube-proxy", "coredns");
+
+  private RealNodeSettings() {}
+
+  /// Checks that the settings do not contradict each other.
+  ///
+  /// @return warnings about settings that may keep nodes from working
+  public static List<String> check(Configuration configuration) throws ConfigurationException {
+    if (!configuration.isTrue(Setting.REAL_NODES)) {
+      for (Setting setting : DEPENDENT_SETTINGS) {
+        if (configuration.isChanged(setting)) {
+          throw error(configuration, setting, "requires --real-nodes");
+        }
+      }
+      return List.of();
+    }
+    if (!AuthorizerSettings.usesNodeAuthorizer(configuration)) {
+      throw error(
+          configuration,
+          configuration.isSet(Setting.AUTHORIZATION_CONFIG)
+              ? Setting.AUTHORIZATION_CONFIG
+              : Setting.AUTHORIZATION_MODE,
+          "must include the Node authorizer with --real-nodes, because kubelets get their"
+              + " permissions from it");
+    }
+    ClusterCidrCheck.run(configuration);
+    // Both throw if their setting is invalid.
+    var _ = endpoint(configuration);
+    var _ = addons(configuration);
+    String repository = configuration.text(Setting.IMAGE_REPOSITORY);
+    if (!ImageRepository.isValid(repository)) {
+      throw error(
+          configuration,
+          Setting.IMAGE_REPOSITORY,
+          "\"" + repository + "\" is not a repository such as registry.example.com:5000/k8s");
+    }
+    return warnings(configuration);
+  }
+
+  private static List<String> warnings(Configuration configuration) {
+    List<String> warnings = new ArrayList<>();
+    for (Setting needed : List.of(Setting.ANONYMOUS_AUTH, Setting.ENABLE_BOOTSTRAP_TOKEN_AUTH)) {
+      if (!configuration.isTrue(needed)) {
+        warnings.add(
+            configuration.sourceOf(needed)
+                + ": is false, so the command that \"binnacle node token\" prints will fail");
+      }
+    }
+    if (configuration.isSet(Setting.JOIN) && !configuration.isSet(Setting.CONTROL_PLANE_ENDPOINT)) {
+      warnings.add(
+          "--control-plane-endpoint: is not set, so each node depends on a single server; set it"
+              + " to the address of a load balancer on all servers");
+    }
+    return List.copyOf(warnings);
+  }
+
+  /// Returns the extra names for the serving certificate.
+  static List<String> certificateNames(Configuration configuration) throws ConfigurationException {
+    List<String> names = new ArrayList<>(configuration.list(Setting.TLS_SAN));
+    if (configuration.isSet(Setting.CONTROL_PLANE_ENDPOINT)) {
+      names.add(endpoint(configuration).host());
+    }
+    return List.copyOf(names);
+  }
+
+  /// Whether kubelets request their serving certificates from the cluster CA. Otherwise they sign
+  /// their own, which cannot be verified.
+  static boolean kubeletsHaveClusterCertificates(Configuration configuration) {
+    return configuration.isTrue(Setting.REAL_NODES)
+        && !configuration
+            .sections(ExtensionPoint.CONTROLLERS)
+            .at(KUBEADM, "kubelet", "serverTLSBootstrap")
+            .equals(Optional.of(Value.of(false)));
+  }
+
+  /// Returns the defaults that `--real-nodes` sets in the section of a controller.
+  static ObjectValue sectionOf(Configuration configuration, String controller)
+      throws ConfigurationException {
+    return switch (controller) {
+      case NODE_IPAM -> ranges(configuration).with("allocate-node-cidrs", Value.of(true));
+      case KUBEADM -> kubeadmSection(configuration);
+      case SERVING_APPROVER ->
+          ObjectValue.of("cluster-cidr", Value.of(configuration.text(Setting.CLUSTER_CIDR)));
+      case ADDON ->
+          clusterSection(configuration)
+              .with(
+                  "addons",
+                  new ListValue(addons(configuration).stream().<Value>map(Value::of).toList()));
+      default -> ObjectValue.empty();
+    };
+  }
+
+  /// Nodes trust the same CAs as pods.
+  private static ObjectValue kubeadmSection(Configuration configuration)
+      throws ConfigurationException {
+    ObjectValue section = clusterSection(configuration);
+    return configuration
+        .sections(ExtensionPoint.CONTROLLERS)
+        .at("root-ca-certificate-publisher-controller", "root-ca-file")
+        .map(file -> section.with("root-ca-file", file))
+        .orElse(section);
+  }
+
+  private static ObjectValue ranges(Configuration configuration) {
+    return ObjectValue.builder()
+        .put("cluster-cidr", configuration.text(Setting.CLUSTER_CIDR))
+        .put("service-cluster-ip-range", configuration.text(Setting.SERVICE_CLUSTER_IP_RANGE))
+        .build();
+  }
+
+  private static ObjectValue clusterSection(Configuration configuration)
+      throws ConfigurationException {
+    return ranges(configuration)
+        .with("control-plane-endpoint", Value.of(endpoint(configuration).text()))
+        .with("image-repository", Value.of(configuration.text(Setting.IMAGE_REPOSITORY)));
+  }
+
+  private static HostAndPort endpoint(Configuration configuration) throws ConfigurationException {
+    int port = configuration.number(Setting.SECURE_PORT);
+    if (port == 0) {
+      throw error(
+          configuration,
+          Setting.SECURE_PORT,
+          "must not be 0 with --real-nodes: nodes need a known port");
+    }
+    if (!configuration.isSet(Setting.CONTROL_PLANE_ENDPOINT)) {
+      return new HostAndPort(ServerSettings.advertisedAddress(configuration).host(), port);
+    }
+    String text = configuration.text(Setting.CONTROL_PLANE_ENDPOINT);
+    return HostAndPort.parse(text, port)
+        .orElseThrow(
+            () ->
+                error(
+                    configuration,
+                    Setting.CONTROL_PLANE_ENDPOINT,
+                    "\"" + text + "\" is not HOST or HOST:PORT, such as api.example.com:6443"));
+  }
+
+  private static List<String> addons(Configuration configuration) throws ConfigurationException {
+    List<String> names = configuration.list(Setting.ADDONS);
+    if (names.equals(List.of("none"))) {
+      return List.of();
+    }
+    if (!KNOWN_ADDONS.containsAll(names)) {
+      throw error(
+          configuration,
+          Setting.ADDONS,
+          "\"" + String.join(",", names) + "\" is not kube-proxy, coredns, both, or none");
+    }
+    return names.stream().distinct().toList();
+  }
+
+  private static ConfigurationException error(
+      Configuration configuration, Setting setting, String why) {
+    return new ConfigurationException(configuration.sourceOf(setting), why);
+  }
+}

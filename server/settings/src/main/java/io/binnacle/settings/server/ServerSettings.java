@@ -1,0 +1,98 @@
+package io.binnacle.settings.server;
+
+import io.binnacle.apis.allocation.IpFamily;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.manifests.StartupManifests;
+import io.binnacle.options.AdvertisedAddress;
+import io.binnacle.options.ServerOptions;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.spi.SpiException;
+import io.binnacle.tls.PeerSettings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads all options of a server from the configuration.
+public final class ServerSettings {
+  /// The settings that show that a configuration is for a node of a cluster.
+  private static final List<Setting> CLUSTER_SETTINGS =
+      List.of(Setting.NAME, Setting.INIT, Setting.JOIN, Setting.TOKEN, Setting.CA_HASH);
+
+  private ServerSettings() {}
+
+  /// @param data the data directory
+  /// @param peers the settings for the network between members; empty for a server that runs alone
+  /// @throws SpiException naming the setting that does not fit, or the file that cannot be read
+  public static ServerOptions of(
+      Configuration configuration,
+      Path data,
+      Optional<PeerSettings> peers,
+      EnabledExtensions extensions,
+      PluginRegistry plugins)
+      throws SpiException {
+    return of(configuration, data, peers, extensions, plugins, manifests(configuration));
+  }
+
+  /// Does the same with manifests that have been read already.
+  public static ServerOptions of(
+      Configuration configuration,
+      Path data,
+      Optional<PeerSettings> peers,
+      EnabledExtensions extensions,
+      PluginRegistry plugins,
+      StartupManifests manifests)
+      throws SpiException {
+    return new ServerOptions(
+        data,
+        configuration.isTrue(Setting.EPHEMERAL),
+        configuration.text(Setting.BIND_ADDRESS),
+        configuration.number(Setting.SECURE_PORT),
+        configuration.text(Setting.ADVERTISE_ADDRESS),
+        RealNodeSettings.certificateNames(configuration),
+        peers,
+        configuration.text(Setting.SERVICE_CLUSTER_IP_RANGE),
+        ServiceAccountTokenSettings.of(configuration),
+        CertificateSettings.of(configuration),
+        KubeletSettings.of(configuration),
+        extensions.storage(),
+        extensions.authenticators(),
+        extensions.authorizers(),
+        AuthorizerSettings.file(configuration),
+        extensions.admission(),
+        ControllerSettings.of(configuration, plugins),
+        FlowControlSettings.of(configuration),
+        MaintenanceSettings.of(configuration, data),
+        EncryptionSettings.of(configuration),
+        AuditSettings.of(configuration),
+        configuration.path(Setting.TRACING_CONFIG_FILE),
+        EtcdSettings.of(configuration),
+        AuthorizerSettings.nodeAuthorization(configuration, peers.isPresent()),
+        manifests,
+        ResourceSettings.of(configuration),
+        TlsSettings.of(configuration));
+  }
+
+  /// Reads and checks the files of `--manifests`.
+  public static StartupManifests manifests(Configuration configuration) throws SpiException {
+    return StartupManifests.read(configuration.paths(Setting.MANIFESTS));
+  }
+
+  public static AdvertisedAddress advertisedAddress(Configuration configuration) {
+    return AdvertisedAddress.of(
+        configuration.text(Setting.BIND_ADDRESS),
+        configuration.text(Setting.ADVERTISE_ADDRESS),
+        primaryFamily(configuration));
+  }
+
+  /// Returns the IP family of the Service `kubernetes`.
+  static IpFamily primaryFamily(Configuration configuration) {
+    return IpFamily.ofFirstRange(configuration.text(Setting.SERVICE_CLUSTER_IP_RANGE));
+  }
+
+  /// Whether the configuration is for a node of a cluster.
+  public static boolean isClusterNode(Configuration configuration) {
+    return CLUSTER_SETTINGS.stream()
+        .anyMatch(setting -> !configuration.text(setting).equals(setting.defaultValue()));
+  }
+}

@@ -1,0 +1,111 @@
+package io.binnacle.settings.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AuthenticatorSettingsTest {
+  /// @param flags such as `--anonymous-auth=false --token-auth-file=t`
+  private static Configuration configuration(String flags) throws Exception {
+    Map<Setting, String> values = new EnumMap<>(Setting.class);
+    for (String flag : flags.split(" +", -1)) {
+      for (Setting setting : Setting.values()) {
+        if (flag.startsWith(setting.flag() + "=")) {
+          values.put(setting, flag.substring(setting.flag().length() + 1));
+        }
+      }
+    }
+    return Configuration.of(values, Map.of(), Optional.empty());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                                                    | client-certificate service-account anonymous
+          --anonymous-auth=false                                | client-certificate service-account
+          --authorization-mode=RBAC,AlwaysAllow                 | client-certificate service-account
+          --authorization-mode=AlwaysAllow --anonymous-auth=true | client-certificate service-account
+          --authorization-mode=AlwaysAllow --authenticators=anonymous | anonymous
+          --token-auth-file=t --basic-auth-file=p               | client-certificate password-file token-file service-account anonymous
+          --enable-bootstrap-token-auth=true                    | client-certificate service-account bootstrap-token anonymous
+          --oidc-issuer-url=https://i --oidc-client-id=c        | client-certificate service-account oidc anonymous
+          --authentication-config=f --anonymous-auth=false      | client-certificate service-account oidc anonymous
+          --authentication-token-webhook-config-file=k          | client-certificate service-account token-webhook anonymous
+          --authenticators=service-account                      | service-account anonymous
+          --authenticators=service-account --client-ca-file=c   | service-account client-certificate anonymous
+          --authenticators=token-file --service-account-key-file=k | token-file service-account anonymous
+          --authenticators=anonymous --basic-auth-file=p        | password-file anonymous
+          --authenticators=oidc,client-certificate --oidc-issuer-url=https://i --oidc-client-id=c | oidc client-certificate anonymous
+          """)
+  void flagsEnableAuthenticators(String flags, String names) throws Exception {
+    assertThat(AuthenticatorSettings.of(configuration(flags)))
+        .extracting(ExtensionChoice::name)
+        .containsExactly(names.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'jwt: []', oidc", "'anonymous: {enabled: true}', anonymous"})
+  void withAlwaysAllowOnlyItsSectionInTheFileEnablesAnonymous(
+      String content, String last, @TempDir Path folder) throws Exception {
+    Path file = Files.writeString(folder.resolve("authentication.yaml"), content);
+    String flags = "--authorization-mode=AlwaysAllow --authentication-config=" + file;
+    assertThat(AuthenticatorSettings.of(configuration(flags)).getLast().name()).isEqualTo(last);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --oidc-issuer-url=https://i    | --oidc-issuer-url: needs --oidc-issuer-url and --oidc-client-id together
+          --anonymous-auth=false --authenticators=anonymous | --anonymous-auth: cannot be false while --authenticators includes anonymous
+          --oidc-groups-claim=g          | --oidc-groups-claim: needs --oidc-issuer-url and --oidc-client-id together
+          --oidc-client-id=c --oidc-issuer-url=https://i --authentication-config=f | --oidc-issuer-url: cannot be set together with --authentication-config
+          --oidc-client-id=c --oidc-issuer-url=https://i --oidc-required-claim=a | --oidc-required-claim: "a" is not CLAIM=VALUE
+          """)
+  void refusesFlagsThatContradictEachOther(String flags, String message) {
+    assertThatThrownBy(() -> AuthenticatorSettings.of(configuration(flags)))
+        .isInstanceOf(ConfigurationException.class)
+        .hasMessage(message);
+  }
+
+  /// Each key that a flag stands for exists.
+  @Test
+  void flagsFitTheirAuthenticators() throws Exception {
+    Configuration configuration =
+        configuration(
+            "--token-auth-file=t --basic-auth-file=p --enable-bootstrap-token-auth=true"
+                + " --oidc-issuer-url=https://i --oidc-client-id=c --oidc-ca-file=a"
+                + " --oidc-username-claim=email --oidc-username-prefix=- --oidc-groups-claim=g"
+                + " --oidc-groups-prefix=p: --oidc-signing-algs=ES256,RS256"
+                + " --oidc-required-claim=hd=a,b=c;org=west"
+                + " --authentication-token-webhook-config-file=k"
+                + " --authentication-token-webhook-version=v1"
+                + " --authentication-token-webhook-cache-ttl=10s");
+    try (PluginRegistry plugins =
+        PluginRegistry.load(AuthenticatorSettingsTest.class.getClassLoader(), Optional.empty())) {
+      EnabledExtensions.of(configuration).check(plugins);
+    }
+    assertThat(AuthenticatorSettings.of(configuration))
+        .filteredOn(choice -> choice.name().equals("oidc"))
+        .singleElement()
+        .satisfies(
+            choice -> assertThat(choice.section().text("required-claims", "hd")).contains("a,b=c"));
+  }
+}
