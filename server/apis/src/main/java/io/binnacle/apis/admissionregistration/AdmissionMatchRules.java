@@ -2,7 +2,7 @@ package io.binnacle.apis.admissionregistration;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

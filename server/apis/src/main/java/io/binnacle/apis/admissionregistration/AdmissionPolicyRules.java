@@ -2,10 +2,10 @@ package io.binnacle.apis.admissionregistration;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ConditionRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.cel.value.EscapedName;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;

@@ -2,9 +2,9 @@ package io.binnacle.apis.admissionregistration;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

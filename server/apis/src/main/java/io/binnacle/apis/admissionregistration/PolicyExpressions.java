@@ -1,7 +1,7 @@
 package io.binnacle.apis.admissionregistration;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.cel.AdmissionVariables;
 import io.binnacle.cel.Compilation;
 import io.binnacle.cel.DeclaredType;

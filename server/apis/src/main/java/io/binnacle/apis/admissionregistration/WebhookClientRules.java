@@ -3,8 +3,8 @@ package io.binnacle.apis.admissionregistration;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apis.validation.Formats;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 
 /// Validates `clientConfig` of webhooks, as `ValidateWebhookURL` and `ValidateWebhookService` of

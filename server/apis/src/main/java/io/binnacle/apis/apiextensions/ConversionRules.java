@@ -1,8 +1,8 @@
 package io.binnacle.apis.apiextensions;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.admissionregistration.ReviewVersionRules;
 import io.binnacle.apis.admissionregistration.WebhookClientRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.x509.CaBundleCheck;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.schema.StringFormats;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;

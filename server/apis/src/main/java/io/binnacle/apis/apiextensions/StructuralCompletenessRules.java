@@ -1,6 +1,6 @@
 package io.binnacle.apis.apiextensions;
 
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 import java.util.TreeSet;
 

@@ -2,7 +2,7 @@ package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.regex.GoPattern;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

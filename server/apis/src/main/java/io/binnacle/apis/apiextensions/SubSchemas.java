@@ -1,6 +1,6 @@
 package io.binnacle.apis.apiextensions;
 
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

@@ -1,8 +1,8 @@
 package io.binnacle.apis.apps;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 

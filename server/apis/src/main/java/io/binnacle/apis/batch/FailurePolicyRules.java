@@ -1,8 +1,8 @@
 package io.binnacle.apis.batch;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.SelectorRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

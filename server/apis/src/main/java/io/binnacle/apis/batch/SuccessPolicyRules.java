@@ -1,7 +1,7 @@
 package io.binnacle.apis.batch;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;

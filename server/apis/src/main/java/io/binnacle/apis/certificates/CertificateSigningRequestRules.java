@@ -2,9 +2,9 @@ package io.binnacle.apis.certificates;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.certificates.CertificateSigningRequestStatusRules.Subresource;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.x509.Csr;
 import java.security.cert.CertificateParsingException;

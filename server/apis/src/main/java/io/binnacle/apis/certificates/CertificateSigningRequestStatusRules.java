@@ -1,7 +1,7 @@
 package io.binnacle.apis.certificates;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.x509.IssuedCertificateCheck;
 import java.util.Base64;
 import java.util.HashSet;

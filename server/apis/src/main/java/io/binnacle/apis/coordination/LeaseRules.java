@@ -1,8 +1,8 @@
 package io.binnacle.apis.coordination;
 
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.List;
 
 /// Validates Leases, as `ValidateLeaseSpec` of Kubernetes 1.36 does.

@@ -1,8 +1,8 @@
 package io.binnacle.apis.flowcontrol;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.GoStruct;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,14 @@
 package io.binnacle.apis.kind;
 
-import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.table.TablePrinter;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.conversion.Conversion;
 import io.binnacle.apis.defaults.TypeDefault;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.RelatedWrites;

@@ -1,8 +1,8 @@
 package io.binnacle.apis.networking;
 
-import io.binnacle.apis.validation.Formats;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 
 /// Validates IngressClasses, as `ValidateIngressClass` of Kubernetes 1.36 does.

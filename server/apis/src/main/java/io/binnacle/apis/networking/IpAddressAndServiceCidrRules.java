@@ -2,10 +2,10 @@ package io.binnacle.apis.networking;
 
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 

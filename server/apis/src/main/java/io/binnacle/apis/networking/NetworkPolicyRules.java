@@ -2,12 +2,12 @@ package io.binnacle.apis.networking;
 
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
-import io.binnacle.apis.validation.Formats;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.PortRules;
 import io.binnacle.apis.validation.SelectorRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.binnacle.apis.policy;
 
-import io.binnacle.apis.validation.ConditionRules;
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apis.validation.Formats;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.ConditionRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package io.binnacle.apis.rbac;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 
 /// Validates Roles and ClusterRoles, as `ValidateRole` and `ValidateClusterRole` of Kubernetes 1.36

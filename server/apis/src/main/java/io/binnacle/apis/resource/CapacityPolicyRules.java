@@ -3,7 +3,7 @@ package io.binnacle.apis.resource;
 import static io.binnacle.apis.resource.DeviceRules.quantity;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.model.Quantity;
 import java.math.RoundingMode;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.binnacle.apis.resource;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
-import io.binnacle.apis.validation.ValidatedField;
 
 /// Validates DeviceClasses, as `ValidateDeviceClass` of Kubernetes 1.36 does.
 final class DeviceClassRules implements KindRules {

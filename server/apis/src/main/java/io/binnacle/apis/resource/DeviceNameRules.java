@@ -2,8 +2,8 @@ package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Locale;

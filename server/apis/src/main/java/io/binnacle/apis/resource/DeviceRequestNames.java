@@ -1,7 +1,7 @@
 package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.Value;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.binnacle.apis.resource;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.TemplateMetadataRules;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 

@@ -5,10 +5,10 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.KindTraits;

@@ -6,9 +6,9 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.ListValue;

@@ -6,8 +6,8 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.apis.warning.NodeLabelWarnings;
 import io.binnacle.kernel.strategy.KindTraits;

@@ -2,12 +2,12 @@ package io.binnacle.apis.storage;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.core.volume.GoPersistentVolumeSpec;
 import io.binnacle.apis.core.volume.PersistentVolumeRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 
 /// Validates VolumeAttachments, as `ValidateVolumeAttachment` of Kubernetes 1.36 does.

@@ -1,7 +1,7 @@
 package io.binnacle.apis.storage;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 
 /// Validates VolumeAttributesClasses, as upstream's `ValidateVolumeAttributesClass` does.

@@ -3,6 +3,7 @@ package io.binnacle.apis.validation;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

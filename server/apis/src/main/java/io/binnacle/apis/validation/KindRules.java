@@ -1,5 +1,6 @@
 package io.binnacle.apis.validation;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 
 /// The validation rules of one kind beyond its schema and its metadata. They report errors on the

@@ -2,6 +2,7 @@ package io.binnacle.apis.validation;
 
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;

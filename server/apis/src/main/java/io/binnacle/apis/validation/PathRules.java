@@ -1,5 +1,6 @@
 package io.binnacle.apis.validation;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 
 /// Validates paths in volumes and mounts.

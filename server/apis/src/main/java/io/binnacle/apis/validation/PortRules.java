@@ -1,5 +1,7 @@
 package io.binnacle.apis.validation;
 
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.TextValue;
 import java.util.List;
 

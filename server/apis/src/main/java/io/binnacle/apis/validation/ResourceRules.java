@@ -2,6 +2,7 @@ package io.binnacle.apis.validation;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.model.Quantity;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -3,6 +3,7 @@ package io.binnacle.apis.validation;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 
 /// Validates label selectors, and labels outside metadata: `ValidateLabelSelector`,

@@ -3,4 +3,5 @@
 @NullMarked
 package io.binnacle.apis.validation;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import org.jspecify.annotations.NullMarked;

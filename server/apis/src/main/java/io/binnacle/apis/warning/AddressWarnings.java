@@ -2,7 +2,7 @@ package io.binnacle.apis.warning;
 
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.binnacle.apis.warning;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ResourceRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.model.Quantity;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.binnacle.apis.warning;
 
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 
 /// Creates the warnings about objects of one kind. Pure.

@@ -1,7 +1,7 @@
 package io.binnacle.apis.warning;
 
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

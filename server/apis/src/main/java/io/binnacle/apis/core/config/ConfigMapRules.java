@@ -1,9 +1,9 @@
 package io.binnacle.apis.core.config;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apis.validation.Formats;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.binnacle.apis.core.node;
 
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apis.validation.Formats;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.GoStruct;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 

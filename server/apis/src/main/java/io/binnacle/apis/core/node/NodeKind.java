@@ -14,11 +14,11 @@ import static io.binnacle.kernel.operation.Verb.UPDATE;
 
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.proxy.ProxyOperation;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.strategy.KindTraits;

@@ -1,8 +1,8 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apis.validation.Formats;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

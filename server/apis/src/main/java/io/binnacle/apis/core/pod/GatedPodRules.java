@@ -1,9 +1,9 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.apis.core.podspec.GoPodStructs;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

@@ -1,8 +1,8 @@
 package io.binnacle.apis.core.pod;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.PodWarnings;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import java.util.List;

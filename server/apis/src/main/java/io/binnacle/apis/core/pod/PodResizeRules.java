@@ -1,10 +1,10 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.AnnotationRules;
 import io.binnacle.apis.core.podspec.DeferredErrors;
 import io.binnacle.apis.core.podspec.PodValidationOptions;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 

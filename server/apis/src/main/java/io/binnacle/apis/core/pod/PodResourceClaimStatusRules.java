@@ -2,7 +2,7 @@ package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
 import java.util.HashSet;

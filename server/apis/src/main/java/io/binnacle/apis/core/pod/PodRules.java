@@ -1,11 +1,11 @@
 package io.binnacle.apis.core.pod;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.AnnotationRules;
 import io.binnacle.apis.core.podspec.ContainerRules;
 import io.binnacle.apis.core.podspec.PodSpecRules;
 import io.binnacle.apis.core.podspec.PodValidationOptions;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.apis.core.podspec.ContainerRules;
 import io.binnacle.apis.core.podspec.GoPodStructs;
 import io.binnacle.apis.core.podspec.PodValidationOptions;
 import io.binnacle.apis.core.podspec.TolerationRules;
 import io.binnacle.apis.validation.JsonDiff;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

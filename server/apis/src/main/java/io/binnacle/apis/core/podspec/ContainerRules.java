@@ -2,8 +2,8 @@ package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apis.validation.Formats;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;

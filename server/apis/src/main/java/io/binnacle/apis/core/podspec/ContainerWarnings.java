@@ -1,6 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.FractionalByteWarnings;
 import java.util.HashSet;
 import java.util.List;

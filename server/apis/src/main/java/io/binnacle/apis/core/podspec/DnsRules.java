@@ -2,9 +2,9 @@ package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
-import io.binnacle.apis.validation.Formats;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.List;
 
 /// Validates DNS settings and host aliases, as upstream's `validatePodDNSConfig` and

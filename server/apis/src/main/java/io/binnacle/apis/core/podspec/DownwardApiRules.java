@@ -2,9 +2,9 @@ package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.ResourceRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

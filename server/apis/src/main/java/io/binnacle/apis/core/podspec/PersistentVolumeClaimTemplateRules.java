@@ -1,7 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.volume.PersistentVolumeClaimRules;
-import io.binnacle.apis.validation.ValidatedField;
 
 /// Validates the claim template of an ephemeral volume, as upstream's
 /// `ValidatePersistentVolumeClaimTemplate` does.

@@ -1,9 +1,9 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.ResourceRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.List;
 
 /// Selects the invalid values that are accepted because the stored object already has them, like

@@ -1,6 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 
 /// Validates the replica counts in the status of workload controllers.
 public final class ReplicaCountRules {

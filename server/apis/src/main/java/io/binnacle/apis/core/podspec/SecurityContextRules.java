@@ -1,9 +1,9 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apis.validation.Formats;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.List;
 
 /// Validates the security contexts of containers and pods, as upstream's `ValidateSecurityContext`

@@ -1,7 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.SelectorRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.List;
 import java.util.Set;
 

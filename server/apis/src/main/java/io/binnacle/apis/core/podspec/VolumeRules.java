@@ -2,11 +2,11 @@ package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.volume.InTreeVolumeRules;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.apis.validation.SharedVolumeSourceRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.FractionalByteWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import java.util.List;

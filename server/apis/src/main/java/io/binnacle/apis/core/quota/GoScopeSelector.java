@@ -1,8 +1,8 @@
 package io.binnacle.apis.core.quota;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.GoStruct;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

@@ -3,8 +3,8 @@ package io.binnacle.apis.core.quota;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.Value;

@@ -1,11 +1,11 @@
 package io.binnacle.apis.core.replication;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.PodTemplateRules;
 import io.binnacle.apis.core.podspec.PodValidationOptions;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 
 /// Validates ReplicationControllers and their status, as upstream's `ValidateReplicationController`

@@ -7,9 +7,9 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.AddressCells;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.strategy.KindTraits;

@@ -1,10 +1,10 @@
 package io.binnacle.apis.core.service;
 
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.PortRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package io.binnacle.apis.core.service;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.allocation.Services;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.apis.validation.PortRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;

@@ -1,25 +1,25 @@
 package io.binnacle.apis.core.serviceaccount;
 
-import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.spi.value.ObjectValue;
-import java.util.function.Consumer;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.token.TokenRequests;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.AnnotationWarnings;
 import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.request.RequestNotes;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.write.Reviewer;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The kind ServiceAccount of `v1`.
 public final class ServiceAccountKind {

@@ -1,7 +1,7 @@
 package io.binnacle.apis.core.volume;
 
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.Locale;
 
 /// Validates the names of CSI drivers: `ValidateCSIDriverName` of Kubernetes 1.36.

@@ -1,8 +1,8 @@
 package io.binnacle.apis.core.volume;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.SharedVolumeSourceRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.util.regex.Pattern;
 
 /// Validates the in-tree volume types for external storage, such as `nfs` and `iscsi`. CSI drivers

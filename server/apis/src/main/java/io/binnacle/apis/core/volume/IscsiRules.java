@@ -1,6 +1,6 @@
 package io.binnacle.apis.core.volume;
 
-import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.regex.Pattern;
 
 /// Validates the iSCSI source of a persistent volume, as `validateISCSIPersistentVolumeSource` of

@@ -7,8 +7,8 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.AnnotationWarnings;
 import io.binnacle.apis.warning.FractionalByteWarnings;
 import io.binnacle.apis.warning.KindWarnings;

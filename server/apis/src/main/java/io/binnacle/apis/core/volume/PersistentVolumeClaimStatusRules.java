@@ -2,8 +2,8 @@ package io.binnacle.apis.core.volume;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ResourceRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.math.RoundingMode;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.binnacle.apis.core.volume;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.JsonDiff;
 import io.binnacle.apis.validation.ResourceRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

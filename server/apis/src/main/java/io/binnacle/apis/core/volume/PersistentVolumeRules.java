@@ -1,11 +1,11 @@
 package io.binnacle.apis.core.volume;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.JsonDiff;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.NodeSelectorRules;
 import io.binnacle.apis.validation.ResourceRules;
-import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;

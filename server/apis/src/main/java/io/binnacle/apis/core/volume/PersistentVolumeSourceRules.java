@@ -1,9 +1,9 @@
 package io.binnacle.apis.core.volume;
 
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.SharedVolumeSourceRules;
-import io.binnacle.apis.validation.ValidatedField;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

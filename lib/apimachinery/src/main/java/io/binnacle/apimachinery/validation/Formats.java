@@ -1,4 +1,4 @@
-package io.binnacle.apis.validation;
+package io.binnacle.apimachinery.validation;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;

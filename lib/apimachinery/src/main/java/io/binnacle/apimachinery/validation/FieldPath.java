@@ -1,4 +1,4 @@
-package io.binnacle.apis.validation;
+package io.binnacle.apimachinery.validation;
 
 import org.jspecify.annotations.Nullable;
 
