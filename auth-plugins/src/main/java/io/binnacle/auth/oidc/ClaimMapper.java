@@ -1,8 +1,8 @@
 package io.binnacle.auth.oidc;
 
 import io.binnacle.auth.InvalidTokenException;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimOrExpression;
 import io.binnacle.auth.oidc.ClaimRules.Condition;
+import io.binnacle.auth.oidc.ClaimRules.Source;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.Expression;
 import io.binnacle.spi.model.UserInfo;
@@ -43,9 +43,9 @@ record ClaimMapper(ClaimRules rules) {
   }
 
   private String username(Claims claims) throws InvalidTokenException {
-    ClaimOrExpression configured = rules.username().configured();
-    if (rules.username().expression().isPresent()) {
-      String name = text(rules.username().expression().get(), claims, "username");
+    Source source = rules.username();
+    if (source.expression().isPresent()) {
+      String name = text(source.expression().get(), claims, "username");
       if (name.isEmpty()) {
         throw new InvalidTokenException("oidc: empty username via CEL expression is not allowed");
       }
@@ -53,12 +53,12 @@ record ClaimMapper(ClaimRules rules) {
     }
     String name;
     try {
-      name = claims.text(configured.claim());
+      name = claims.text(source.claim());
     } catch (InvalidTokenException e) {
       throw new InvalidTokenException(
-          "oidc: parse username claims \"" + configured.claim() + "\": " + e.reason());
+          "oidc: parse username claims \"" + source.claim() + "\": " + e.reason());
     }
-    if (configured.claim().equals("email") && claims.has("email_verified")) {
+    if (source.claim().equals("email") && claims.has("email_verified")) {
       boolean verified;
       try {
         verified = claims.flag("email_verified");
@@ -69,38 +69,36 @@ record ClaimMapper(ClaimRules rules) {
         throw new InvalidTokenException("oidc: email not verified");
       }
     }
-    return configured.prefix().orElse("") + name;
+    return source.prefix() + name;
   }
 
   private List<String> groups(Claims claims) throws InvalidTokenException {
-    ClaimOrExpression configured = rules.groups().configured();
-    if (!configured.claim().isEmpty() && claims.has(configured.claim())) {
+    Source source = rules.groups();
+    if (!source.claim().isEmpty() && claims.has(source.claim())) {
       try {
-        String prefix = configured.prefix().orElse("");
-        return claims.texts(configured.claim()).stream().map(group -> prefix + group).toList();
+        String prefix = source.prefix();
+        return claims.texts(source.claim()).stream().map(group -> prefix + group).toList();
       } catch (InvalidTokenException e) {
         throw new InvalidTokenException(
-            "oidc: parse groups claim \"" + configured.claim() + "\": " + e.reason());
+            "oidc: parse groups claim \"" + source.claim() + "\": " + e.reason());
       }
     }
-    return rules.groups().expression().isEmpty()
+    return source.expression().isEmpty()
         ? List.of()
-        : texts(rules.groups().expression().get(), claims, "group");
+        : texts(source.expression().get(), claims, "group");
   }
 
   private String uid(Claims claims) throws InvalidTokenException {
-    ClaimOrExpression configured = rules.uid().configured();
-    if (!configured.claim().isEmpty()) {
+    Source source = rules.uid();
+    if (!source.claim().isEmpty()) {
       try {
-        return claims.text(configured.claim());
+        return claims.text(source.claim());
       } catch (InvalidTokenException e) {
         throw new InvalidTokenException(
-            "oidc: parse uid claim \"" + configured.claim() + "\": " + e.reason());
+            "oidc: parse uid claim \"" + source.claim() + "\": " + e.reason());
       }
     }
-    return rules.uid().expression().isEmpty()
-        ? ""
-        : text(rules.uid().expression().get(), claims, "uid");
+    return source.expression().isEmpty() ? "" : text(source.expression().get(), claims, "uid");
   }
 
   private Map<String, List<String>> extra(Claims claims) throws InvalidTokenException {

@@ -1,6 +1,5 @@
 package io.binnacle.auth.oidc;
 
-import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimOrExpression;
 import io.binnacle.spi.expression.Expression;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +22,9 @@ record ClaimRules(
 
   /// Where an attribute of the user comes from.
   ///
-  /// @param configured the claim or expression as it is configured
+  /// @param claim empty if the attribute comes from an expression, or is not mapped
   /// @param expression the compiled expression; empty if the attribute comes from a claim
-  record Source(ClaimOrExpression configured, Optional<Expression> expression) {}
+  record Source(String claim, String prefix, Optional<Expression> expression) {}
 
   /// An entry of the user's `extra`.
   record Extra(String key, Expression value) {}

@@ -1,125 +1,101 @@
 package io.binnacle.auth.oidc;
 
-import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.x509.CertificatePool;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.cert.CertificateException;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /// Validates the section `issuer` of a JWT authenticator, as kube-apiserver does.
-///
-/// @param errors receives the errors
-/// @param path the path of the issuer in the configuration
-record IssuerCheck(FieldErrors errors, String path) {
+final class IssuerCheck {
   private static final String MATCH_ANY = "MatchAny";
 
+  private IssuerCheck() {}
+
   /// @param disallowedIssuers the issuers of this server's own tokens
-  void check(Issuer issuer, Collection<String> disallowedIssuers) {
-    if (issuer.url().isEmpty()) {
-      errors.required(path + ".url", "");
-    } else {
-      checkUrl(path + ".url", issuer.url(), disallowedIssuers);
+  static void check(ValidatedField issuer, Collection<String> disallowedIssuers) {
+    ValidatedField url = issuer.field("url");
+    if (url.requireNonEmpty()) {
+      checkUrl(url, disallowedIssuers);
     }
-    if (!issuer.discoveryUrl().isEmpty()) {
-      String discoveryPath = path + ".discoveryURL";
-      if (!issuer.url().isEmpty()
-          && withoutSlashes(issuer.url()).equals(withoutSlashes(issuer.discoveryUrl()))) {
-        errors.invalid(
-            discoveryPath, issuer.discoveryUrl(), "discoveryURL must be different from URL");
+    ValidatedField discovery = issuer.field("discoveryURL");
+    if (!discovery.isEmpty()) {
+      if (!url.isEmpty() && withoutSlashes(url).equals(withoutSlashes(discovery))) {
+        discovery.reportInvalid("discoveryURL must be different from URL");
       }
-      checkUrl(discoveryPath, issuer.discoveryUrl(), Set.of());
+      checkUrl(discovery, Set.of());
     }
-    checkAudiences(issuer.audiences(), issuer.audienceMatchPolicy());
-    if (!issuer.certificateAuthority().isEmpty()) {
+    checkAudiences(issuer.field("audiences"), issuer.field("audienceMatchPolicy"));
+    ValidatedField ca = issuer.field("certificateAuthority");
+    if (!ca.isEmpty()) {
       try {
-        var _ = CertificatePool.parse(issuer.certificateAuthority());
+        var _ = CertificatePool.parse(ca.text());
       } catch (CertificateException e) {
-        errors.invalid(path + ".certificateAuthority", "<omitted>", String.valueOf(e.getMessage()));
+        ca.reportInvalid(String.valueOf(e.getMessage()), "\"<omitted>\"");
       }
     }
-    checkEgress(issuer.egressSelectorType());
+    checkEgress(issuer.field("egressSelectorType"));
   }
 
-  private static String withoutSlashes(String url) {
-    return url.replaceAll("/+$", "");
+  private static String withoutSlashes(ValidatedField url) {
+    return url.text().replaceAll("/+$", "");
   }
 
-  private void checkUrl(String field, String text, Collection<String> disallowed) {
-    if (disallowed.contains(text)) {
-      errors.invalid(
-          field,
-          text,
-          "URL must not overlap with disallowed issuers: ["
-              + String.join(" ", new TreeSet<>(disallowed))
-              + "]");
+  private static void checkUrl(ValidatedField field, Collection<String> disallowed) {
+    if (disallowed.contains(field.text())) {
+      String issuers = String.join(" ", new TreeSet<>(disallowed));
+      field.reportInvalid("URL must not overlap with disallowed issuers: [" + issuers + "]");
     }
     URI url;
     try {
-      url = new URI(text);
+      url = new URI(field.text());
     } catch (URISyntaxException e) {
-      errors.invalid(field, text, "parse \"" + text + "\": " + e.getReason());
+      field.reportInvalid("parse \"" + field.text() + "\": " + e.getReason());
       return;
     }
     if (!"https".equalsIgnoreCase(url.getScheme())) {
-      errors.invalid(field, text, "URL scheme must be https");
+      field.reportInvalid("URL scheme must be https");
     }
     if (url.getRawUserInfo() != null) {
-      errors.invalid(field, text, "URL must not contain a username or password");
+      field.reportInvalid("URL must not contain a username or password");
     }
     if (url.getRawQuery() != null && !url.getRawQuery().isEmpty()) {
-      errors.invalid(field, text, "URL must not contain a query");
+      field.reportInvalid("URL must not contain a query");
     }
     if (url.getRawFragment() != null && !url.getRawFragment().isEmpty()) {
-      errors.invalid(field, text, "URL must not contain a fragment");
+      field.reportInvalid("URL must not contain a fragment");
     }
   }
 
-  private void checkAudiences(List<String> audiences, String policy) {
-    String field = path + ".audiences";
-    if (audiences.isEmpty()) {
-      errors.required(field, "at least one " + field + " is required");
+  private static void checkAudiences(ValidatedField audiences, ValidatedField policy) {
+    if (!audiences.requireNonEmpty("at least one " + audiences.path() + " is required")) {
       return;
     }
     Set<String> seen = new HashSet<>();
-    for (int i = 0; i < audiences.size(); i++) {
-      if (audiences.get(i).isEmpty()) {
-        errors.required(field + "[" + i + "]", "");
-      }
-      if (!seen.add(audiences.get(i))) {
-        errors.duplicate(field + "[" + i + "]", audiences.get(i));
-      }
+    for (ValidatedField audience : audiences.items()) {
+      audience.requireNonEmpty();
+      audience.requireUnique(seen);
     }
-    String policyField = path + ".audienceMatchPolicy";
-    if (audiences.size() > 1 && !policy.equals(MATCH_ANY)) {
-      errors.invalid(
-          policyField, policy, "audienceMatchPolicy must be MatchAny for multiple audiences");
+    if (audiences.size() > 1 && !policy.is(MATCH_ANY)) {
+      policy.reportInvalidString("audienceMatchPolicy must be MatchAny for multiple audiences");
     }
-    if (audiences.size() == 1 && !policy.isEmpty() && !policy.equals(MATCH_ANY)) {
-      errors.invalid(
-          policyField, policy, "audienceMatchPolicy must be empty or MatchAny for single audience");
+    if (audiences.size() == 1 && !policy.isOneOf("", MATCH_ANY)) {
+      policy.reportInvalid("audienceMatchPolicy must be empty or MatchAny for single audience");
     }
   }
 
   /// Rejects egress selectors, which this server does not have, as kube-apiserver does without an
   /// egress configuration.
-  private void checkEgress(String type) {
-    switch (type) {
-      case "" -> {}
-      case "controlplane", "cluster" ->
-          errors.invalid(
-              path + ".egressSelectorType",
-              type,
-              "this server has no egress selectors; remove the field to connect directly");
-      default ->
-          errors.invalid(
-              path + ".egressSelectorType",
-              type,
-              "egress selector must be either controlplane or cluster");
+  private static void checkEgress(ValidatedField type) {
+    if (type.isOneOf("controlplane", "cluster")) {
+      type.reportInvalid(
+          "this server has no egress selectors; remove the field to connect directly");
+    } else if (!type.isEmpty()) {
+      type.reportInvalid("egress selector must be either controlplane or cluster");
     }
   }
 }

@@ -1,9 +1,8 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.auth.Jwt;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.JwtConfiguration;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
@@ -24,24 +23,24 @@ record JwtAuthenticator(
 
   /// @param algorithms the algorithms that tokens may be signed with
   static JwtAuthenticator of(
-      JwtConfiguration jwt,
+      ValidatedField issuer,
       ClaimRules rules,
       List<String> algorithms,
       PluginContext context,
       IssuerMetrics issuerMetrics)
       throws SpiException {
-    Issuer issuer = jwt.issuer();
+    String url = issuer.field("url").text();
+    String discoveryUrl = issuer.field("discoveryURL").text();
     Clock clock = context.clock();
-    ProviderClient client = ProviderClient.of(context, issuer.certificateAuthority());
+    ProviderClient client = ProviderClient.of(context, issuer.field("certificateAuthority").text());
     IdTokenVerifier verifier =
         new IdTokenVerifier(
-            issuer.url(),
+            url,
             algorithms,
-            issuer.audiences(),
-            new Provider(
-                issuer.url(), issuer.discoveryUrl(), client, clock, Optional.of(issuerMetrics)),
+            issuer.field("audiences").texts(),
+            new Provider(url, discoveryUrl, client, clock, Optional.of(issuerMetrics)),
             clock);
-    String groups = jwt.claimMappings().groups().claim();
+    String groups = rules.groups().claim();
     return new JwtAuthenticator(
         verifier,
         new ClaimMapper(rules),

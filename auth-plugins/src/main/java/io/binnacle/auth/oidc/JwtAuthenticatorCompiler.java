@@ -1,11 +1,7 @@
 package io.binnacle.auth.oidc;
 
-import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimMappings;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimOrExpression;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimValidationRule;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.ExtraMapping;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.JwtConfiguration;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.UserValidationRule;
+import io.binnacle.apimachinery.validation.Formats;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.auth.oidc.ClaimRules.Condition;
 import io.binnacle.auth.oidc.ClaimRules.Extra;
 import io.binnacle.auth.oidc.ClaimRules.Source;
@@ -23,13 +19,14 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /// Validates the JWT authenticators of a configuration and compiles their CEL expressions, with
-/// kube-apiserver's errors. Confined to one thread.
+/// kube-apiserver's errors. What is compiled may be used only if no errors were reported.
 final class JwtAuthenticatorCompiler {
   private static final ExpressionType USER =
       new ObjectOf(
@@ -44,36 +41,35 @@ final class JwtAuthenticatorCompiler {
               "extra",
               new MapOf(new ListOf(Scalar.STRING))));
 
+  private static final String BOTH = "claim and expression can't both be set";
+  private static final String NEITHER = "claim or expression is required";
+  private static final String NOT_WITH_EXPRESSION = "may not be specified when expression is set";
+
   private final ExpressionCompiler claims;
   private final ExpressionCompiler user;
   private final Collection<String> disallowedIssuers;
-  private final FieldErrors errors;
 
   /// @param disallowedIssuers the issuers of this server's own tokens
-  /// @param errors receives the errors; what is compiled may be used only if there are none
-  JwtAuthenticatorCompiler(
-      PluginContext context, Collection<String> disallowedIssuers, FieldErrors errors) {
+  JwtAuthenticatorCompiler(PluginContext context, Collection<String> disallowedIssuers) {
     this.claims = context.expressions(Map.of("claims", new MapOf(Scalar.ANY)));
     this.user = context.expressions(Map.of("user", USER));
     this.disallowedIssuers = disallowedIssuers;
-    this.errors = errors;
   }
 
-  /// @param path the path of the authenticator in the configuration, such as `jwt[0]`
-  ClaimRules compile(JwtConfiguration jwt, String path) {
-    new IssuerCheck(errors, path + ".issuer").check(jwt.issuer(), disallowedIssuers);
+  /// @param jwt an item of the list `jwt`
+  ClaimRules compile(ValidatedField jwt) {
+    IssuerCheck.check(jwt.field("issuer"), disallowedIssuers);
     Map<String, String> required = new HashMap<>();
-    List<Condition> claimConditions =
-        claimConditions(jwt.claimValidationRules(), path + ".claimValidationRules", required);
-    ClaimMappings mappings = jwt.claimMappings();
-    String mappingsPath = path + ".claimMappings";
-    Source username =
-        sourceWithPrefix(mappings.username(), mappingsPath + ".username", /* isRequired= */ true);
-    Source groups =
-        sourceWithPrefix(mappings.groups(), mappingsPath + ".groups", /* isRequired= */ false);
-    Source uid = uid(mappings.uid(), mappingsPath + ".uid");
-    List<Extra> extra = extra(mappings.extra(), mappingsPath + ".extra");
-    checkEmailVerified(username, extra, claimConditions, mappingsPath + ".username.expression");
+    List<Condition> claimConditions = claimConditions(jwt.field("claimValidationRules"), required);
+    ValidatedField mappings = jwt.field("claimMappings");
+    Source username = sourceWithPrefix(mappings.field("username"));
+    if (username.claim().isEmpty() && mappings.field("username", "expression").isEmpty()) {
+      mappings.field("username").reportRequired(NEITHER);
+    }
+    Source groups = sourceWithPrefix(mappings.field("groups"));
+    Source uid = source(mappings.field("uid"));
+    List<Extra> extra = extra(mappings.field("extra"));
+    checkEmailVerified(username, extra, claimConditions, mappings.field("username", "expression"));
     return new ClaimRules(
         username,
         groups,
@@ -81,140 +77,123 @@ final class JwtAuthenticatorCompiler {
         extra,
         Map.copyOf(required),
         claimConditions,
-        userConditions(jwt.userValidationRules(), path + ".userValidationRules"));
+        userConditions(jwt.field("userValidationRules")));
   }
 
-  private Optional<Expression> compile(ExpressionCompiler compiler, String text, String path) {
+  private static Optional<Expression> compile(ExpressionCompiler compiler, ValidatedField text) {
     try {
-      return Optional.of(compiler.compile(text));
+      return Optional.of(compiler.compile(text.text()));
     } catch (SpiException e) {
-      errors.invalid(path, text, String.valueOf(e.getMessage()));
+      text.reportInvalid(String.valueOf(e.getMessage()));
       return Optional.empty();
     }
   }
 
-  private Optional<Condition> condition(
-      ExpressionCompiler compiler, String text, String message, String path) {
-    Optional<Expression> compiled = compile(compiler, text, path);
+  /// @param seen the expressions of the earlier rules
+  private static Optional<Condition> condition(
+      ExpressionCompiler compiler, ValidatedField rule, Set<String> seen) {
+    ValidatedField text = rule.field("expression");
+    if (!text.requireNonEmpty() || !text.requireUnique(seen)) {
+      return Optional.empty();
+    }
+    Optional<Expression> compiled = compile(compiler, text);
     if (compiled.isPresent() && !compiled.get().resultType().equals("bool")) {
-      errors.invalid(path, text, "must evaluate to bool");
+      text.reportInvalid("must evaluate to bool");
     }
-    return compiled.map(expression -> new Condition(expression, message));
+    return compiled.map(expression -> new Condition(expression, rule.field("message").text()));
   }
 
-  private List<Condition> claimConditions(
-      List<ClaimValidationRule> rules, String path, Map<String, String> required) {
+  private List<Condition> claimConditions(ValidatedField rules, Map<String, String> required) {
     List<Condition> conditions = new ArrayList<>();
     Set<String> expressions = new HashSet<>();
-    for (int i = 0; i < rules.size(); i++) {
-      ClaimValidationRule rule = rules.get(i);
-      String field = path + "[" + i + "]";
-      if (!rule.claim().isEmpty() && !rule.expression().isEmpty()) {
-        errors.invalid(field, rule.claim(), "claim and expression can't both be set");
-      } else if (!rule.claim().isEmpty()) {
-        if (!rule.message().isEmpty()) {
-          errors.invalid(
-              field + ".message", rule.message(), "may not be specified when claim is set");
+    for (ValidatedField rule : rules.items()) {
+      ValidatedField claim = rule.field("claim");
+      ValidatedField requiredValue = rule.field("requiredValue");
+      boolean hasExpression = !rule.field("expression").isEmpty();
+      if (!claim.isEmpty() && hasExpression) {
+        rule.reportInvalid(BOTH, claim.goText());
+      } else if (!claim.isEmpty()) {
+        if (!rule.field("message").isEmpty()) {
+          rule.field("message").reportInvalid("may not be specified when claim is set");
         }
-        if (required.put(rule.claim(), rule.requiredValue()) != null) {
-          errors.duplicate(field + ".claim", rule.claim());
+        if (required.put(claim.text(), requiredValue.text()) != null) {
+          claim.reportDuplicate();
         }
-      } else if (rule.expression().isEmpty()) {
-        errors.required(field, "claim or expression is required");
+      } else if (hasExpression) {
+        if (!requiredValue.isEmpty()) {
+          requiredValue.reportInvalid(NOT_WITH_EXPRESSION);
+        }
+        condition(claims, rule, expressions).ifPresent(conditions::add);
       } else {
-        if (!rule.requiredValue().isEmpty()) {
-          errors.invalid(
-              field + ".requiredValue",
-              rule.requiredValue(),
-              "may not be specified when expression is set");
-        }
-        if (expressions.add(rule.expression())) {
-          condition(claims, rule.expression(), rule.message(), field + ".expression")
-              .ifPresent(conditions::add);
-        } else {
-          errors.duplicate(field + ".expression", rule.expression());
-        }
+        rule.reportRequired(NEITHER);
       }
     }
     return List.copyOf(conditions);
   }
 
-  private List<Condition> userConditions(List<UserValidationRule> rules, String path) {
-    List<Condition> conditions = new ArrayList<>();
+  private List<Condition> userConditions(ValidatedField rules) {
     Set<String> expressions = new HashSet<>();
-    for (int i = 0; i < rules.size(); i++) {
-      UserValidationRule rule = rules.get(i);
-      String field = path + "[" + i + "].expression";
-      if (rule.expression().isEmpty()) {
-        errors.required(field, "");
-      } else if (expressions.add(rule.expression())) {
-        condition(user, rule.expression(), rule.message(), field).ifPresent(conditions::add);
-      } else {
-        errors.duplicate(field, rule.expression());
-      }
-    }
-    return List.copyOf(conditions);
+    return rules.items().stream()
+        .flatMap(rule -> condition(user, rule, expressions).stream())
+        .toList();
   }
 
-  private Source sourceWithPrefix(ClaimOrExpression source, String path, boolean isRequired) {
-    if (!source.expression().isEmpty() && !source.claim().isEmpty()) {
-      errors.invalid(path, "", "claim and expression can't both be set");
-    } else if (!source.expression().isEmpty()) {
-      source
-          .prefix()
-          .ifPresent(
-              prefix ->
-                  errors.invalid(
-                      path + ".prefix", prefix, "may not be specified when expression is set"));
-      return new Source(source, compile(claims, source.expression(), path + ".expression"));
-    } else if (!source.claim().isEmpty()) {
-      if (source.prefix().isEmpty()) {
-        errors.required(
-            path + ".prefix",
-            "prefix is required when claim is set. It can be set to an empty string to disable"
-                + " prefixing");
-      }
-    } else if (isRequired) {
-      errors.required(path, "claim or expression is required");
+  private Source sourceWithPrefix(ValidatedField source) {
+    boolean hasClaim = !source.field("claim").isEmpty();
+    boolean hasExpression = !source.field("expression").isEmpty();
+    ValidatedField prefix = source.field("prefix");
+    if (hasExpression && !hasClaim && prefix.isPresent()) {
+      prefix.reportInvalid(NOT_WITH_EXPRESSION);
+    } else if (hasClaim && !hasExpression && !prefix.isPresent()) {
+      prefix.reportRequired(
+          "prefix is required when claim is set. It can be set to an empty string to disable"
+              + " prefixing");
     }
-    return new Source(source, Optional.empty());
+    return source(source);
   }
 
-  private Source uid(ClaimOrExpression source, String path) {
-    if (!source.expression().isEmpty() && !source.claim().isEmpty()) {
-      errors.invalid(path, "", "claim and expression can't both be set");
-      return new Source(source, Optional.empty());
+  private Source source(ValidatedField source) {
+    String claim = source.field("claim").text();
+    ValidatedField text = source.field("expression");
+    if (!text.isEmpty() && !claim.isEmpty()) {
+      source.reportInvalid(BOTH, ValidatedField.NO_VALUE);
     }
     return new Source(
-        source,
-        source.expression().isEmpty()
-            ? Optional.empty()
-            : compile(claims, source.expression(), path + ".expression"));
+        claim,
+        source.field("prefix").text(),
+        text.isEmpty() || !claim.isEmpty() ? Optional.empty() : compile(claims, text));
   }
 
-  private List<Extra> extra(List<ExtraMapping> mappings, String path) {
+  private List<Extra> extra(ValidatedField mappings) {
     List<Extra> extra = new ArrayList<>();
     Set<String> keys = new HashSet<>();
-    for (int i = 0; i < mappings.size(); i++) {
-      ExtraMapping mapping = mappings.get(i);
-      String field = path + "[" + i + "]";
-      ExtraKeys.check(mapping.key(), field + ".key", errors);
-      if (!keys.add(mapping.key())) {
-        errors.duplicate(field + ".key", mapping.key());
-      } else if (mapping.valueExpression().isEmpty()) {
-        errors.required(field + ".valueExpression", "");
-      } else {
-        compile(claims, mapping.valueExpression(), field + ".valueExpression")
-            .ifPresent(value -> extra.add(new Extra(mapping.key(), value)));
+    for (ValidatedField mapping : mappings.items()) {
+      ValidatedField key = mapping.field("key");
+      ValidatedField text = mapping.field("valueExpression");
+      checkExtraKey(key);
+      if (key.requireUnique(keys) && text.requireNonEmpty()) {
+        compile(claims, text).ifPresent(value -> extra.add(new Extra(key.text(), value)));
       }
     }
     return List.copyOf(extra);
   }
 
+  private static void checkExtraKey(ValidatedField key) {
+    Formats.checkDomainPrefixedPath(key);
+    if (!key.is(key.text().toLowerCase(Locale.ROOT))) {
+      key.reportInvalid("must be lowercase");
+    }
+    String domain = "." + key.text().substring(0, Math.max(0, key.text().indexOf('/')));
+    if (domain.endsWith(".kubernetes.io") || domain.endsWith(".k8s.io")) {
+      key.reportInvalid(
+          "k8s.io, kubernetes.io and their subdomains are reserved for Kubernetes use");
+    }
+  }
+
   /// Requires that an expression uses `email_verified` if the username is the email address: users
   /// could otherwise choose the address of somebody else.
-  private void checkEmailVerified(
-      Source username, List<Extra> extra, List<Condition> conditions, String path) {
+  private static void checkEmailVerified(
+      Source username, List<Extra> extra, List<Condition> conditions, ValidatedField field) {
     boolean usesEmail =
         username.expression().filter(name -> name.reads("claims", "email")).isPresent();
     boolean usesVerified =
@@ -225,9 +204,7 @@ final class JwtAuthenticatorCompiler {
             .flatMap(expressions -> expressions)
             .anyMatch(expression -> expression.reads("claims", "email_verified"));
     if (usesEmail && !usesVerified) {
-      errors.invalid(
-          path,
-          username.configured().expression(),
+      field.reportInvalid(
           "claims.email_verified must be used in claimMappings.username.expression or"
               + " claimMappings.extra[*].valueExpression or claimValidationRules[*].expression when"
               + " claims.email is used in claimMappings.username.expression");

@@ -1,6 +1,8 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.auth.Jwt;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
@@ -11,7 +13,7 @@ import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.stream.Collectors;
 /// Authenticates users by the tokens of all configured issuers. Thread-safe.
 final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
   private static final int MAX_ISSUERS = 64;
+  private static final String INVALID = "invalid authentication configuration: ";
 
   private final OidcConfiguration configuration;
   private final PluginContext context;
@@ -92,9 +95,9 @@ final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
   private Loaded reload(Loaded first) throws SpiException {
     Loaded changed = load();
     if (!changed.anonymous().equals(first.anonymous())) {
-      FieldErrors errors = new FieldErrors();
-      errors.forbidden("anonymous", "changed from initial configuration file");
-      errors.throwIfAny();
+      FieldError error =
+          FieldError.forbidden("anonymous", "changed from initial configuration file");
+      throw SpiException.misconfigured(INVALID + error);
     }
     for (JwtAuthenticator authenticator : changed.byIssuer().values()) {
       var _ = authenticator.verifier().provider().keys();
@@ -103,70 +106,60 @@ final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
   }
 
   private Loaded load() throws SpiException {
-    AuthenticationConfiguration parsed = configuration.read(context);
-    List<AuthenticationConfiguration.JwtConfiguration> jwt = parsed.jwt();
-    FieldErrors errors = new FieldErrors();
+    ObjectValue content = configuration.read(context);
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField file = ValidatedField.root(content, errors);
+    ValidatedField jwt = file.field("jwt");
     if (jwt.size() > MAX_ISSUERS) {
-      errors.tooMany("jwt", jwt.size(), MAX_ISSUERS);
+      jwt.reportTooMany(MAX_ISSUERS);
       throwIfAny(errors);
     }
     JwtAuthenticatorCompiler compiler =
         new JwtAuthenticatorCompiler(
-            context, context.tokenTrust().map(TokenTrust::issuers).orElse(List.of()), errors);
-    Map<String, ClaimRules> rules = new HashMap<>();
+            context, context.tokenTrust().map(TokenTrust::issuers).orElse(List.of()));
+    List<ClaimRules> rules = new ArrayList<>();
+    Set<String> urls = new HashSet<>();
     Set<String> discoveryUrls = new HashSet<>();
-    for (int i = 0; i < jwt.size(); i++) {
-      AuthenticationConfiguration.Issuer issuer = jwt.get(i).issuer();
-      String path = "jwt[" + i + "]";
-      if (rules.put(issuer.url(), compiler.compile(jwt.get(i), path)) != null) {
-        errors.duplicate(path + ".issuer.url", issuer.url());
-      }
-      if (!issuer.discoveryUrl().isEmpty() && !discoveryUrls.add(issuer.discoveryUrl())) {
-        errors.duplicate(path + ".issuer.discoveryURL", issuer.discoveryUrl());
+    for (ValidatedField entry : jwt.items()) {
+      rules.add(compiler.compile(entry));
+      entry.field("issuer", "url").requireUnique(urls);
+      if (!entry.field("issuer", "discoveryURL").isEmpty()) {
+        entry.field("issuer", "discoveryURL").requireUnique(discoveryUrls);
       }
     }
-    parsed
-        .anonymous()
-        .filter(anonymous -> !anonymous.flag("enabled"))
-        .filter(anonymous -> !anonymous.items("conditions").isEmpty())
-        .ifPresent(
-            anonymous ->
-                errors.invalidJson(
-                    "anonymous.conditions",
-                    anonymous.items("conditions").stream()
-                        .map(OidcAuthenticator::conditionText)
-                        .collect(Collectors.joining(",", "[", "]")),
-                    "enabled should be set to true when conditions are defined"));
+    checkAnonymous(file.field("anonymous"));
     throwIfAny(errors);
     Map<String, JwtAuthenticator> byIssuer = new HashMap<>();
-    for (AuthenticationConfiguration.JwtConfiguration entry : jwt) {
-      String url = entry.issuer().url();
-      ClaimRules compiled = rules.get(url);
-      if (compiled != null) {
-        byIssuer.put(
-            url,
-            JwtAuthenticator.of(
-                entry, compiled, configuration.algorithms(), context, issuerMetrics(url)));
-      }
+    for (int i = 0; i < rules.size(); i++) {
+      ValidatedField issuer = jwt.items().get(i).field("issuer");
+      String url = issuer.field("url").text();
+      byIssuer.put(
+          url,
+          JwtAuthenticator.of(
+              issuer, rules.get(i), configuration.algorithms(), context, issuerMetrics(url)));
     }
-    return new Loaded(Map.copyOf(byIssuer), parsed.anonymous());
+    return new Loaded(Map.copyOf(byIssuer), content.object("anonymous"));
   }
 
   private IssuerMetrics issuerMetrics(String issuer) {
     return metricsByIssuer.computeIfAbsent(issuer, url -> new IssuerMetrics(context, url));
   }
 
-  /// Returns a condition as kube-apiserver shows it.
-  private static String conditionText(Value condition) {
-    String path = condition instanceof ObjectValue found ? found.text("path").orElse("") : "";
-    return "{\"Path\":\"" + path + "\"}";
+  private static void checkAnonymous(ValidatedField anonymous) {
+    ValidatedField conditions = anonymous.field("conditions");
+    if (!anonymous.field("enabled").isTrue() && !conditions.isEmpty()) {
+      conditions.reportInvalid(
+          "enabled should be set to true when conditions are defined",
+          conditions.items().stream()
+              .map(condition -> "{\"Path\":\"" + condition.field("path").text() + "\"}")
+              .collect(Collectors.joining(",", "[", "]")));
+    }
   }
 
-  private void throwIfAny(FieldErrors errors) throws SpiException {
-    try {
-      errors.throwIfAny();
-    } catch (SpiException e) {
-      throw SpiException.misconfigured(configuration.messagePrefix() + e.getMessage());
+  private void throwIfAny(List<FieldError> errors) throws SpiException {
+    if (!errors.isEmpty()) {
+      throw SpiException.misconfigured(
+          configuration.messagePrefix() + INVALID + FieldError.aggregate(errors));
     }
   }
 

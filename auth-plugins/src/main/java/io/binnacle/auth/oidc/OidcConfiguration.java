@@ -1,17 +1,16 @@
 package io.binnacle.auth.oidc;
 
-import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimMappings;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimOrExpression;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimValidationRule;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.JwtConfiguration;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,12 +91,15 @@ public record OidcConfiguration(
     return configFile.map(file -> file + ": ").orElse("");
   }
 
-  AuthenticationConfiguration read(PluginContext context) throws SpiException {
+  /// Returns a well-typed AuthenticationConfiguration.
+  ObjectValue read(PluginContext context) throws SpiException {
     if (configFile.isEmpty()) {
-      return new AuthenticationConfiguration(List.of(issuer()), Optional.empty());
+      return ObjectValue.of("jwt", ListValue.of(jwt()));
     }
     try {
-      return AuthenticationConfiguration.of(context.readFile(configFile.get()));
+      ObjectValue file = context.readFile(configFile.get());
+      AuthenticationConfiguration.checkFields(file);
+      return file;
     } catch (SpiException e) {
       String message = String.valueOf(e.getMessage());
       throw message.startsWith(messagePrefix())
@@ -106,7 +108,7 @@ public record OidcConfiguration(
     }
   }
 
-  private JwtConfiguration issuer() throws SpiException {
+  private ObjectValue jwt() throws SpiException {
     String url = issuerUrl.orElseThrow();
     String prefix =
         switch (usernamePrefix) {
@@ -114,19 +116,22 @@ public record OidcConfiguration(
           case "" -> usernameClaim.equals("email") ? "" : url + "#";
           default -> usernamePrefix;
         };
-    return new JwtConfiguration(
-        new Issuer(url, "", certificateAuthority(), List.of(clientId.orElseThrow()), "", ""),
-        requiredClaims.entrySet().stream()
-            .map(claim -> new ClaimValidationRule(claim.getKey(), claim.getValue(), "", ""))
-            .toList(),
-        new ClaimMappings(
-            ClaimOrExpression.claim(usernameClaim, prefix),
-            groupsClaim.isEmpty()
-                ? ClaimOrExpression.NONE
-                : ClaimOrExpression.claim(groupsClaim, groupsPrefix),
-            ClaimOrExpression.NONE,
-            List.of()),
-        List.of());
+    ObjectValue issuer =
+        texts("url", url, "certificateAuthority", certificateAuthority())
+            .with("audiences", ListValue.of(Value.of(clientId.orElseThrow())));
+    List<Value> rules = new ArrayList<>();
+    requiredClaims.forEach(
+        (name, value) -> rules.add(texts("claim", name, "requiredValue", value)));
+    ObjectValue mappings =
+        ObjectValue.of("username", texts("claim", usernameClaim, "prefix", prefix))
+            .with("groups", texts("claim", groupsClaim, "prefix", groupsPrefix));
+    return ObjectValue.of("issuer", issuer)
+        .with("claimValidationRules", new ListValue(rules))
+        .with("claimMappings", mappings);
+  }
+
+  private static ObjectValue texts(String name, String text, String otherName, String otherText) {
+    return ObjectValue.builder().put(name, text).put(otherName, otherText).build();
   }
 
   private String certificateAuthority() throws SpiException {

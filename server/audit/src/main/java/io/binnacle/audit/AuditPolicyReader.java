@@ -1,33 +1,38 @@
 package io.binnacle.audit;
 
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.ANY;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.BOOLEAN;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.STRING;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.STRING_LIST;
+
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.FieldType;
+import io.binnacle.apimachinery.validation.FieldType.ListOf;
+import io.binnacle.apimachinery.validation.FieldType.Struct;
+import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.files.ConfigurationFiles;
 import io.binnacle.files.FileErrors;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.BoolValue;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reads an `audit.k8s.io/v1 Policy` with kube-apiserver's checks and messages. Fields that it does
-/// not know only cause a warning, as there. Confined to one thread.
+/// not know only cause a warning, as there.
 final class AuditPolicyReader {
   private static final Logger LOG = LoggerFactory.getLogger(AuditPolicyReader.class);
 
@@ -36,23 +41,17 @@ final class AuditPolicyReader {
   private static final String RESOURCES = "resources";
   private static final String RESOURCE_NAMES = "resourceNames";
   private static final String PATHS = "nonResourceURLs";
-  private static final Set<String> POLICY_FIELDS =
-      Set.of("apiVersion", "kind", "metadata", "rules", OMIT_STAGES, OMIT_MANAGED_FIELDS);
-  private static final Set<String> RULE_FIELDS =
-      Set.of(
-          "level",
-          "users",
-          "userGroups",
-          "verbs",
-          RESOURCES,
-          "namespaces",
-          PATHS,
-          OMIT_STAGES,
-          OMIT_MANAGED_FIELDS);
-  private static final Set<String> RESOURCE_FIELDS = Set.of("group", RESOURCES, RESOURCE_NAMES);
-
-  private final List<FieldError> errors = new ArrayList<>();
-  private final List<String> unknownFields = new ArrayList<>();
+  private static final FieldType GROUP_RESOURCES =
+      Struct.of(STRING, "group").and(STRING_LIST, RESOURCES, RESOURCE_NAMES);
+  private static final Struct OMISSIONS =
+      Struct.of(STRING_LIST, OMIT_STAGES).and(BOOLEAN, OMIT_MANAGED_FIELDS);
+  private static final FieldType RULE =
+      OMISSIONS
+          .and(STRING, "level")
+          .and(STRING_LIST, "users", "userGroups", "verbs", "namespaces", PATHS)
+          .and(new ListOf(GROUP_RESOURCES), RESOURCES);
+  private static final FieldType POLICY =
+      OMISSIONS.and(ANY, "apiVersion", "kind", "metadata").and(new ListOf(RULE), "rules");
 
   private AuditPolicyReader() {}
 
@@ -60,19 +59,24 @@ final class AuditPolicyReader {
   static AuditPolicy read(Path file) throws SpiException {
     try {
       ParsedDocument parsed = YamlReader.parseFile(Files.readAllBytes(file));
-      AuditPolicyReader reader = new AuditPolicyReader();
-      reader.unknownFields.addAll(parsed.duplicates());
-      AuditPolicy policy = reader.policy(parsed.value());
-      if (!reader.unknownFields.isEmpty()) {
+      if (!(parsed.value() instanceof ObjectValue content)
+          || !content.hasTextAt("audit.k8s.io/v1", "apiVersion")
+          || !content.hasTextAt("Policy", "kind")) {
+        throw SpiException.misconfigured("must be a Policy of apiVersion audit.k8s.io/v1");
+      }
+      AuditPolicy policy = policy(content);
+      List<String> unknown = new ArrayList<>(parsed.duplicates());
+      unknown.addAll(POLICY.unknownFields(ValidatedField.ignoringErrors(content)));
+      if (!unknown.isEmpty()) {
         LOG.atWarn()
             .addKeyValue("file", file)
-            .addKeyValue("fields", reader.unknownFields)
+            .addKeyValue("fields", unknown)
             .log("the audit policy has unknown or repeated fields, which have no effect");
       }
       return policy;
     } catch (IOException e) {
       throw failure(file, "cannot be read: " + FileErrors.reason(e));
-    } catch (MalformedException | IllegalArgumentException e) {
+    } catch (MalformedException | SpiException e) {
       throw failure(file, String.valueOf(e.getMessage()));
     }
   }
@@ -81,200 +85,96 @@ final class AuditPolicyReader {
     return SpiException.misconfigured("loading audit policy file: " + file + ": " + why);
   }
 
-  /// @throws IllegalArgumentException with all that is wrong
-  private AuditPolicy policy(Value document) {
-    if (!(document instanceof ObjectValue policy)
-        || !policy.text("apiVersion").orElse("").equals("audit.k8s.io/v1")
-        || !policy.text("kind").orElse("").equals("Policy")) {
-      throw new IllegalArgumentException("must be a Policy of apiVersion audit.k8s.io/v1");
-    }
-    checkNames(policy, POLICY_FIELDS, "");
-    Set<AuditStage> omitted = stages(policy, "");
+  private static AuditPolicy policy(ObjectValue content) throws SpiException {
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField policy = ValidatedField.root(content, errors);
+    ConfigurationFiles.requireTypes(policy, POLICY);
+    Set<AuditStage> omitted = stages(policy);
     List<AuditRule> rules = new ArrayList<>();
-    for (ObjectValue rule : objects(policy, "rules", "")) {
-      rules.add(rule(rule, "rules[" + rules.size() + "]", omitted));
+    for (ValidatedField rule : objects(policy.field("rules"))) {
+      rules.add(rule(rule, omitted));
     }
-    boolean omitsManagedFields = flag(policy, OMIT_MANAGED_FIELDS, "").orElse(false);
     if (!errors.isEmpty()) {
-      throw new IllegalArgumentException(FieldError.aggregate(errors));
+      throw SpiException.misconfigured(FieldError.aggregate(errors));
     }
     if (rules.isEmpty()) {
-      throw new IllegalArgumentException("loaded illegal policy with 0 rules");
+      throw SpiException.misconfigured("loaded illegal policy with 0 rules");
     }
-    return new AuditPolicy(rules, omitsManagedFields);
+    return new AuditPolicy(rules, policy.field(OMIT_MANAGED_FIELDS).isTrue());
   }
 
-  private AuditRule rule(ObjectValue rule, String path, Set<AuditStage> omittedByPolicy) {
-    checkNames(rule, RULE_FIELDS, path);
-    AuditLevel level = level(rule, path);
-    List<String> paths = texts(rule, PATHS, path);
-    checkPaths(paths, path + "." + PATHS);
-    List<AuditRule.Resources> resources = new ArrayList<>();
-    for (ObjectValue each : objects(rule, RESOURCES, path)) {
-      resources.add(resources(each, path + "." + RESOURCES));
+  private static AuditRule rule(ValidatedField rule, Set<AuditStage> omittedByPolicy)
+      throws SpiException {
+    ValidatedField level = rule.field("level");
+    if (level.requireNonEmpty()) {
+      level.requireOneOfStrings(Stream.of(AuditLevel.values()).map(AuditLevel::word).toList());
     }
-    Set<AuditStage> omitted = stages(rule, path);
+    ValidatedField paths = rule.field(PATHS);
+    paths.items().forEach(AuditPolicyReader::checkPath);
+    // kube-apiserver reports the errors of an item without its index.
+    List<AuditRule.Resources> resources =
+        objects(rule.field(RESOURCES)).stream()
+            .map(item -> resources(item.withPath(rule.field(RESOURCES).path())))
+            .toList();
+    Set<AuditStage> omitted = stages(rule);
     omitted.addAll(omittedByPolicy);
-    List<String> namespaces = texts(rule, "namespaces", path);
+    List<String> namespaces = rule.field("namespaces").texts();
     if (!paths.isEmpty() && (!resources.isEmpty() || !namespaces.isEmpty())) {
-      errors.add(
-          FieldError.invalid(
-              path + "." + PATHS,
-              quoted(paths),
-              "rules cannot apply to both regular resources and non-resource URLs"));
+      paths.reportInvalid("rules cannot apply to both regular resources and non-resource URLs");
     }
     return new AuditRule(
-        level,
-        texts(rule, "users", path),
-        texts(rule, "userGroups", path),
-        texts(rule, "verbs", path),
+        AuditLevel.of(level.text()).orElse(AuditLevel.NONE),
+        rule.field("users").texts(),
+        rule.field("userGroups").texts(),
+        rule.field("verbs").texts(),
         resources,
         namespaces,
-        paths,
+        paths.texts(),
         omitted,
-        flag(rule, OMIT_MANAGED_FIELDS, path));
+        rule.field(OMIT_MANAGED_FIELDS).value().map(BoolValue.TRUE::equals));
   }
 
-  private AuditLevel level(ObjectValue rule, String path) {
-    String word = text(rule, "level", path);
-    Optional<AuditLevel> level = AuditLevel.of(word);
-    if (word.isEmpty()) {
-      errors.add(FieldError.required(path + ".level", ""));
-    } else if (level.isEmpty()) {
-      errors.add(
-          FieldError.notSupported(
-              path + ".level",
-              FieldError.quote(word),
-              Stream.of(AuditLevel.values()).map(AuditLevel::word).toList()));
+  private static void checkPath(ValidatedField path) {
+    if (!path.is("*") && !path.text().startsWith("/")) {
+      path.reportInvalid("non-resource URL rules must begin with a '/' character");
     }
-    return level.orElse(AuditLevel.NONE);
-  }
-
-  private void checkPaths(List<String> paths, String field) {
-    for (int i = 0; i < paths.size(); i++) {
-      String path = paths.get(i);
-      if (path.equals("*")) {
-        continue;
-      }
-      String position = field + "[" + i + "]";
-      if (!path.startsWith("/")) {
-        errors.add(
-            FieldError.invalid(
-                position,
-                FieldError.quote(path),
-                "non-resource URL rules must begin with a '/' character"));
-      }
-      int star = path.indexOf('*');
-      if (star >= 0 && star < path.length() - 1) {
-        errors.add(
-            FieldError.invalid(
-                position,
-                FieldError.quote(path),
-                "non-resource URL wildcards '*' must be the final character of the rule"));
-      }
+    int star = path.text().indexOf('*');
+    if (star >= 0 && star < path.text().length() - 1) {
+      path.reportInvalid("non-resource URL wildcards '*' must be the final character of the rule");
     }
   }
 
-  private AuditRule.Resources resources(ObjectValue resources, String path) {
-    checkNames(resources, RESOURCE_FIELDS, path);
-    String group = text(resources, "group", path);
-    if (!group.isEmpty() && !group.equals("*")) {
-      List<String> groupErrors = NameRules.dnsSubdomain(group);
-      if (!groupErrors.isEmpty()) {
-        errors.add(
-            FieldError.invalid(
-                path + ".group", FieldError.quote(group), String.join(",", groupErrors)));
-      }
+  private static AuditRule.Resources resources(ValidatedField resources) {
+    ValidatedField group = resources.field("group");
+    List<String> groupErrors = NameRules.dnsSubdomain(group.text());
+    if (!group.isOneOf("", "*") && !groupErrors.isEmpty()) {
+      group.reportInvalid(String.join(",", groupErrors));
     }
-    List<String> patterns = texts(resources, RESOURCES, path);
-    List<String> names = texts(resources, RESOURCE_NAMES, path);
+    ValidatedField patterns = resources.field(RESOURCES);
+    ValidatedField names = resources.field(RESOURCE_NAMES);
     if (!names.isEmpty() && patterns.isEmpty()) {
-      errors.add(
-          FieldError.invalid(
-              path + "." + RESOURCE_NAMES,
-              quoted(names),
-              "using resourceNames requires at least one resource"));
+      names.reportInvalid("using resourceNames requires at least one resource");
     }
-    return new AuditRule.Resources(group, patterns, names);
+    return new AuditRule.Resources(group.text(), patterns.texts(), names.texts());
   }
 
-  private Set<AuditStage> stages(ObjectValue from, String path) {
+  private static Set<AuditStage> stages(ValidatedField from) {
     Set<AuditStage> stages = EnumSet.noneOf(AuditStage.class);
-    List<String> words = texts(from, OMIT_STAGES, path);
-    for (int i = 0; i < words.size(); i++) {
-      Optional<AuditStage> stage = AuditStage.of(words.get(i));
-      stage.ifPresent(stages::add);
-      if (stage.isEmpty()) {
-        errors.add(
-            FieldError.invalid(
-                child(path, OMIT_STAGES) + "[" + i + "]",
-                FieldError.quote(words.get(i)),
-                "allowed stages are "
-                    + Stream.of(AuditStage.values())
-                        .map(AuditStage::word)
-                        .collect(Collectors.joining(","))));
-      }
+    List<String> allowed = Stream.of(AuditStage.values()).map(AuditStage::word).toList();
+    for (ValidatedField stage : from.field(OMIT_STAGES).items()) {
+      AuditStage.of(stage.text())
+          .ifPresentOrElse(
+              stages::add,
+              () -> stage.reportInvalid("allowed stages are " + String.join(",", allowed)));
     }
     return stages;
   }
 
-  private void checkNames(ObjectValue object, Set<String> known, String path) {
-    object.names().stream()
-        .filter(name -> !known.contains(name))
-        .forEach(name -> unknownFields.add(child(path, name)));
-  }
-
-  private static String child(String path, String name) {
-    return path.isEmpty() ? name : path + "." + name;
-  }
-
-  private static String quoted(List<String> texts) {
-    return texts.stream().map(FieldError::quote).collect(Collectors.joining(",", "[", "]"));
-  }
-
-  private static String text(ObjectValue object, String name, String path) {
-    return switch (object.get(name).orElse(NullValue.NULL)) {
-      case NullValue _ -> "";
-      case TextValue text -> text.text();
-      default -> throw new IllegalArgumentException(child(path, name) + " must be a string");
-    };
-  }
-
-  private static Optional<Boolean> flag(ObjectValue object, String name, String path) {
-    return switch (object.get(name).orElse(NullValue.NULL)) {
-      case NullValue _ -> Optional.empty();
-      case BoolValue flag -> Optional.of(flag.flag());
-      default -> throw new IllegalArgumentException(child(path, name) + " must be true or false");
-    };
-  }
-
-  private static List<String> texts(ObjectValue object, String name, String path) {
-    List<String> texts = new ArrayList<>();
-    for (Value item : items(object, name, path)) {
-      if (!(item instanceof TextValue text)) {
-        throw new IllegalArgumentException(child(path, name) + " must be a list of strings");
-      }
-      texts.add(text.text());
+  /// Rejects null items, which a stray `-` creates, and which would match more than intended.
+  private static List<ValidatedField> objects(ValidatedField list) throws SpiException {
+    if (list.items().stream().anyMatch(item -> item.shownValue() == NullValue.NULL)) {
+      throw SpiException.misconfigured(list.path() + " must be a list of objects");
     }
-    return List.copyOf(texts);
-  }
-
-  private static List<ObjectValue> objects(ObjectValue object, String name, String path) {
-    List<ObjectValue> objects = new ArrayList<>();
-    for (Value item : items(object, name, path)) {
-      if (!(item instanceof ObjectValue each)) {
-        throw new IllegalArgumentException(child(path, name) + " must be a list of objects");
-      }
-      objects.add(each);
-    }
-    return objects;
-  }
-
-  private static List<Value> items(ObjectValue object, String name, String path) {
-    return switch (object.get(name).orElse(NullValue.NULL)) {
-      case NullValue _ -> List.of();
-      case ListValue list -> list.items();
-      default -> throw new IllegalArgumentException(child(path, name) + " must be a list");
-    };
+    return list.items();
   }
 }

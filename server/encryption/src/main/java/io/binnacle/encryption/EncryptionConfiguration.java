@@ -1,14 +1,16 @@
 package io.binnacle.encryption;
 
-import io.binnacle.apimachinery.error.FieldError;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.ANY;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.STRING_LIST;
+
+import io.binnacle.apimachinery.validation.FieldType;
+import io.binnacle.apimachinery.validation.FieldType.ListOf;
+import io.binnacle.apimachinery.validation.FieldType.Struct;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.encryption.EncryptionProvider.KeyService;
 import io.binnacle.files.ConfigurationFiles;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,10 @@ import java.util.Set;
 /// @param rules in their order; the first that has a resource applies
 public record EncryptionConfiguration(List<Rule> rules) {
   private static final String KIND = "EncryptionConfiguration";
+  private static final FieldType RULE =
+      Struct.of(STRING_LIST, "resources").and(new ListOf(ProviderReader.PROVIDER), "providers");
+  private static final FieldType FIELDS =
+      Struct.of(ANY, "apiVersion", "kind").and(new ListOf(RULE), "resources");
 
   /// How the objects of some resources are encrypted.
   ///
@@ -66,56 +72,19 @@ public record EncryptionConfiguration(List<Rule> rules) {
   public static EncryptionConfiguration of(ObjectValue file, Optional<String> keyProvider)
       throws SpiException {
     ConfigurationFiles.requireKind(file, KIND, Set.of("v1"));
-    List<String> unknown = new ArrayList<>();
-    List<FieldError> errors = new ArrayList<>();
-    ConfigurationFiles.addUnknown(unknown, "", file, Set.of("apiVersion", "kind", "resources"));
-    ProviderReader providers = new ProviderReader(unknown, errors, keyProvider);
+    return ConfigurationFiles.decode(
+        file, FIELDS, root -> read(root.field("resources"), new ProviderReader(keyProvider)));
+  }
+
+  private static EncryptionConfiguration read(ValidatedField list, ProviderReader providers)
+      throws SpiException {
+    list.requireNonEmpty("at least one resources is required");
     List<Rule> rules = new ArrayList<>();
-    List<Value> items = items(file, "resources");
-    if (items.isEmpty()) {
-      errors.add(FieldError.required("resources", "at least one resources is required"));
-    }
-    for (int i = 0; i < items.size(); i++) {
-      String path = "resources[" + i + "]";
-      ObjectValue item = object(items.get(i), path);
-      ConfigurationFiles.addUnknown(unknown, path + ".", item, Set.of("resources", "providers"));
-      List<String> resources = texts(item, path);
-      errors.addAll(ResourceNameRules.check(resources, path + ".resources"));
-      rules.add(new Rule(resources, providers.read(items(item, "providers"), path + ".providers")));
-    }
-    if (!unknown.isEmpty()) {
-      throw SpiException.misconfigured("strict decoding error: " + String.join(", ", unknown));
-    }
-    if (!errors.isEmpty()) {
-      throw SpiException.misconfigured(FieldError.aggregate(errors));
+    for (ValidatedField rule : list.items()) {
+      ValidatedField resources = rule.field("resources");
+      ResourceNameRules.check(resources);
+      rules.add(new Rule(resources.texts(), providers.read(rule.field("providers"))));
     }
     return new EncryptionConfiguration(rules);
-  }
-
-  static List<Value> items(ObjectValue object, String name) throws SpiException {
-    return switch (object.get(name).orElse(NullValue.NULL)) {
-      case ListValue list -> list.items();
-      case NullValue _ -> List.of();
-      default -> throw SpiException.misconfigured(name + " must be a list");
-    };
-  }
-
-  static ObjectValue object(Value value, String path) throws SpiException {
-    return switch (value) {
-      case ObjectValue object -> object;
-      case NullValue _ -> ObjectValue.empty();
-      default -> throw SpiException.misconfigured(path + " must be a map");
-    };
-  }
-
-  private static List<String> texts(ObjectValue rule, String path) throws SpiException {
-    List<String> texts = new ArrayList<>();
-    for (Value value : items(rule, "resources")) {
-      if (!(value instanceof TextValue(String text))) {
-        throw SpiException.misconfigured(path + ".resources must be strings");
-      }
-      texts.add(text);
-    }
-    return texts;
   }
 }

@@ -1,11 +1,6 @@
 package io.binnacle.encryption;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Checks the names of resources in a rule of an `EncryptionConfiguration`, with kube-apiserver's
-/// messages. Pure.
+/// messages.
 final class ResourceNameRules {
   /// What kube-apiserver stores and does not serve.
   private static final Set<String> WITHOUT_API =
@@ -21,33 +16,18 @@ final class ResourceNameRules {
 
   private ResourceNameRules() {}
 
-  static List<FieldError> check(List<String> resources, String path) {
-    List<FieldError> errors = new ArrayList<>();
-    if (resources.isEmpty()) {
-      errors.add(FieldError.required(path, "at least one " + path + " is required"));
-    }
-    List<ResourceName> names = resources.stream().map(ResourceName::parse).toList();
+  static void check(ValidatedField resources) {
+    resources.requireNonEmpty("at least one " + resources.path() + " is required");
+    List<ResourceName> names = resources.texts().stream().map(ResourceName::parse).toList();
     if (new HashSet<>(names).size() < names.size()) {
-      errors.add(
-          FieldError.invalid(
-              path, json(resources), "the same resource cannot be specified multiple times"));
+      resources.reportInvalid("the same resource cannot be specified multiple times");
     }
     if (overlap(names)) {
-      errors.add(
-          FieldError.invalid(
-              path,
-              json(resources),
-              "using overlapping resources such as 'secrets' and '*.' in the same resource list is"
-                  + " not allowed as they will be masked"));
+      resources.reportInvalid(
+          "using overlapping resources such as 'secrets' and '*.' in the same resource list is"
+              + " not allowed as they will be masked");
     }
-    for (int i = 0; i < resources.size(); i++) {
-      String resource = resources.get(i);
-      String itemPath = path + "[" + i + "]";
-      problem(resource)
-          .ifPresent(
-              why -> errors.add(FieldError.invalid(itemPath, FieldError.quote(resource), why)));
-    }
-    return errors;
+    resources.items().forEach(item -> problem(item.text()).ifPresent(item::reportInvalid));
   }
 
   private static boolean overlap(List<ResourceName> names) {
@@ -93,10 +73,5 @@ final class ResourceNameRules {
               : Optional.of("encrypting the same resource across groups is not supported");
       default -> Optional.empty();
     };
-  }
-
-  private static String json(List<String> resources) {
-    List<Value> texts = resources.stream().<Value>map(TextValue::new).toList();
-    return JsonWriter.text(new ListValue(texts));
   }
 }

@@ -15,7 +15,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// A field that is being validated: its path and its value, if it has one. Validation errors that
@@ -204,6 +206,11 @@ public final class ValidatedField {
     return value.orElse(NullValue.NULL) instanceof TextValue text ? text.text() : "";
   }
 
+  /// The strings of a list; none when the list is absent.
+  public List<String> texts() {
+    return items().stream().map(ValidatedField::text).toList();
+  }
+
   /// Whether the value is this string.
   public boolean is(String text) {
     return text().equals(text);
@@ -283,6 +290,11 @@ public final class ValidatedField {
     errors.add(error);
   }
 
+  /// Reports an error whose message has none of Kubernetes' forms.
+  public void report(String message) {
+    report(new FieldError(FieldError.Type.INVALID, path(), message));
+  }
+
   public void reportRequired() {
     reportRequired("");
   }
@@ -307,6 +319,12 @@ public final class ValidatedField {
     return true;
   }
 
+  /// Like [#requireNonEmpty(String)], but also reports a value that is no string. For documents
+  /// whose types have not been checked.
+  public boolean requireText(String detail) {
+    return withValue(new TextValue(text())).requireNonEmpty(detail);
+  }
+
   /// Reports the value as invalid.
   public void reportInvalid(String detail) {
     if (errors.hasRoom()) {
@@ -322,9 +340,28 @@ public final class ValidatedField {
     report(FieldError.invalid(path(), shown, detail));
   }
 
+  /// Reports a `string` as invalid. An absent one is printed as an empty one.
+  public void reportInvalidString(String detail) {
+    reportInvalid(detail, FieldError.quote(text()));
+  }
+
   /// Reports the value as invalid, once for each message; not at all if there are none.
   public void reportErrors(Collection<String> messages) {
     messages.forEach(this::reportInvalid);
+  }
+
+  /// Checks the string, which is empty if the field is absent.
+  ///
+  /// @param format returns the messages for a string, none for a valid one
+  public void check(Function<String, List<String>> format) {
+    reportErrors(format.apply(text()));
+  }
+
+  /// Checks that the string is not empty, and has a format.
+  public void checkRequired(Function<String, List<String>> format) {
+    if (requireNonEmpty()) {
+      check(format);
+    }
   }
 
   public void reportForbidden(String detail) {
@@ -371,6 +408,17 @@ public final class ValidatedField {
     if (!supported.contains(text())) {
       report(FieldError.notSupported(path(), FieldError.quote(text()), supported));
     }
+  }
+
+  /// Checks that the string is not among those seen before, and adds it to them.
+  ///
+  /// @return whether it is new
+  public boolean requireUnique(Set<String> seen) {
+    boolean isNew = seen.add(text());
+    if (!isNew) {
+      report(FieldError.duplicate(path(), FieldError.quote(text())));
+    }
+    return isNew;
   }
 
   /// Checks that a number is not negative; an absent one is fine.

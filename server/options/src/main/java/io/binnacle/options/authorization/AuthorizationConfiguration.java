@@ -1,13 +1,16 @@
 package io.binnacle.options.authorization;
 
-import io.binnacle.apimachinery.error.FieldError;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.ANY;
+
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.FieldType;
+import io.binnacle.apimachinery.validation.FieldType.Lenient;
+import io.binnacle.apimachinery.validation.FieldType.ListOf;
+import io.binnacle.apimachinery.validation.FieldType.Struct;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.files.ConfigurationFiles;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +27,10 @@ public record AuthorizationConfiguration(List<Entry> authorizers) {
   private static final Set<String> VERSIONS = Set.of("v1", "v1beta1", "v1alpha1");
   private static final String KIND = "AuthorizationConfiguration";
   private static final String WEBHOOK = "Webhook";
+  private static final FieldType AUTHORIZER =
+      Struct.of(ANY, "type", "name").and(AuthorizationWebhookSettings.FIELDS, "webhook");
+  private static final FieldType FIELDS =
+      Struct.of(ANY, "apiVersion", "kind").and(new ListOf(new Lenient(AUTHORIZER)), "authorizers");
 
   /// The names of the authorizers' plugins by their types.
   private static final Map<String, String> PLUGINS =
@@ -72,92 +79,54 @@ public record AuthorizationConfiguration(List<Entry> authorizers) {
   /// @throws SpiException with kube-apiserver's messages
   public static AuthorizationConfiguration of(ObjectValue file) throws SpiException {
     ConfigurationFiles.requireKind(file, KIND, VERSIONS);
-    List<String> unknown = new ArrayList<>();
-    ConfigurationFiles.addUnknown(unknown, "", file, Set.of("apiVersion", "kind", "authorizers"));
-    List<FieldError> errors = new ArrayList<>();
-    List<Entry> entries = new ArrayList<>();
-    List<Value> items = items(file, "authorizers");
-    if (items.isEmpty()) {
-      errors.add(
-          FieldError.required("authorizers", "at least one authorization mode must be defined"));
-    }
-    Set<String> types = new HashSet<>();
-    Set<String> names = new HashSet<>();
-    for (int i = 0; i < items.size(); i++) {
-      String path = "authorizers[" + i + "]";
-      ObjectValue item = items.get(i) instanceof ObjectValue object ? object : ObjectValue.empty();
-      ConfigurationFiles.addUnknown(unknown, path + ".", item, Set.of("type", "name", "webhook"));
-      readEntry(path, item, types, names, unknown, errors).ifPresent(entries::add);
-    }
-    if (!unknown.isEmpty()) {
-      throw SpiException.misconfigured("strict decoding error: " + String.join(", ", unknown));
-    }
-    if (!errors.isEmpty()) {
-      throw SpiException.misconfigured(FieldError.aggregate(errors));
-    }
+    List<Entry> entries =
+        ConfigurationFiles.decode(file, FIELDS, root -> readEntries(root.field("authorizers")));
     checkNames(entries);
     return new AuthorizationConfiguration(entries);
   }
 
-  private static List<Value> items(ObjectValue object, String name) throws SpiException {
-    Value value = object.get(name).orElse(NullValue.NULL);
-    return switch (value) {
-      case ListValue list -> list.items();
-      case NullValue _ -> List.of();
-      default -> throw SpiException.misconfigured(name + " must be a list");
-    };
+  private static List<Entry> readEntries(ValidatedField authorizers) {
+    authorizers.requireNonEmpty("at least one authorization mode must be defined");
+    List<Entry> entries = new ArrayList<>();
+    Set<String> types = new HashSet<>();
+    Set<String> names = new HashSet<>();
+    for (ValidatedField item : authorizers.items()) {
+      ValidatedField type = item.field("type");
+      if (!type.requireText("")) {
+        continue;
+      }
+      if (!PLUGINS.containsKey(type.text())) {
+        type.requireOneOfStrings(List.copyOf(PLUGINS.keySet()));
+      } else if (type.is(WEBHOOK) || type.requireUnique(types)) {
+        ValidatedField name = item.field("name");
+        checkName(name, names);
+        entries.add(new Entry(type.text(), name.text(), readWebhook(item)));
+      }
+    }
+    return entries;
   }
 
-  private static Optional<Entry> readEntry(
-      String path,
-      ObjectValue item,
-      Set<String> types,
-      Set<String> names,
-      List<String> unknown,
-      List<FieldError> errors) {
-    String type = item.text("type").orElse("");
-    String name = item.text("name").orElse("");
-    if (type.isEmpty()) {
-      errors.add(FieldError.required(path + ".type", ""));
-      return Optional.empty();
+  private static void checkName(ValidatedField name, Set<String> seen) {
+    List<String> errors = NameRules.dnsSubdomain(name.text());
+    if (name.requireText("") && name.requireUnique(seen) && !errors.isEmpty()) {
+      name.reportInvalid("authorizer name is invalid: " + String.join(", ", errors));
     }
-    if (!PLUGINS.containsKey(type)) {
-      errors.add(
-          FieldError.notSupported(
-              path + ".type", FieldError.quote(type), List.copyOf(PLUGINS.keySet())));
-      return Optional.empty();
+  }
+
+  private static Optional<AuthorizationWebhookSettings> readWebhook(ValidatedField authorizer) {
+    ValidatedField webhook = authorizer.field("webhook");
+    boolean isWebhook = authorizer.field("type").is(WEBHOOK);
+    boolean hasSettings = webhook.shownValue() instanceof ObjectValue;
+    if (isWebhook && hasSettings) {
+      // Like kube-apiserver, error messages leave out `webhook` in the paths of its fields.
+      return Optional.of(AuthorizationWebhookSettings.read(webhook.withPath(authorizer.path())));
     }
-    if (!types.add(type) && !type.equals(WEBHOOK)) {
-      errors.add(FieldError.duplicate(path + ".type", FieldError.quote(type)));
-      return Optional.empty();
+    if (isWebhook) {
+      webhook.reportRequired("required when type=Webhook");
+    } else if (hasSettings) {
+      webhook.reportInvalid("may only be specified when type=Webhook", "\"non-null\"");
     }
-    List<String> nameErrors = NameRules.dnsSubdomain(name);
-    if (name.isEmpty()) {
-      errors.add(FieldError.required(path + ".name", ""));
-    } else if (!names.add(name)) {
-      errors.add(FieldError.duplicate(path + ".name", FieldError.quote(name)));
-    } else if (!nameErrors.isEmpty()) {
-      errors.add(
-          FieldError.invalid(
-              path + ".name",
-              FieldError.quote(name),
-              "authorizer name is invalid: " + String.join(", ", nameErrors)));
-    }
-    Optional<ObjectValue> webhook = item.object("webhook");
-    if (!type.equals(WEBHOOK)) {
-      if (webhook.isPresent()) {
-        errors.add(
-            FieldError.invalid(
-                path + ".webhook", "\"non-null\"", "may only be specified when type=Webhook"));
-      }
-      return Optional.of(new Entry(type, name, Optional.empty()));
-    }
-    if (webhook.isEmpty()) {
-      errors.add(FieldError.required(path + ".webhook", "required when type=Webhook"));
-      return Optional.empty();
-    }
-    return AuthorizationWebhookSettings.read(path, webhook.get(), unknown, errors)
-        .map(settings -> new Entry(type, name, Optional.of(settings)));
+    return Optional.empty();
   }
 
   /// Only webhooks have names of their own.

@@ -1,8 +1,12 @@
 package io.binnacle.options.authorization;
 
-import io.binnacle.apimachinery.error.FieldError;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.ANY;
+
 import io.binnacle.apimachinery.time.GoDuration;
-import io.binnacle.files.ConfigurationFiles;
+import io.binnacle.apimachinery.validation.FieldType;
+import io.binnacle.apimachinery.validation.FieldType.ListOf;
+import io.binnacle.apimachinery.validation.FieldType.Struct;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.files.PathParser;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -11,8 +15,7 @@ import io.binnacle.spi.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,19 +38,14 @@ public record AuthorizationWebhookSettings(
   private static final Duration UNAUTHORIZED_TTL = Duration.ofSeconds(30);
   private static final int MAX_CONDITIONS = 64;
   private static final String BY_FILE = "KubeConfigFile";
+  private static final String CONDITION_VERSION = "matchConditionSubjectAccessReviewVersion";
 
-  private static final Set<String> FIELDS =
-      Set.of(
-          "authorizedTTL",
-          "cacheAuthorizedRequests",
-          "unauthorizedTTL",
-          "cacheUnauthorizedRequests",
-          "timeout",
-          "subjectAccessReviewVersion",
-          "matchConditionSubjectAccessReviewVersion",
-          "failurePolicy",
-          "connectionInfo",
-          "matchConditions");
+  static final FieldType FIELDS =
+      Struct.of(ANY, "timeout", "failurePolicy", "subjectAccessReviewVersion", CONDITION_VERSION)
+          .and(ANY, "authorizedTTL", "cacheAuthorizedRequests")
+          .and(ANY, "unauthorizedTTL", "cacheUnauthorizedRequests")
+          .and(Struct.of(ANY, "type", "kubeConfigFile"), "connectionInfo")
+          .and(new ListOf(Struct.of(ANY, "expression")), "matchConditions");
 
   /// Returns the settings as the configuration section of the authorization plugin `webhook`.
   ///
@@ -67,158 +65,99 @@ public record AuthorizationWebhookSettings(
         .build();
   }
 
-  /// Reads the settings; returns empty if there are errors.
-  ///
-  /// @param path the authorizer's path. Like kube-apiserver, error messages leave out `webhook` in
-  ///   the paths of its fields
-  static Optional<AuthorizationWebhookSettings> read(
-      String path, ObjectValue webhook, List<String> unknown, List<FieldError> errors) {
-    ConfigurationFiles.addUnknown(unknown, path + ".webhook.", webhook, FIELDS);
-    return new Reader(path, webhook, unknown, errors).read();
+  /// Reads the settings, which may be used only if no errors were reported.
+  static AuthorizationWebhookSettings read(ValidatedField webhook) {
+    Duration timeout = duration(webhook.field("timeout"), Duration.ZERO);
+    if (timeout.isZero()) {
+      webhook.field("timeout").reportRequired();
+    } else if (timeout.isNegative() || timeout.compareTo(MAX_TIMEOUT) > 0) {
+      webhook.field("timeout").reportInvalid("must be > 0s and <= 30s");
+    }
+    Duration authorized = ttl(webhook, "authorizedTTL", "cacheAuthorizedRequests", AUTHORIZED_TTL);
+    Duration unauthorized =
+        ttl(webhook, "unauthorizedTTL", "cacheUnauthorizedRequests", UNAUTHORIZED_TTL);
+    String version = oneOf(webhook.field("subjectAccessReviewVersion"), "v1", "v1beta1");
+    ValidatedField conditions = webhook.field("matchConditions");
+    ValidatedField conditionVersion = webhook.field(CONDITION_VERSION);
+    if (!conditionVersion.text().isEmpty()) {
+      conditionVersion.requireOneOfStrings(List.of("v1"));
+    } else if (!conditions.items().isEmpty()) {
+      conditionVersion.reportRequired("required if match conditions are specified");
+    }
+    String failurePolicy = oneOf(webhook.field("failurePolicy"), "NoOpinion", "Deny");
+    Path kubeconfig = kubeconfig(webhook.field("connectionInfo"));
+    return new AuthorizationWebhookSettings(
+        kubeconfig,
+        version,
+        timeout,
+        authorized,
+        unauthorized,
+        failurePolicy,
+        expressions(conditions));
   }
 
-  /// Confined to one thread.
-  private record Reader(
-      String path, ObjectValue webhook, List<String> unknown, List<FieldError> errors) {
-
-    Optional<AuthorizationWebhookSettings> read() {
-      int errorsBefore = errors.size();
-      Duration timeout = duration("timeout", Duration.ZERO);
-      if (timeout.isZero()) {
-        errors.add(FieldError.required(path + ".timeout", ""));
-      } else if (timeout.isNegative() || timeout.compareTo(MAX_TIMEOUT) > 0) {
-        errors.add(invalid("timeout", "must be > 0s and <= 30s"));
+  private static Duration duration(ValidatedField field, Duration ifUnset) {
+    if (field.text().isEmpty()) {
+      return ifUnset;
+    }
+    return switch (GoDuration.parse(field.text())) {
+      case GoDuration.Valid(Duration duration) -> duration.isZero() ? ifUnset : duration;
+      case GoDuration.Malformed(String reason) -> {
+        field.reportInvalid(reason);
+        yield Duration.ofSeconds(1);
       }
-      Duration authorized = ttl("authorizedTTL", "cacheAuthorizedRequests", AUTHORIZED_TTL);
-      Duration unauthorized = ttl("unauthorizedTTL", "cacheUnauthorizedRequests", UNAUTHORIZED_TTL);
-      String version = oneOf("subjectAccessReviewVersion", List.of("v1", "v1beta1"));
-      checkConditionVersion();
-      String failurePolicy = oneOf("failurePolicy", List.of("NoOpinion", "Deny"));
-      Path kubeconfig = kubeconfig();
-      List<String> conditions = conditions();
-      return errors.size() == errorsBefore
-          ? Optional.of(
-              new AuthorizationWebhookSettings(
-                  kubeconfig,
-                  version,
-                  timeout,
-                  authorized,
-                  unauthorized,
-                  failurePolicy,
-                  conditions))
-          : Optional.empty();
-    }
+    };
+  }
 
-    private FieldError invalid(String field, String detail) {
-      return FieldError.invalid(path + "." + field, FieldError.quote(text(field)), detail);
+  private static Duration ttl(
+      ValidatedField webhook, String field, String cacheField, Duration ifUnset) {
+    Duration ttl = duration(webhook.field(field), ifUnset);
+    if (ttl.isNegative()) {
+      webhook.field(field).reportInvalid("must be > 0s");
     }
+    boolean isCached = !webhook.object().has(cacheField) || webhook.field(cacheField).isTrue();
+    return isCached ? ttl : Duration.ZERO;
+  }
 
-    private String text(String field) {
-      return webhook.text(field).orElse("");
+  private static String oneOf(ValidatedField field, String... supported) {
+    if (field.requireText("")) {
+      field.requireOneOfStrings(List.of(supported));
     }
+    return field.text();
+  }
 
-    private Duration duration(String field, Duration ifUnset) {
-      if (text(field).isEmpty()) {
-        return ifUnset;
-      }
-      return switch (GoDuration.parse(text(field))) {
-        case GoDuration.Valid(Duration duration) -> duration.isZero() ? ifUnset : duration;
-        case GoDuration.Malformed(String reason) -> {
-          errors.add(invalid(field, reason));
-          yield Duration.ofSeconds(1);
-        }
-      };
-    }
-
-    private Duration ttl(String field, String cacheField, Duration ifUnset) {
-      Duration ttl = duration(field, ifUnset);
-      if (ttl.isNegative()) {
-        errors.add(invalid(field, "must be > 0s"));
-      }
-      boolean isCached = !webhook.has(cacheField) || webhook.flag(cacheField);
-      return isCached ? ttl : Duration.ZERO;
-    }
-
-    private String oneOf(String field, List<String> supported) {
-      String value = text(field);
-      if (value.isEmpty()) {
-        errors.add(FieldError.required(path + "." + field, ""));
-      } else if (!supported.contains(value)) {
-        errors.add(FieldError.notSupported(path + "." + field, FieldError.quote(value), supported));
-      }
-      return value;
-    }
-
-    private void checkConditionVersion() {
-      String field = "matchConditionSubjectAccessReviewVersion";
-      if (!text(field).isEmpty()) {
-        var _ = oneOf(field, List.of("v1"));
-      } else if (!webhook.items("matchConditions").isEmpty()) {
-        errors.add(
-            FieldError.required(path + "." + field, "required if match conditions are specified"));
+  private static Path kubeconfig(ValidatedField connection) {
+    ValidatedField file = connection.field("kubeConfigFile");
+    Optional<Path> path = PathParser.literal(file.text());
+    if (oneOf(connection.field("type"), BY_FILE).equals(BY_FILE) && file.requireText("")) {
+      String failure = "error loading file: stat " + file.text();
+      if (path.isEmpty()) {
+        file.reportInvalid(failure + ": invalid argument");
+      } else if (!path.get().isAbsolute()) {
+        file.reportInvalid("must be an absolute path");
+      } else if (!Files.exists(path.get())) {
+        file.reportInvalid(failure + ": no such file or directory");
+      } else if (!Files.isRegularFile(path.get())) {
+        file.reportInvalid("must be a regular file");
       }
     }
+    return path.orElse(Path.of(""));
+  }
 
-    private Path kubeconfig() {
-      ObjectValue connection = webhook.object("connectionInfo").orElse(ObjectValue.empty());
-      ConfigurationFiles.addUnknown(
-          unknown, path + ".webhook.connectionInfo.", connection, Set.of("type", "kubeConfigFile"));
-      String type = connection.text("type").orElse("");
-      String file = connection.text("kubeConfigFile").orElse("");
-      String fieldPath = path + ".connectionInfo.kubeConfigFile";
-      if (type.isEmpty()) {
-        errors.add(FieldError.required(path + ".connectionInfo.type", ""));
-      } else if (!type.equals(BY_FILE)) {
-        errors.add(
-            FieldError.notSupported(
-                path + ".connectionInfo.type", FieldError.quote(type), List.of(BY_FILE)));
-      } else if (file.isEmpty()) {
-        errors.add(FieldError.required(fieldPath, ""));
-      } else if (PathParser.literal(file).isEmpty()) {
-        errors.add(
-            FieldError.invalid(
-                fieldPath,
-                FieldError.quote(file),
-                "error loading file: stat " + file + ": invalid argument"));
-      } else if (!Path.of(file).isAbsolute()) {
-        errors.add(
-            FieldError.invalid(fieldPath, FieldError.quote(file), "must be an absolute path"));
-      } else if (!Files.exists(Path.of(file))) {
-        errors.add(
-            FieldError.invalid(
-                fieldPath,
-                FieldError.quote(file),
-                "error loading file: stat " + file + ": no such file or directory"));
-      } else if (!Files.isRegularFile(Path.of(file))) {
-        errors.add(FieldError.invalid(fieldPath, FieldError.quote(file), "must be a regular file"));
-      }
-      return PathParser.literal(file).orElse(Path.of(""));
+  private static List<String> expressions(ValidatedField conditions) {
+    if (conditions.items().size() > MAX_CONDITIONS) {
+      conditions.reportTooMany(MAX_CONDITIONS);
+      return List.of();
     }
-
-    private List<String> conditions() {
-      List<Value> items = webhook.items("matchConditions");
-      if (items.size() > MAX_CONDITIONS) {
-        errors.add(FieldError.tooMany(path + ".matchConditions", items.size(), MAX_CONDITIONS));
-        return List.of();
+    Set<String> seen = new LinkedHashSet<>();
+    for (ValidatedField condition : conditions.items()) {
+      ValidatedField expression = condition.field("expression");
+      if (expression.text().isBlank()) {
+        expression.reportRequired();
+      } else {
+        expression.requireUnique(seen);
       }
-      List<String> expressions = new ArrayList<>();
-      Set<String> seen = new HashSet<>();
-      for (int i = 0; i < items.size(); i++) {
-        ObjectValue item =
-            items.get(i) instanceof ObjectValue object ? object : ObjectValue.empty();
-        String fieldPath = path + ".matchConditions[" + i + "]";
-        ConfigurationFiles.addUnknown(
-            unknown, path + ".webhook.matchConditions[" + i + "].", item, Set.of("expression"));
-        String expression = item.text("expression").orElse("");
-        if (expression.isBlank()) {
-          errors.add(FieldError.required(fieldPath + ".expression", ""));
-        } else if (!seen.add(expression)) {
-          errors.add(FieldError.duplicate(fieldPath + ".expression", FieldError.quote(expression)));
-        } else {
-          expressions.add(expression);
-        }
-      }
-      return expressions;
     }
+    return List.copyOf(seen);
   }
 }

@@ -1,12 +1,19 @@
 package io.binnacle.controllers.scheduler.configuration;
 
+import static io.binnacle.controllers.scheduler.configuration.FieldChecks.duration;
+import static io.binnacle.controllers.scheduler.configuration.FieldChecks.requireAtLeast;
+import static io.binnacle.controllers.scheduler.configuration.FieldChecks.requireRange;
+import static io.binnacle.controllers.scheduler.configuration.FieldChecks.requireUnique;
+
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Validates a well-typed `KubeSchedulerConfiguration` as kube-scheduler does, and notes the fields
 /// that have no effect here.
-record ConfigurationRules(SchedulerExtensionServices services, ValidationResults findings) {
+record ConfigurationRules(SchedulerExtensionServices services, IgnoredFields ignored) {
   private static final String PERCENTAGE = "percentageOfNodesToScore";
 
   /// The settings of kube-scheduler's process.
@@ -19,74 +26,72 @@ record ConfigurationRules(SchedulerExtensionServices services, ValidationResults
           "enableContentionProfiling",
           "delayCacheUntilActive");
 
-  void check(ConfigField file) {
+  void check(ValidatedField file) {
     for (String name : PROCESS_SETTINGS) {
-      findings.ignored(file.child(name), "the scheduler runs inside the server");
+      ignored.add(file.field(name), "the scheduler runs inside the server");
     }
-    findings.requireAtLeast(file.child("parallelism"), 1);
-    findings.requireAtLeast(file.child("clientConnection").child("burst"), 0);
-    findings.requireRange(file.child(PERCENTAGE), 0, 100);
-    checkLeaderElection(file.child("leaderElection"));
-    checkBackoff(file.child("podInitialBackoffSeconds"), file.child("podMaxBackoffSeconds"));
-    checkProfiles(file.child("profiles").items());
-    new ExtenderRules(services.clients(), findings).check(file.child("extenders"));
+    requireAtLeast(file.field("parallelism"), 1);
+    requireAtLeast(file.field("clientConnection", "burst"), 0);
+    requireRange(file.field(PERCENTAGE), 0, 100);
+    checkLeaderElection(file.field("leaderElection"));
+    checkBackoff(file.field("podInitialBackoffSeconds"), file.field("podMaxBackoffSeconds"));
+    checkProfiles(file.field("profiles").items());
+    new ExtenderRules(services.clients()).check(file.field("extenders"));
   }
 
-  private void checkLeaderElection(ConfigField election) {
-    if (election.child("leaderElect").value().equals(Value.of(false))) {
+  private void checkLeaderElection(ValidatedField election) {
+    if (election.field("leaderElect").value().equals(Optional.of(Value.of(false)))) {
       return;
     }
     for (String name : List.of("leaseDuration", "renewDeadline", "retryPeriod")) {
-      if (election.child(name).duration().filter(Duration::isNegative).isPresent()) {
-        findings.invalid(election.child(name), "must be greater than zero");
+      if (duration(election.field(name)).filter(Duration::isNegative).isPresent()) {
+        election.field(name).reportInvalid("must be greater than zero");
       }
     }
-    Duration lease = durationOr(election.child("leaseDuration"), Duration.ofSeconds(15));
-    Duration renewal = durationOr(election.child("renewDeadline"), Duration.ofSeconds(10));
+    Duration lease = durationOr(election.field("leaseDuration"), Duration.ofSeconds(15));
+    Duration renewal = durationOr(election.field("renewDeadline"), Duration.ofSeconds(10));
     if (lease.compareTo(renewal) <= 0) {
-      findings.error(election.child("leaseDuration"), "must be greater than renewDeadline");
+      election.field("leaseDuration").report("must be greater than renewDeadline");
     }
-    if (!election.child("resourceLock").text().isEmpty()) {
-      findings.requireOneOf(election.child("resourceLock"), List.of("leases"));
-    }
-  }
-
-  private static Duration durationOr(ConfigField field, Duration unset) {
-    return field.duration().filter(duration -> !duration.isZero()).orElse(unset);
-  }
-
-  private void checkBackoff(ConfigField initial, ConfigField max) {
-    findings.requireAtLeast(initial, 1);
-    if (max.integerOr(10) < initial.integerOr(1)) {
-      findings.error(
-          max.isSet() ? max : initial,
-          "podMaxBackoffSeconds must be greater than or equal to podInitialBackoffSeconds");
+    if (!election.field("resourceLock").text().isEmpty()) {
+      election.field("resourceLock").requireOneOfStrings(List.of("leases"));
     }
   }
 
-  private void checkProfiles(List<ConfigField> profiles) {
-    findings.requireUnique(profiles, profile -> profile.child("schedulerName").text());
-    for (ConfigField profile : profiles) {
-      ConfigField name = profile.child("schedulerName");
-      if (name.text().isEmpty() && (name.isSet() || profiles.size() > 1)) {
-        findings.error(name, "Required value");
+  private static Duration durationOr(ValidatedField field, Duration unset) {
+    return duration(field).filter(duration -> !duration.isZero()).orElse(unset);
+  }
+
+  private void checkBackoff(ValidatedField initial, ValidatedField max) {
+    requireAtLeast(initial, 1);
+    if (max.integer().orElse(10) < initial.integer().orElse(1)) {
+      (max.isPresent() ? max : initial)
+          .report("podMaxBackoffSeconds must be greater than or equal to podInitialBackoffSeconds");
+    }
+  }
+
+  private void checkProfiles(List<ValidatedField> profiles) {
+    requireUnique(profiles, profile -> profile.field("schedulerName").text());
+    for (ValidatedField profile : profiles) {
+      ValidatedField name = profile.field("schedulerName");
+      if (name.text().isEmpty() && (name.isPresent() || profiles.size() > 1)) {
+        name.reportRequired();
       }
-      findings.requireRange(profile.child(PERCENTAGE), 0, 100);
-      ConfigField plugins = profile.child("plugins");
+      requireRange(profile.field(PERCENTAGE), 0, 100);
+      ValidatedField plugins = profile.field("plugins");
       PluginRules rules =
-          new PluginRules(
-              plugins, new OutOfTreePluginRules(services.plugins(), profile, findings), findings);
+          new PluginRules(plugins, new OutOfTreePluginRules(services.plugins(), profile), ignored);
       rules.check();
       if (!queueSort(profile).equals(queueSort(profiles.getFirst()))) {
-        findings.error(plugins.child("queueSort"), "must be the same for all profiles");
+        plugins.field("queueSort").report("must be the same for all profiles");
       }
-      List<ConfigField> configured = profile.child("pluginConfig").items();
-      findings.requireUnique(configured, plugin -> plugin.child("name").text());
+      List<ValidatedField> configured = profile.field("pluginConfig").items();
+      requireUnique(configured, plugin -> plugin.field("name").text());
       configured.forEach(rules::checkConfig);
     }
   }
 
-  private static PluginSet queueSort(ConfigField profile) {
-    return PluginRules.setOf(profile.child("plugins"), "queueSort");
+  private static PluginSet queueSort(ValidatedField profile) {
+    return PluginRules.setOf(profile.field("plugins"), "queueSort");
   }
 }

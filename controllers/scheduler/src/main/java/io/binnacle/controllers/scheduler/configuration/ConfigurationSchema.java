@@ -1,34 +1,27 @@
 package io.binnacle.controllers.scheduler.configuration;
 
-import io.binnacle.apimachinery.time.GoDuration;
-import io.binnacle.controllers.scheduler.configuration.FieldType.ListOf;
-import io.binnacle.controllers.scheduler.configuration.FieldType.Scalar;
-import io.binnacle.controllers.scheduler.configuration.FieldType.Struct;
-import io.binnacle.spi.value.BoolValue;
-import io.binnacle.spi.value.NumberValue;
-import io.binnacle.spi.value.NumberValue.IntegerNumber;
-import io.binnacle.spi.value.TextValue;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.ANY;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.BOOLEAN;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.DURATION;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.INT32;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.INT64;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.NUMBER;
+import static io.binnacle.apimachinery.validation.FieldType.Scalar.STRING;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.FieldType;
+import io.binnacle.apimachinery.validation.FieldType.ListOf;
+import io.binnacle.apimachinery.validation.FieldType.Mismatch;
+import io.binnacle.apimachinery.validation.FieldType.Struct;
+import io.binnacle.apimachinery.validation.FieldType.UnknownField;
+import io.binnacle.apimachinery.validation.FieldType.WrongType;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 
 /// The fields of `kubescheduler.config.k8s.io/v1`.
 final class ConfigurationSchema {
-  private static final FieldType ANY = new Scalar("any value", _ -> true);
-  private static final FieldType STRING = new Scalar("a string", TextValue.class::isInstance);
-  private static final FieldType BOOLEAN = new Scalar("true or false", BoolValue.class::isInstance);
-  private static final FieldType NUMBER = new Scalar("a number", NumberValue.class::isInstance);
-  private static final FieldType INT64 = new Scalar("an integer", IntegerNumber.class::isInstance);
-  private static final FieldType INT32 =
-      new Scalar(
-          "a 32-bit integer",
-          value -> value instanceof IntegerNumber(long number) && number == (int) number);
-  private static final FieldType DURATION =
-      new Scalar(
-          "a duration such as 15s",
-          value ->
-              value instanceof TextValue text
-                  && GoDuration.parse(text.text()) instanceof GoDuration.Valid);
-
   static final String API_VERSION = "kubescheduler.config.k8s.io/v1";
   static final String KIND = "KubeSchedulerConfiguration";
 
@@ -131,30 +124,49 @@ final class ConfigurationSchema {
   private ConfigurationSchema() {}
 
   /// Adds the errors that kube-scheduler finds while it decodes the file.
-  static void check(ConfigField file, ValidationResults findings) {
-    findings.requireOneOf(file.child("apiVersion"), List.of(API_VERSION));
-    findings.requireOneOf(file.child("kind"), List.of(KIND));
-    CONFIGURATION.check(file, findings);
-    for (ConfigField profile : file.child("profiles").items()) {
-      for (ConfigField plugin : profile.child("pluginConfig").items()) {
-        checkArguments(plugin.child("name").text(), plugin.child("args"), findings);
+  static void check(ValidatedField file) {
+    file.field("apiVersion").requireOneOfStrings(List.of(API_VERSION));
+    file.field("kind").requireOneOfStrings(List.of(KIND));
+    CONFIGURATION.mismatches(file).forEach(ConfigurationSchema::report);
+    for (ValidatedField profile : file.field("profiles").items()) {
+      for (ValidatedField plugin : profile.field("pluginConfig").items()) {
+        checkArguments(plugin.field("name").text(), plugin.field("args"));
       }
     }
   }
 
   /// kube-scheduler does not decode the arguments of plugins that have none, or that it lacks.
-  private static void checkArguments(
-      String plugin, ConfigField arguments, ValidationResults findings) {
+  private static void checkArguments(String plugin, ValidatedField arguments) {
     Struct type = ARGUMENTS.get(plugin);
     if (type == null) {
       return;
     }
-    type.check(arguments, findings);
-    if (!arguments.child("apiVersion").text().isEmpty()) {
-      findings.requireOneOf(arguments.child("apiVersion"), List.of(API_VERSION));
+    type.mismatches(arguments).forEach(ConfigurationSchema::report);
+    if (!arguments.field("apiVersion").text().isEmpty()) {
+      arguments.field("apiVersion").requireOneOfStrings(List.of(API_VERSION));
     }
-    if (!arguments.child("kind").text().isEmpty()) {
-      findings.requireOneOf(arguments.child("kind"), List.of(plugin + "Args"));
+    if (!arguments.field("kind").text().isEmpty()) {
+      arguments.field("kind").requireOneOfStrings(List.of(plugin + "Args"));
     }
+  }
+
+  private static void report(Mismatch mismatch) {
+    switch (mismatch) {
+      case UnknownField(ValidatedField field, String name, Struct parent) ->
+          field.report(
+              "unknown field "
+                  + FieldError.quote(name)
+                  + "; the known fields are "
+                  + names(parent));
+      case WrongType(ValidatedField field, Struct struct) ->
+          field.report("must be a map with the fields " + names(struct));
+      case WrongType(ValidatedField field, ListOf _) -> field.report("must be a list");
+      case WrongType(ValidatedField field, FieldType type) ->
+          field.reportInvalid("must be " + type.description());
+    }
+  }
+
+  private static String names(Struct struct) {
+    return String.join(", ", new TreeSet<>(struct.fields().keySet()));
   }
 }

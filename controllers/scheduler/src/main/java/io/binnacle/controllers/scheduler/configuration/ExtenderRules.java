@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.configuration;
 
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.controllers.scheduler.extender.HttpExtender;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Value;
@@ -8,56 +9,55 @@ import java.util.HashSet;
 import java.util.Set;
 
 /// Validates well-typed `extenders` as kube-scheduler does.
-record ExtenderRules(HttpExtender.ClientFactory clients, ValidationResults findings) {
+record ExtenderRules(HttpExtender.ClientFactory clients) {
   private static final String REQUESTS = "requests.";
 
-  void check(ConfigField extenders) {
+  void check(ValidatedField extenders) {
     Set<String> managed = new HashSet<>();
     int binders = 0;
-    for (ConfigField extender : extenders.items()) {
-      ConfigField weight = extender.child("weight");
-      if (!extender.child("prioritizeVerb").text().isEmpty() && weight.integerOr(0) <= 0) {
-        findings.invalid(
-            new ConfigField(weight.path(), Value.of(weight.integerOr(0))),
-            "must have a positive weight applied to it");
+    for (ValidatedField extender : extenders.items()) {
+      ValidatedField weight = extender.field("weight");
+      if (!extender.field("prioritizeVerb").text().isEmpty() && weight.integer().orElse(0) <= 0) {
+        weight
+            .withValue(Value.of(weight.integer().orElse(0)))
+            .reportInvalid("must have a positive weight applied to it");
       }
-      if (!extender.child("bindVerb").text().isEmpty()) {
+      if (!extender.field("bindVerb").text().isEmpty()) {
         binders++;
       }
-      for (ConfigField resource : extender.child("managedResources").items()) {
-        ConfigField name = resource.child("name");
+      for (ValidatedField resource : extender.field("managedResources").items()) {
+        ValidatedField name = resource.field("name");
         checkResourceName(name);
         if (!managed.add(name.text())) {
-          findings.invalid(name, "duplicate extender managed resource name");
+          name.reportInvalid("duplicate extender managed resource name");
         }
       }
       checkTls(extender);
     }
     if (binders > 1) {
-      findings.invalid(
-          new ConfigField(
-              extenders.path(), Value.of("found " + binders + " extenders implementing bind")),
-          "only one extender can implement bind");
+      extenders
+          .withValue(Value.of("found " + binders + " extenders implementing bind"))
+          .reportInvalid("only one extender can implement bind");
     }
   }
 
-  private void checkResourceName(ConfigField field) {
+  private void checkResourceName(ValidatedField field) {
     String name = field.text();
     if (!NameRules.labelKey(name).isEmpty()) {
-      findings.requireLabelKey(field);
+      field.check(NameRules::labelKey);
     } else if (!name.contains("/")
         || name.contains("kubernetes.io/")
         || name.startsWith(REQUESTS)
         || !NameRules.labelKey(REQUESTS + name).isEmpty()) {
-      findings.invalid(field, "is an invalid extended resource name");
+      field.reportInvalid("is an invalid extended resource name");
     }
   }
 
-  private void checkTls(ConfigField extender) {
+  private void checkTls(ValidatedField extender) {
     try {
       var _ = new HttpExtender(extender.object(), clients);
     } catch (SpiException e) {
-      findings.error(extender.child("tlsConfig"), String.valueOf(e.getMessage()));
+      extender.field("tlsConfig").report(String.valueOf(e.getMessage()));
     }
   }
 }

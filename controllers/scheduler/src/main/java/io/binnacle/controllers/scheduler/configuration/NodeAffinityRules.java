@@ -2,43 +2,45 @@ package io.binnacle.controllers.scheduler.configuration;
 
 import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 
 /// Validates the `addedAffinity` of the plugin NodeAffinity. kube-scheduler only requires that it
 /// can build the selectors, which is less than the API requires of a pod.
-record NodeAffinityRules(ValidationResults findings) {
+final class NodeAffinityRules {
   private static final List<String> OPERATORS =
       List.of("In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt");
 
-  void check(ConfigField affinity) {
+  private NodeAffinityRules() {}
+
+  static void check(ValidatedField affinity) {
     affinity
-        .child("requiredDuringSchedulingIgnoredDuringExecution")
-        .child("nodeSelectorTerms")
+        .field("requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms")
         .items()
-        .forEach(this::checkTerm);
-    for (ConfigField preferred :
-        affinity.child("preferredDuringSchedulingIgnoredDuringExecution").items()) {
-      if (preferred.child("weight").integerOr(0) != 0) {
-        checkTerm(preferred.child("preference"));
+        .forEach(NodeAffinityRules::checkTerm);
+    for (ValidatedField preferred :
+        affinity.field("preferredDuringSchedulingIgnoredDuringExecution").items()) {
+      if (preferred.field("weight").integer().orElse(0) != 0) {
+        checkTerm(preferred.field("preference"));
       }
     }
   }
 
-  private void checkTerm(ConfigField term) {
-    term.child("matchExpressions").items().forEach(this::checkExpression);
-    for (ConfigField field : term.child("matchFields").items()) {
-      findings.requireOneOf(field.child("operator"), List.of("In", "NotIn"));
-      if (field.child("values").items().size() != 1) {
-        findings.invalid(field.child("values"), "must have one element");
+  private static void checkTerm(ValidatedField term) {
+    term.field("matchExpressions").items().forEach(NodeAffinityRules::checkExpression);
+    for (ValidatedField field : term.field("matchFields").items()) {
+      field.field("operator").requireOneOfStrings(List.of("In", "NotIn"));
+      if (field.field("values").items().size() != 1) {
+        field.field("values").reportInvalid("must have one element");
       }
     }
   }
 
-  private void checkExpression(ConfigField expression) {
-    ConfigField operator = expression.child("operator");
-    ConfigField values = expression.child("values");
-    List<ConfigField> items = values.items();
-    findings.requireLabelKey(expression.child("key"));
+  private static void checkExpression(ValidatedField expression) {
+    ValidatedField operator = expression.field("operator");
+    ValidatedField values = expression.field("values");
+    List<ValidatedField> items = values.items();
+    expression.field("key").check(NameRules::labelKey);
     switch (operator.text()) {
       case "In", "NotIn" -> require(!items.isEmpty(), values, "must not be empty");
       case "Exists", "DoesNotExist" -> require(items.isEmpty(), values, "must be empty");
@@ -47,16 +49,16 @@ record NodeAffinityRules(ValidationResults findings) {
               items.size() == 1 && GoInteger.parse(items.getFirst().text()).isPresent(),
               values,
               "must have exactly one integer");
-      default -> findings.requireOneOf(operator, OPERATORS);
+      default -> operator.requireOneOfStrings(OPERATORS);
     }
-    for (ConfigField item : items) {
-      NameRules.labelValue(item.text()).forEach(why -> findings.invalid(item, why));
+    for (ValidatedField item : items) {
+      item.check(NameRules::labelValue);
     }
   }
 
-  private void require(boolean condition, ConfigField values, String rule) {
+  private static void require(boolean condition, ValidatedField values, String rule) {
     if (!condition) {
-      findings.invalid(values, rule + " for this operator");
+      values.reportInvalid(rule + " for this operator");
     }
   }
 }

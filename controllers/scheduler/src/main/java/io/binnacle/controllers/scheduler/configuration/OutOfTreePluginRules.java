@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.configuration;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.controllers.scheduler.outoftree.OutOfTreePlugin;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.SpiException;
@@ -14,17 +15,14 @@ import java.util.Optional;
 /// Confined to one thread.
 final class OutOfTreePluginRules {
   private final SchedulerPluginRegistry registry;
-  private final ConfigField profile;
-  private final ValidationResults findings;
+  private final ValidatedField profile;
 
   /// Empty for a plugin whose failure has been reported.
   private final Map<String, Optional<OutOfTreePlugin>> created = new HashMap<>();
 
-  OutOfTreePluginRules(
-      SchedulerPluginRegistry registry, ConfigField profile, ValidationResults findings) {
+  OutOfTreePluginRules(SchedulerPluginRegistry registry, ValidatedField profile) {
     this.registry = registry;
     this.profile = profile;
-    this.findings = findings;
   }
 
   boolean isInstalled(String name) {
@@ -32,36 +30,37 @@ final class OutOfTreePluginRules {
   }
 
   /// @param enabled an item of `enabled` that names an installed plugin
-  void checkEnabled(ConfigField enabled, String point) {
-    String name = enabled.child("name").text();
+  void checkEnabled(ValidatedField enabled, String point) {
+    String name = enabled.field("name").text();
     Optional<OutOfTreePlugin> plugin = created.computeIfAbsent(name, _ -> create(name, enabled));
     if (plugin.isPresent() && !plugin.get().implementsPoint(point)) {
-      findings.error(enabled, "plugin " + FieldError.quote(name) + " does not extend " + point);
+      enabled.report("plugin " + FieldError.quote(name) + " does not extend " + point);
     }
   }
 
-  private Optional<OutOfTreePlugin> create(String name, ConfigField enabled) {
-    Optional<ConfigField> config =
-        profile.child("pluginConfig").items().stream()
-            .filter(item -> item.child("name").text().equals(name))
+  private Optional<OutOfTreePlugin> create(String name, ValidatedField enabled) {
+    Optional<ValidatedField> config =
+        profile.field("pluginConfig").items().stream()
+            .filter(item -> item.field("name").text().equals(name))
             .findFirst();
-    Optional<ConfigField> args = config.map(item -> item.child("args")).filter(ConfigField::isSet);
-    if (args.isPresent() && !(args.get().value() instanceof ObjectValue)) {
-      findings.error(args.get(), "must be a map");
+    Optional<ValidatedField> args =
+        config.map(item -> item.field("args")).filter(ValidatedField::isPresent);
+    if (args.isPresent() && !(args.get().value().orElseThrow() instanceof ObjectValue)) {
+      args.get().report("must be a map");
       return Optional.empty();
     }
     try {
       OutOfTreePlugin plugin =
           OutOfTreePlugin.create(
-              registry, name, args.map(ConfigField::object).orElse(ObjectValue.empty()));
+              registry, name, args.map(ValidatedField::object).orElse(ObjectValue.empty()));
       if (plugin.plugin() instanceof Checkable checkable) {
         checkable.check();
       }
       return Optional.of(plugin);
     } catch (SpiException e) {
-      findings.error(
-          config.orElse(enabled),
-          "initializing plugin " + FieldError.quote(name) + ": " + e.getMessage());
+      config
+          .orElse(enabled)
+          .report("initializing plugin " + FieldError.quote(name) + ": " + e.getMessage());
       return Optional.empty();
     }
   }

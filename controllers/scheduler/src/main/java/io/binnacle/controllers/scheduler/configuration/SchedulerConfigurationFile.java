@@ -4,14 +4,16 @@ import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.codec.YamlLines;
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
-import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -43,33 +45,27 @@ public record SchedulerConfigurationFile(ObjectValue content, ConfigurationRepor
       throw SpiException.misconfigured(
           name + ":" + lines.lineOf("") + ": must contain a " + ConfigurationSchema.KIND);
     }
-    ValidationResults findings = new ValidationResults();
-    for (String path : parsed.duplicates()) {
-      findings.error(new ConfigField(path, NullValue.NULL), "is specified twice");
+    List<FieldError> found = new ArrayList<>();
+    IgnoredFields ignored = new IgnoredFields(new ArrayList<>());
+    ValidatedField root = ValidatedField.root(content, found);
+    parsed.duplicates().forEach(path -> root.withPath(path).report("is specified twice"));
+    ConfigurationSchema.check(root);
+    if (found.isEmpty()) {
+      new ConfigurationRules(services, ignored).check(root);
     }
-    ConfigField root = new ConfigField("", content);
-    ConfigurationSchema.check(root, findings);
-    if (findings.errors().isEmpty()) {
-      new ConfigurationRules(services, findings).check(root);
-    }
-    List<String> errors = describe(findings.errors(), name, lines);
+    List<String> errors = describe(found, name, lines);
     if (!errors.isEmpty()
         && !(parsed.duplicates().isEmpty() && LegacyConfigurationCheck.accepts(content))) {
       throw SpiException.misconfigured(String.join("; ", errors));
     }
     return new SchedulerConfigurationFile(
-        content, new ConfigurationReport(errors, describe(findings.notes(), name, lines)));
+        content, new ConfigurationReport(errors, describe(ignored.notes(), name, lines)));
   }
 
-  private static List<String> describe(
-      List<ValidationResults.Finding> findings, String name, YamlLines lines) {
+  private static List<String> describe(List<FieldError> findings, String name, YamlLines lines) {
     return findings.stream()
         .sorted(Comparator.comparingInt(finding -> lines.lineOf(finding.path())))
-        .map(
-            finding ->
-                "%s:%s: %s: %s"
-                    .formatted(
-                        name, lines.lineOf(finding.path()), finding.path(), finding.message()))
+        .map(finding -> name + ":" + lines.lineOf(finding.path()) + ": " + finding)
         .toList();
   }
 }
