@@ -1,9 +1,9 @@
 package io.binnacle.distribution.server;
 
-import io.binnacle.cli.command.server.KernelServer;
+import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.process.CommandEnvironment;
-import io.binnacle.server.NodeServer;
+import io.binnacle.server.BinnacleServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -68,18 +68,16 @@ public final class FreshStores {
       PrintStream unread = new PrintStream(OutputStream.nullOutputStream());
       new CommandLineInterface(
               new CommandEnvironment(unread, System.err, Map.of(), data),
-              (options, plugins) -> {
-                NodeServer server = NodeServer.begin(options, plugins);
-                return new KernelServer(
-                    server, () -> Thread.ofPlatform().start(() -> lend(server, data, client)));
-              })
+              ServerStarter.of(
+                  BinnacleServer::begin,
+                  server -> Thread.ofPlatform().start(() -> lend(server, data, client))))
           .run(words.toArray(String[]::new));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static void lend(NodeServer server, Path data, Socket client) {
+  private static void lend(BinnacleServer server, Path data, Socket client) {
     try (server) {
       URI address = Objects.requireNonNull(server.endpointAddresses().get("etcd"));
       String answer = address.getAuthority() + " " + data.resolve("pki/etcd") + "\n";

@@ -1,7 +1,5 @@
 package io.binnacle.kernel.catalog;
 
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.storage.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -9,7 +7,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /// Holds the current [ResourceCatalog], which changes with the CustomResourceDefinitions.
@@ -22,9 +19,6 @@ public final class LiveCatalog implements Supplier<ResourceCatalog> {
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-  private volatile BiFunction<GroupVersionResource, Deadline, ResourceCatalog> updater =
-      (_, _) -> get();
-
   /// Open unless a resource may be served whose definition is not yet established in the store.
   private volatile CountDownLatch established = new CountDownLatch(0);
 
@@ -36,13 +30,6 @@ public final class LiveCatalog implements Supplier<ResourceCatalog> {
   @Override
   public ResourceCatalog get() {
     return current.get();
-  }
-
-  /// Returns a catalog that has a resource if it was defined on any server before this call.
-  ///
-  /// @param deadline when to give up; the result is then the current catalog
-  public ResourceCatalog newest(GroupVersionResource wanted, Deadline deadline) {
-    return updater.apply(wanted, deadline);
   }
 
   /// Returns the catalog for discovery, once its definitions are established in the store. A client
@@ -67,11 +54,6 @@ public final class LiveCatalog implements Supplier<ResourceCatalog> {
     } finally {
       written.countDown();
     }
-  }
-
-  /// Sets the function that [#newest] calls.
-  public void setUpdater(BiFunction<GroupVersionResource, Deadline, ResourceCatalog> newUpdater) {
-    updater = newUpdater;
   }
 
   /// Replaces the custom resources.

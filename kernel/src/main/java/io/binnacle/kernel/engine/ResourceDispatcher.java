@@ -52,11 +52,6 @@ final class ResourceDispatcher implements OperationDispatcher {
     ResourceCatalog served = catalog.get();
     Optional<ServedResource> found = served.findServed(address);
     if (found.isEmpty()) {
-      // Another server may have defined it a moment ago.
-      served = catalog.newest(address, request.deadline());
-      found = served.findServed(address);
-    }
-    if (found.isEmpty()) {
       if (!served.isBuiltIn(address.group())) {
         return pageNotFound();
       }

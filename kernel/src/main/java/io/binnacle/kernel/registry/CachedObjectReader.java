@@ -15,6 +15,8 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -54,14 +56,21 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   private volatile @Nullable ObjectStore store;
   private volatile boolean closed;
 
+  /// For a program without a store, in which there are never objects to read.
   public CachedObjectReader(Supplier<ResourceCatalog> catalog, ServerTime time) {
+    this(catalog, new CompletableFuture<>(), time);
+  }
+
+  /// @param loaded completes with the store when its watch cache is loaded
+  public CachedObjectReader(
+      Supplier<ResourceCatalog> catalog, CompletionStage<ObjectStore> loaded, ServerTime time) {
     this.catalog = catalog;
     this.time = time;
     this.changed = time.idleCondition(lock);
+    var _ = loaded.thenAccept(this::onLoaded);
   }
 
-  /// Sets the store to read from, once its watch cache is loaded.
-  public void readFrom(ObjectStore loaded) {
+  private void onLoaded(ObjectStore loaded) {
     loaded.onWritten(this::awaitObservers);
     store = loaded;
     wakeWatches();

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.apimachinery.codec.JsonReader;
 import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
 
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.ObjectMemory;
@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
@@ -49,7 +50,7 @@ public final class ObjectStore implements AutoCloseable {
   private final RepresentationCache representationCache;
   private final WatchCache cache;
   private final StorageMetrics metrics;
-  private volatile WriteListener listener = (resource, revision) -> {};
+  private final List<WriteListener> listeners = new CopyOnWriteArrayList<>();
 
   /// Is called after each write, before the response to it is sent.
   @FunctionalInterface
@@ -118,9 +119,13 @@ public final class ObjectStore implements AutoCloseable {
     return StorageKeys.prefix(resource) + StorageKeys.relative(key);
   }
 
-  /// Sets the listener for the writes of this server.
+  /// Adds a listener for the writes of this server.
   public void onWritten(WriteListener writeListener) {
-    listener = writeListener;
+    listeners.add(writeListener);
+  }
+
+  private void reportWrite(GroupVersionResource resource, long revision) {
+    listeners.forEach(listener -> listener.written(resource, revision));
   }
 
   /// Sets the listener for the revision of each commit of any server. It is called before the cache
@@ -218,7 +223,7 @@ public final class ObjectStore implements AutoCloseable {
     EncodedWrite encoded = committer.encode(resource, key, object, related);
     return switch (committer.commit(encoded, ABSENT, deadline)) {
       case CommitResult.Committed committed -> {
-        listener.written(resource.address(), committed.revision());
+        reportWrite(resource.address(), committed.revision());
         StorageConversion current;
         try {
           current = conversion(resource);
@@ -457,7 +462,7 @@ public final class ObjectStore implements AutoCloseable {
         case CommitResult.Committed committed -> {
           // Updates start from the cache, where the object must no longer be unreadable.
           catchUp(deadline);
-          listener.written(resource.address(), committed.revision());
+          reportWrite(resource.address(), committed.revision());
           return true;
         }
         case CommitResult.Conflict conflict -> current = conflict.current().getFirst();
@@ -499,7 +504,7 @@ public final class ObjectStore implements AutoCloseable {
         EncodedWrite encoded = committer.encode(resource, key, object, related);
         yield switch (committer.commit(encoded, expected, deadline)) {
           case CommitResult.Committed committed -> {
-            listener.written(resource.address(), committed.revision());
+            reportWrite(resource.address(), committed.revision());
             yield new UpdateOutcome.Done(
                 Optional.of(
                     encoded.write().version(committed.revision()).toServed(conversion(resource))));
@@ -511,7 +516,7 @@ public final class ObjectStore implements AutoCloseable {
       case UpdateAction.Delete(ObjectValue last, List<RelatedWrite> related) ->
           switch (committer.commitDeletion(resource, key, expected, related, deadline)) {
             case CommitResult.Committed committed -> {
-              listener.written(resource.address(), committed.revision());
+              reportWrite(resource.address(), committed.revision());
               yield new UpdateOutcome.Done(
                   Optional.of(
                       committer

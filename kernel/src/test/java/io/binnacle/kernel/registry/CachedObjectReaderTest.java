@@ -6,6 +6,7 @@ import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class CachedObjectReaderTest {
@@ -14,8 +15,11 @@ class CachedObjectReaderTest {
     GroupVersionResource gizmos = RegistryFixture.GIZMOS.address();
     try (RegistryFixture registry = new RegistryFixture();
         CachedObjectReader objects =
-            new CachedObjectReader(() -> MadeUpResource.CATALOG, ServerTime.system())) {
-      objects.readFrom(registry.store);
+            new CachedObjectReader(
+                () -> MadeUpResource.CATALOG,
+                CompletableFuture.completedStage(registry.store),
+                ServerTime.system())) {
+
       registry.create("ns/map", "text");
       assertThat(objects.get(gizmos, new ObjectKey("ns", "map"))).isPresent();
       assertThat(objects.get(gizmos, new ObjectKey("", "ns/map"))).isEmpty();

@@ -8,6 +8,7 @@ import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -36,12 +37,13 @@ class WritesAwaitObserversTest {
   @Test
   void aWriteReturnsWhenTheObserverHasIt() throws Exception {
     SlowObserver observer = new SlowObserver();
+    CompletableFuture<ObjectStore> loaded = new CompletableFuture<>();
     try (RegistryFixture registry = new RegistryFixture();
         CachedObjectReader objects =
-            new CachedObjectReader(() -> MadeUpResource.CATALOG, ServerTime.system());
+            new CachedObjectReader(() -> MadeUpResource.CATALOG, loaded, ServerTime.system());
         ObjectReader.Following _ =
             objects.followBeforeResponse(RegistryFixture.GIZMOS.address(), observer)) {
-      objects.readFrom(registry.store);
+      loaded.complete(registry.store);
       for (int i = 0; i < 20; i++) {
         String key = "ns/m" + i;
         registry.create(key, "new");

@@ -55,8 +55,7 @@ class LocalApiServiceControllerTest {
   }
 
   private void start() {
-    LoopbackClient client = new LoopbackClient(new NoObjects());
-    client.setPipeline(this::answer);
+    LoopbackClient client = new LoopbackClient(new NoObjects(), this::answer);
     LocalApiServiceController services =
         new LocalApiServiceController(
             apiServices, BuiltInApis::catalog, client, () -> true, Clock.systemUTC());

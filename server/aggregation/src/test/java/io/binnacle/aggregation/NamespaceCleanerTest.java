@@ -1,29 +1,29 @@
 package io.binnacle.aggregation;
 
-import java.util.function.Function;
-import java.util.ArrayList;
-import io.binnacle.apis.BuiltInApis;
-import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.registry.CachedObjectReader;
-import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.controllermanager.client.LoopbackClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.core.namespace.RemoteObjectDeleter.Remaining;
+import io.binnacle.controllermanager.client.LoopbackClient;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,12 +38,14 @@ class NamespaceCleanerTest {
   private final Set<String> toys = new ConcurrentSkipListSet<>(List.of("a", "b"));
   private final List<RawRequest> received = new ArrayList<>();
   private final LoopbackClient client =
-      new LoopbackClient(new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()));
+      new LoopbackClient(
+          new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()), this::receive);
   private final NamespaceCleaner cleaner = new NamespaceCleaner(apiServices, catalog, client);
+
+  private volatile Function<RawRequest, Response> server = this::answer;
 
   @BeforeEach
   void register() {
-    answerBy(this::answer);
     observer.changed(
         new ObjectKey("", "v1.toys.example.com"),
         json(
@@ -56,11 +58,12 @@ class NamespaceCleanerTest {
   }
 
   private void answerBy(Function<RawRequest, Response> server) {
-    client.setPipeline(
-        request -> {
-          received.add(request);
-          return server.apply(request);
-        });
+    this.server = server;
+  }
+
+  private Response receive(RawRequest request) {
+    received.add(request);
+    return server.apply(request);
   }
 
   private static Response response(int status, String body) {

@@ -2,9 +2,14 @@ package io.binnacle.server;
 
 import io.binnacle.httpserver.HttpServer;
 import io.binnacle.httpserver.HttpSettings;
+import io.binnacle.httpserver.HttpTimeouts;
 import io.binnacle.httpserver.RequestHandler;
 import io.binnacle.options.ServerNames;
+import io.binnacle.options.ServerOptions;
+import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.pki.ServerCertificates;
+import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.spi.SpiException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
@@ -17,37 +22,40 @@ final class ApiListener implements AutoCloseable {
   private static final int DEFAULT_PORT = 6443;
 
   private final ServerNames names;
+  private final HttpSettings settings;
 
-  /// Null until the server can handle requests, and after its stop. Guarded by this.
-  private @Nullable Endpoint endpoint;
+  /// Guarded by this.
+  private boolean closed;
 
   /// Guarded by this.
   private @Nullable HttpServer http;
 
   private volatile URI address;
 
-  private record Endpoint(HttpSettings settings, RequestHandler handler) {}
-
-  /// @param port 0 for a free one
-  ApiListener(ServerNames names, int port) {
+  ApiListener(ServerOptions options, ServerNames names, ServerKeys keys, Extensions extensions) {
+    ServerCertificates certificates = keys.certificates();
     this.names = names;
-    this.address = names.url(port == 0 ? DEFAULT_PORT : port);
-  }
-
-  /// Allows [#listen] from now on.
-  synchronized void prepare(HttpSettings settings, RequestHandler handler) {
-    endpoint = new Endpoint(settings, handler);
+    this.address = names.url(options.securePort() == 0 ? DEFAULT_PORT : options.securePort());
+    this.settings =
+        new HttpSettings(
+            options.bindAddress(),
+            options.securePort(),
+            certificates.serving(),
+            () -> extensions.clientCas(certificates.clientAuthorities().get()),
+            HttpSettings.LARGEST_BODY,
+            HttpTimeouts.defaults(),
+            options.tls());
   }
 
   /// Listens, if it does not yet.
   ///
   /// @throws SpiException when the address cannot be bound
-  synchronized void listen() throws SpiException {
-    if (endpoint == null) {
+  synchronized void listen(RequestHandler handler) throws SpiException {
+    if (closed) {
       throw StartException.stopped();
     }
     if (http == null) {
-      http = HttpServer.start(endpoint.settings(), endpoint.handler());
+      http = HttpServer.start(settings, handler);
       address = names.url(http.address().getPort());
     }
   }
@@ -59,7 +67,7 @@ final class ApiListener implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    endpoint = null;
+    closed = true;
     if (http != null) {
       http.close();
     }

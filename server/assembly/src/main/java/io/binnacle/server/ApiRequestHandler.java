@@ -13,17 +13,20 @@ import java.util.function.Supplier;
 ///
 /// @param controllers returns the manager of the controllers; empty while none runs
 record ApiRequestHandler(
-    RequestPipeline pipeline, Supplier<Optional<ControllerManager>> controllers) {
+    RequestPipeline pipeline, Supplier<Optional<ControllerManager>> controllers)
+    implements Frontend.Requests {
 
   /// The user for requests of the program that runs the server.
   private static final UserInfo ADMIN =
       UserInfo.of("kubernetes-admin", UserInfo.MASTERS, UserInfo.ALL_AUTHENTICATED);
 
-  Response handle(RawRequest request) {
+  @Override
+  public Response handle(RawRequest request) {
     return reportRead(request, pipeline.handle(request));
   }
 
-  Response handleAsAdmin(RawRequest request) {
+  @Override
+  public Response handleAsAdmin(RawRequest request) {
     return reportRead(request, pipeline.handleFromProgram(ADMIN, request));
   }
 

@@ -4,36 +4,55 @@ import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.options.ServerEnvironment;
+import io.binnacle.options.ServerNames;
 import io.binnacle.options.ServerOptions;
-import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.lifecycle.ServerLifecycle;
+import io.binnacle.server.lifecycle.ShutdownStage;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.server.runtime.HostProcess;
+import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
+import io.binnacle.server.storage.OpenStore;
+import io.binnacle.server.storage.StorageComponents;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-/// A server with the Kubernetes API, as the program that runs it sees it. [ServerAssembly] and
-/// [StoreStartup] start its parts, and [RunningComponents] stops them. Thread-safe.
-public final class BinnacleServer implements NodeServer {
-  private final RunningComponents parts;
-  private final ServerContext context;
+/// A server, as the program that runs it sees it. [Startup] has the order in which its parts start,
+/// and [ShutdownStage] the order in which they stop. Thread-safe.
+public final class BinnacleServer implements AutoCloseable {
+  private final ServerOptions options;
+  private final PluginRegistry plugins;
+  private final ServerNames names;
+  private final ServerLifecycle lifecycle;
   private final ServerKeys keys;
   private final StorageComponents store;
-  private final ApiRequestHandler requests;
+  private final Frontend frontend;
+  private final Supplier<Optional<OpenStore>> openStore;
 
-  private BinnacleServer(RunningComponents parts, ServerAssembly.Result assembled) {
-    this.parts = parts;
-    this.context = parts.context();
-    this.keys = assembled.keys();
-    this.store = assembled.store();
-    this.requests = assembled.requests();
+  BinnacleServer(
+      ServerOptions options,
+      PluginRegistry plugins,
+      ServerRuntime runtime,
+      ServerKeys keys,
+      StorageComponents store,
+      Frontend frontend,
+      Supplier<Optional<OpenStore>> openStore) {
+    this.options = options;
+    this.plugins = plugins;
+    this.names = runtime.names();
+    this.lifecycle = runtime.lifecycle();
+    this.keys = keys;
+    this.store = store;
+    this.frontend = frontend;
+    this.openStore = openStore;
   }
 
   /// Starts a server and returns when it is ready.
@@ -78,8 +97,8 @@ public final class BinnacleServer implements NodeServer {
   /// @throws StartException when it cannot start, or when the store cannot be copied
   public BinnacleServer fork(ServerEnvironment forkEnvironment)
       throws StartException, InterruptedException {
-    ServerOptions options = context.options();
-    if (context.lifecycle().isStopRequested()) {
+
+    if (lifecycle.isStopRequested()) {
       throw StartException.stopped();
     }
     StorageBackend copy =
@@ -94,10 +113,10 @@ public final class BinnacleServer implements NodeServer {
     return awaitStart(
         begin(
             options,
-            context.plugins(),
+            plugins,
             forkEnvironment,
-            new ServerOrigin.Fork(keys, copy),
-            PathHandler.NONE));
+            HostProcess.SHARED,
+            new ServerOrigin.Fork(keys, copy)));
   }
 
   /// Begins to start a server and returns when it listens and answers health checks. It is ready
@@ -113,36 +132,33 @@ public final class BinnacleServer implements NodeServer {
   public static BinnacleServer begin(
       ServerOptions options, PluginRegistry plugins, ServerEnvironment environment)
       throws StartException {
-    return begin(options, plugins, environment, new ServerOrigin.Configured(), PathHandler.NONE);
+    return begin(options, plugins, environment, HostProcess.SHARED, new ServerOrigin.Configured());
   }
 
-  /// See [NodeServer#begin(ServerOptions, PluginRegistry, PathHandler)].
+  /// Does the same for a server that has its process for itself.
   public static BinnacleServer begin(
-      ServerOptions options, PluginRegistry plugins, PathHandler processPaths)
-      throws StartException {
+      ServerOptions options, PluginRegistry plugins, HostProcess process) throws StartException {
     return begin(
-        options,
-        plugins,
-        ServerEnvironment.ofProcess(),
-        new ServerOrigin.Configured(),
-        processPaths);
+        options, plugins, ServerEnvironment.ofProcess(), process, new ServerOrigin.Configured());
   }
 
   private static BinnacleServer begin(
       ServerOptions options,
       PluginRegistry plugins,
       ServerEnvironment environment,
-      ServerOrigin origin,
-      PathHandler processPaths)
+      HostProcess process,
+      ServerOrigin origin)
       throws StartException {
-    RunningComponents parts = new RunningComponents(options, plugins, environment);
-    ServerAssembly assembly = new ServerAssembly(parts, origin, processPaths);
-    return new BinnacleServer(parts, parts.context().lifecycle().begin(assembly::run));
+    ServerRuntime runtime = ServerRuntime.create(options, environment, process);
+    return runtime.lifecycle().begin(new Startup(options, plugins, origin, runtime)::begin);
   }
 
-  @Override
+  /// Waits until the server is ready.
+  ///
+  /// @return false when it was stopped before
+  /// @throws StartException when it cannot start; all its parts are stopped then
   public boolean awaitReady() throws StartException, InterruptedException {
-    return context.lifecycle().awaitReady();
+    return lifecycle.awaitReady();
   }
 
   /// Listens for requests from the network, if the server does not yet.
@@ -150,63 +166,68 @@ public final class BinnacleServer implements NodeServer {
   /// @return the URL of the server
   /// @throws SpiException when the address cannot be bound
   public URI listen() throws SpiException {
-    return parts.listen();
+    if (lifecycle.isStopRequested()) {
+      throw StartException.stopped();
+    }
+    frontend.listen();
+    return address();
   }
 
   /// Handles a request as if it came from the network.
   public Response handle(RawRequest request) {
-    return requests.handle(request);
+    return frontend.requests().handle(request);
   }
 
   /// Handles a request of the program that runs the server, as the administrator.
   public Response handleAsAdmin(RawRequest request) {
-    return requests.handleAsAdmin(request);
+    return frontend.requests().handleAsAdmin(request);
   }
 
   /// Returns the administrator's kubeconfig for the server's [#address].
   public String adminKubeconfig() throws SpiException {
-    return keys.pki().adminKubeconfig(address().toString(), context.names().ownCertificateName());
+    return keys.pki().adminKubeconfig(address().toString(), names.ownCertificateName());
   }
 
-  /// Whether the controllers that no setting selects run: not in a cluster that a release without
-  /// controllers created.
+  /// Whether a ready server runs the controllers that no setting selects: not in a cluster that a
+  /// release without controllers created.
   public boolean runsDefaultControllers() {
-    return store.storage().follows(ClusterDefault.CONTROLLERS);
+    return openStore.get().filter(open -> open.follows(ClusterDefault.CONTROLLERS)).isPresent();
   }
 
-  @Override
+  /// The URL of the server.
   public URI address() {
-    return parts.listener().address();
+    return frontend.address();
   }
 
-  @Override
+  /// The URLs of the etcd endpoint by the names of their protocols; none if it does not run.
   public Map<String, URI> endpointAddresses() {
     return store.etcd().map(EtcdEndpointLifecycle::addresses).orElse(Map.of());
   }
 
-  @Override
+  /// The size of keys and values in the store, in bytes; 0 while it is unknown.
   public long dataBytes() {
-    return store.storage().dataBytes();
+    try {
+      return store.backend().maintenance().status().bytesInUse();
+    } catch (StorageException unavailable) {
+      return 0;
+    }
   }
 
-  @Override
-  public void refuseDataWhen(BooleanSupplier memoryShortage) {
-    context.memoryShortage().setCondition(memoryShortage);
-  }
-
-  @Override
+  /// Waits until the server has stopped.
+  ///
+  /// @return true after [#close], false after a failure
   public boolean awaitStop() throws InterruptedException {
-    return context.lifecycle().awaitStop();
+    return lifecycle.awaitStop();
   }
 
-  @Override
+  /// Returns the reason of the fatal error that has stopped the server.
   public Optional<String> failure() {
-    return context.lifecycle().failure();
+    return lifecycle.failure();
   }
 
   /// Stops the server: refuses new requests, ends watches and finishes writes.
   @Override
   public void close() {
-    context.lifecycle().stop();
+    lifecycle.stop();
   }
 }

@@ -2,13 +2,12 @@ package io.binnacle.server;
 
 import io.binnacle.aggregation.ApiAggregator;
 import io.binnacle.apimachinery.memory.MemoryBudget;
-import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.token.IssuerDiscovery;
 import io.binnacle.audit.AuditLog;
 import io.binnacle.audit.AuditLogFactory;
 import io.binnacle.clients.webhook.CertificateDefectReporter;
 import io.binnacle.clients.webhook.EndpointServiceResolver;
-import io.binnacle.cluster.release.ClusterDefault;
+import io.binnacle.cluster.maintenance.StorageHealthChecks;
 import io.binnacle.dashboard.Dashboard;
 import io.binnacle.dashboard.DashboardAuthorizer;
 import io.binnacle.dashboard.server.ComponentsHandler;
@@ -20,11 +19,7 @@ import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.Impersonation;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.AdmissionObjectConverter;
-import io.binnacle.kernel.health.HealthCheck;
-import io.binnacle.kernel.health.HealthReporter;
-import io.binnacle.kernel.health.LogHealthCheck;
 import io.binnacle.kernel.metrics.AuthorizationMetrics;
-import io.binnacle.kernel.metrics.HealthcheckMetrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.rendering.StatusRendering;
@@ -32,14 +27,16 @@ import io.binnacle.kernel.request.AuditIds;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.request.RequestPipeline;
 import io.binnacle.options.ControllerOptions;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.server.authorization.ConfiguredAuthorizers;
 import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.server.authorization.NodeAuthorization;
 import io.binnacle.server.authorization.StartupHealthAuthorizer;
-import io.binnacle.server.context.ServerContext;
-import io.binnacle.server.health.HealthAndMetricsRoutes;
-import io.binnacle.server.health.ServerHealthChecks;
+import io.binnacle.server.extension.Extensions;
+import io.binnacle.server.health.ObjectStoreHealthChecks;
+import io.binnacle.server.health.ServerHealth;
 import io.binnacle.server.lifecycle.PostStartHook;
+import io.binnacle.server.lifecycle.ShutdownStage;
 import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.request.CachedCollectionSizes;
 import io.binnacle.server.request.MemoryAwareDispatcher;
@@ -47,156 +44,149 @@ import io.binnacle.server.request.PathIndex;
 import io.binnacle.server.request.RequestComponents;
 import io.binnacle.server.request.RequestLimits;
 import io.binnacle.server.request.Tracing;
-import io.binnacle.server.storage.ServerStorage;
+import io.binnacle.server.runtime.LoopbackApi;
+import io.binnacle.server.runtime.ServerRuntime;
+import io.binnacle.server.storage.GatedStore;
+import io.binnacle.server.storage.StorageComponents;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.audit.AuditSink;
 import io.binnacle.tls.ClientCertificates;
 import java.net.URI;
-import java.security.cert.X509Certificate;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Wires all that a request passes before it reaches the store, and the paths that the server
 /// answers itself.
 final class RequestComponentsFactory {
-  private final ServerContext server;
-  private final ServerStorage storage;
+  private final ServerOptions options;
+  private final ServerRuntime runtime;
+  private final LoopbackApi api;
   private final ServerKeys keys;
-  private final RequestLimits limits;
-  private final Supplier<URI> address;
+  private final Extensions extensions;
+  private final StorageComponents storage;
+  private final GatedStore store;
 
-  /// @param storage need not be open yet
-  /// @param address returns the current URL of the server
   RequestComponentsFactory(
-      ServerContext server, ServerStorage storage, ServerKeys keys, Supplier<URI> address) {
-    this.server = server;
-    this.storage = storage;
+      ServerOptions options,
+      ServerRuntime runtime,
+      LoopbackApi api,
+      ServerKeys keys,
+      Extensions extensions,
+      StorageComponents storage,
+      GatedStore store) {
+    this.options = options;
+    this.runtime = runtime;
+    this.api = api;
     this.keys = keys;
-    this.address = address;
-    this.limits =
-        new RequestLimits(
-            server.options().flowControl(),
-            new CachedCollectionSizes(server.catalog(), storage::cached),
-            server.featureMetrics().flowControl());
+    this.extensions = extensions;
+    this.storage = storage;
+    this.store = store;
   }
 
-  /// Opens the audit log, which the caller must close.
-  Optional<AuditLog> openAuditLog() throws SpiException {
-    Map<String, AuditSink> sinks = new LinkedHashMap<>();
-    for (ExtensionChoice choice : server.options().audit().sinks()) {
-      sinks.put(choice.name(), server.extensions().start(ExtensionPoint.AUDIT, choice));
-    }
+  static AuditLogFactory auditLogs(ServerRuntime runtime, LoopbackApi api) {
     return new AuditLogFactory(
-            server.featureMetrics().audit(),
-            new EndpointServiceResolver(server.client(), server.random()),
-            CertificateDefectReporter.ofWebhooks(server.metrics().kubernetesMeters()),
-            server.random(),
-            server.clock(),
-            System.out)
-        .open(server.options().audit(), sinks);
+        runtime.featureMetrics().audit(),
+        new EndpointServiceResolver(api.client(), runtime.random()),
+        CertificateDefectReporter.ofWebhooks(runtime.metrics().kubernetesMeters()),
+        runtime.random(),
+        runtime.clock(),
+        System.out);
   }
 
-  /// Starts the authenticators, authorizers and admission plugins, and returns the components.
+  /// Starts the audit log, the authenticators, the authorizers and the admission plugins, and
+  /// returns the components.
   ///
-  /// @param onClientCertificate is told each verified client certificate
-  /// @param otherPaths answer the paths that no part of the API has
-  RequestComponents create(
-      List<ServiceIpRange> ranges,
-      Optional<AuditLog> auditLog,
-      Consumer<List<X509Certificate>> onClientCertificate,
-      List<PathHandler> otherPaths)
-      throws SpiException {
+  /// @param address returns the current URL of the server
+  RequestComponents create(Supplier<URI> address) throws SpiException {
+    RequestLimits limits =
+        new RequestLimits(
+            options.flowControl(),
+            new CachedCollectionSizes(api.catalog(), store::cached),
+            runtime.featureMetrics().flowControl());
+    Optional<AuditLog> auditLog = openAuditLog();
     AuthenticationChain authentication =
         new AuthenticationChain(
             new ClientCertificates(
                 keys.certificates().clientAuthorities(),
-                server.clock(),
-                server.metrics()::recordClientCertificate,
-                onClientCertificate),
-            server
-                .extensions()
-                .start(ExtensionPoint.AUTHENTICATION, server.options().authenticators()),
-            server.options().tokens().audiences());
+                runtime.clock(),
+                runtime.metrics()::recordClientCertificate,
+                storage::noteClient),
+            extensions.start(ExtensionPoint.AUTHENTICATION, options.authenticators()),
+            options.tokens().audiences());
     NodeAuthorization nodes = startAuthorizers();
     AuthorizationChain authorization =
         new AuthorizationChain(
             List.of(ControllerAccount.AUTHORIZER),
             nodes::authorizers,
             List.of(
-                new StartupHealthAuthorizer(server.lifecycle()::hasStarted),
+                new StartupHealthAuthorizer(runtime.lifecycle()::hasStarted),
                 new DashboardAuthorizer()));
     ApiAggregator aggregation =
         new ApiAggregator(
-            server.catalog(),
-            server.client(),
+            api.catalog(),
+            api.client(),
             keys.frontProxy(),
-            new EndpointServiceResolver(server.client(), server.random()),
-            CertificateDefectReporter.ofAggregatedApis(server.metrics().kubernetesMeters()),
-            server.featureMetrics().aggregation(),
+            new EndpointServiceResolver(api.client(), runtime.random()),
+            CertificateDefectReporter.ofAggregatedApis(runtime.metrics().kubernetesMeters()),
+            runtime.featureMetrics().aggregation(),
             () ->
-                storage.controllers().stream()
+                options.controllers().inCluster(store.defaults()).stream()
                     .anyMatch(choice -> choice.name().equals(ControllerOptions.HOLLOW_METRICS)),
-            server.time());
-    Predicate<ClusterDefault> isEnabled =
-        clusterDefault ->
-            clusterDefault == ClusterDefault.NODE_AUTHORIZATION
-                ? nodes.isEnabled()
-                : storage.follows(clusterDefault);
+            runtime.time());
+
     AdmissionChain admission =
         new AdmissionChain(
-            server.extensions().startAdmission(authorization, isEnabled),
+            extensions.startAdmission(
+                authorization, clusterDefault -> store.defaults().contains(clusterDefault)),
             new AdmissionObjectConverter(
-                server.catalog(),
-                server.objects()::get,
-                server.objects()::getCached,
+                api.catalog(),
+                api.objects()::get,
+                api.objects()::getCached,
                 kind -> aggregation.remoteApis().findResource(kind)),
-            server.metrics().admission());
-    server.hooks().markFinished(PostStartHook.ADMISSION);
+            runtime.metrics().admission());
+    runtime.hooks().markFinished(PostStartHook.ADMISSION);
 
     Dashboard dashboard =
         new Dashboard(
-            storage::dashboardStore,
-            server.catalog(),
+            store::dashboard,
+            api.catalog(),
             authorization,
-            new Impersonation(authorization, server.metrics().access()),
-            server.clock());
+            new Impersonation(authorization, runtime.metrics().access()),
+            runtime.clock());
     RequestPipeline pipeline =
         new RequestPipeline(
             authentication,
             authorization,
             new MemoryAwareDispatcher(
-                dashboard.withObjectViews(storage::dispatch),
-                server.memoryShortage(),
-                ServerContext.SELF),
-            List.of(storage.administration()::answerJoinRequest),
+                dashboard.withObjectViews(store::dispatch),
+                runtime.process().isShortOfMemory(),
+                RequestComponents.SELF),
+            List.of(store::answerJoinRequest),
             aggregation,
-            Stream.concat(ownPaths(aggregation, dashboard).stream(), otherPaths.stream()).toList(),
-            server.catalog(),
-            server.metrics(),
-            new AuditIds(server.random()),
+            ownPaths(aggregation, dashboard, limits, address),
+            api.catalog(),
+            runtime.metrics(),
+            new AuditIds(runtime.random()),
             auditLog,
-            new StatusRendering(server.builtIn().schemas()),
+            new StatusRendering(api.builtIn().schemas()),
             limits.limiter(),
             MemoryBudget.ofProcess(),
-            server.environment().requests(),
+            runtime.environment().requests(),
             Tracing.start(
-                server.options().tracingFile(),
-                server.names().serverId(),
-                server.background(),
-                server.clock(),
-                server.random()),
-            server.time());
+                options.tracingFile(),
+                runtime.names().serverId(),
+                runtime.background(),
+                runtime.clock(),
+                runtime.random()),
+            runtime.time());
     return new RequestComponents(
         keys,
-        ranges,
+        options.serviceRanges(),
         pipeline,
         limits,
         authentication,
@@ -206,57 +196,64 @@ final class RequestComponentsFactory {
         aggregation);
   }
 
+  private Optional<AuditLog> openAuditLog() throws SpiException {
+    Map<String, AuditSink> sinks = new LinkedHashMap<>();
+    for (ExtensionChoice choice : options.audit().sinks()) {
+      sinks.put(choice.name(), extensions.start(ExtensionPoint.AUDIT, choice));
+    }
+    Optional<AuditLog> auditLog = auditLogs(runtime, api).open(options.audit(), sinks);
+    auditLog.ifPresent(log -> runtime.lifecycle().closeAt(ShutdownStage.SERVICES, log));
+    return auditLog;
+  }
+
   private NodeAuthorization startAuthorizers() throws SpiException {
     AuthorizationMetrics metrics =
         new AuthorizationMetrics(
-            server.metrics().kubernetesMeters(), server.clock(), server.names().serverId());
+            runtime.metrics().kubernetesMeters(), runtime.clock(), runtime.names().serverId());
     return new NodeAuthorization(
-        server.options(),
-        ConfiguredAuthorizers.start(
-            server.options(), server.extensions(), server.fileWatcher(), metrics),
-        choice -> ConfiguredAuthorizers.startMode(choice, server.extensions(), metrics));
+        options,
+        ConfiguredAuthorizers.start(options, extensions, runtime.fileWatcher(), metrics),
+        choice -> ConfiguredAuthorizers.startMode(choice, extensions, metrics));
   }
 
-  private List<PathHandler> ownPaths(ApiAggregator aggregation, Dashboard dashboard) {
+  private List<PathHandler> ownPaths(
+      ApiAggregator aggregation, Dashboard dashboard, RequestLimits limits, Supplier<URI> address) {
     OpenApiHandler openApi =
-        new OpenApiHandler(
-            server.builtIn(), server.catalog(), aggregation::remoteApis, server.clock());
-    server.background().start("openapi-cache", openApi::run);
-    HealthcheckMetrics sliMetrics = new HealthcheckMetrics();
-    HealthReporter health = new HealthReporter(healthChecks(), sliMetrics);
+        new OpenApiHandler(api.builtIn(), api.catalog(), aggregation::remoteApis, runtime.clock());
+    runtime.background().start("openapi-cache", openApi::run);
+    ServerHealth health = startHealthChecks();
     Supplier<String> authority =
-        () -> server.names().advertisedUrl(address.get().getPort()).getAuthority();
+        () -> runtime.names().advertisedUrl(address.get().getPort()).getAuthority();
     return List.of(
-        HealthAndMetricsRoutes.routes(health, server.metrics(), sliMetrics),
-        new PathIndex(server.catalog(), aggregation::remoteApis, health),
-        new DiscoveryHandler(server.catalog()::established, aggregation::remoteApis, authority),
+        health.routes(),
+        new PathIndex(api.catalog(), aggregation::remoteApis, health.reporter()),
+        new DiscoveryHandler(api.catalog()::established, aggregation::remoteApis, authority),
         openApi,
-        new IssuerDiscovery(server.options().tokens(), keys.tokenSigner(), authority),
+        new IssuerDiscovery(options.tokens(), keys.tokenSigner(), authority),
         dashboard.routes(),
-        new ComponentsHandler(server.featureMetrics().workQueues(), server.plugins()).routes(),
-        new LoadHandler(server.metrics().requests(), storage::objectCounts).routes(),
-        request -> limits.answer(request, server.clock()));
+        new ComponentsHandler(runtime.featureMetrics().workQueues(), extensions.plugins()).routes(),
+        new LoadHandler(runtime.metrics().requests(), () -> store.objectCounts(api.catalog().get()))
+            .routes(),
+        request -> limits.answer(request, runtime.clock()),
+        runtime.process().paths(),
+        store::answerOperatorRequest);
   }
 
-  private List<HealthCheck> healthChecks() {
-    // The log goes to standard error.
-    LogHealthCheck logCheck = new LogHealthCheck(() -> System.err.flush(), System::nanoTime);
-    server.background().start("log-check", logCheck::run);
-    Set<PostStartHook> expected = EnumSet.allOf(PostStartHook.class);
-    if (!server.options().flowControl().isFair()) {
-      expected.remove(PostStartHook.FLOW_CONTROL_CONSUMER);
-      expected.remove(PostStartHook.FLOW_CONTROL_FILTER);
+  private ServerHealth startHealthChecks() {
+    Set<PostStartHook> hooks = EnumSet.allOf(PostStartHook.class);
+    if (!options.flowControl().isFair()) {
+      hooks.remove(PostStartHook.FLOW_CONTROL_CONSUMER);
+      hooks.remove(PostStartHook.FLOW_CONTROL_FILTER);
     }
-    if (!server.extensions().needRoles()) {
-      expected.remove(PostStartHook.ROLES);
+    if (!extensions.needRoles()) {
+      hooks.remove(PostStartHook.ROLES);
     }
-    return new ServerHealthChecks(
-            storage.healthChecks().etcdChecks(),
-            storage.healthChecks().ownChecks(),
-            logCheck::failure,
-            server.hooks().checks(expected),
-            server.lifecycle()::hasStarted,
-            server.lifecycle()::isStopRequested)
-        .all();
+    ObjectStoreHealthChecks checks =
+        new ObjectStoreHealthChecks(
+            new StorageHealthChecks(storage.observed(), store::isStarted),
+            store::objects,
+            storage.encryption(),
+            options.encryption().automaticReload());
+    return ServerHealth.start(runtime, checks.etcdChecks(), hooks, checks.ownChecks());
   }
 }

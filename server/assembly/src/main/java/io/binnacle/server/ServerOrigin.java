@@ -1,64 +1,69 @@
 package io.binnacle.server;
 
-import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.server.bootstrap.ServerBootstrap;
-import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.pki.CertificateRenewalTask;
 import io.binnacle.server.pki.ServerCertificates;
 import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.pki.ServerRotation;
+import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tls.PeerTls;
+import java.util.List;
 import java.util.Optional;
 
 /// Where a server gets its keys and its store, and the steps of startup that depend on this.
 sealed interface ServerOrigin {
 
-  /// @param primaryRange the range with the address of the Service `kubernetes`
-  ServerKeys openKeys(ServerContext server, ServiceIpRange primaryRange) throws SpiException;
+  ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) throws SpiException;
 
   /// Returns the etcd endpoint, not started yet; empty if the server has none.
-  Optional<EtcdEndpointLifecycle> openEtcdEndpoint(ServerContext server) throws SpiException;
+  Optional<EtcdEndpointLifecycle> openEtcdEndpoint(ServerOptions options, ServerRuntime runtime)
+      throws SpiException;
 
   /// Returns the store, not started yet.
-  StorageBackend createStore(ServerContext server) throws SpiException;
+  StorageBackend createStore(ServerOptions options, Extensions extensions) throws SpiException;
 
   void createSystemObjects(ServerBootstrap bootstrap) throws SpiException, InterruptedException;
 
   /// Starts to reload and renew the certificates; closing the result stops the renewal.
-  AutoCloseable maintainCertificates(ServerContext server, ServerKeys keys, Optional<PeerTls> peers)
+  AutoCloseable maintainCertificates(
+      ServerOptions options, ServerRuntime runtime, ServerKeys keys, Optional<PeerTls> peers)
       throws SpiException;
 
   /// Returns the server's part in CA rotation; empty if it must not change its keys.
-  Optional<ServerRotation> createRotation(ServerContext server, StorageBackend store);
+  Optional<ServerRotation> createRotation(
+      ServerOptions options, ServerRuntime runtime, StorageBackend store);
 
   /// A server that owns the keys in its data directory, and the store that its options configure.
   record Configured() implements ServerOrigin {
     @Override
-    public ServerKeys openKeys(ServerContext server, ServiceIpRange primaryRange)
-        throws SpiException {
-      return ServerKeys.open(
-          server.options(),
-          server.names().certificateNames(primaryRange.firstAddress()),
-          server.clock(),
-          server.fileWatcher());
+    public ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) throws SpiException {
+      List<String> names =
+          options.isStoreOnly()
+              ? runtime.names().certificateNames()
+              : runtime.names().certificateNames(options.serviceRanges().getFirst().firstAddress());
+      return ServerKeys.open(options, names, runtime.clock(), runtime.fileWatcher());
     }
 
     @Override
-    public Optional<EtcdEndpointLifecycle> openEtcdEndpoint(ServerContext server)
-        throws SpiException {
-      return server.options().etcd().isEmpty()
+    public Optional<EtcdEndpointLifecycle> openEtcdEndpoint(
+        ServerOptions options, ServerRuntime runtime) throws SpiException {
+      return options.etcd().isEmpty()
           ? Optional.empty()
           : Optional.of(
-              EtcdEndpointLifecycle.open(server.options(), server.clock(), server.fileWatcher()));
+              EtcdEndpointLifecycle.open(options, runtime.clock(), runtime.fileWatcher()));
     }
 
     @Override
-    public StorageBackend createStore(ServerContext server) throws SpiException {
-      return server.extensions().create(ExtensionPoint.STORAGE, server.options().storage());
+    public StorageBackend createStore(ServerOptions options, Extensions extensions)
+        throws SpiException {
+      return extensions.create(
+          ExtensionPoint.STORAGE, StoreOnlyHistory.storeOf(options, extensions.plugins()));
     }
 
     @Override
@@ -69,16 +74,17 @@ sealed interface ServerOrigin {
 
     @Override
     public AutoCloseable maintainCertificates(
-        ServerContext server, ServerKeys keys, Optional<PeerTls> peers) throws SpiException {
+        ServerOptions options, ServerRuntime runtime, ServerKeys keys, Optional<PeerTls> peers)
+        throws SpiException {
       ServerCertificates.reloadOnChange(
-          keys.outboundTls(), keys.frontProxy(), peers, server.fileWatcher());
-      return CertificateRenewalTask.start(server.options(), server.metrics().meters("certificate"));
+          keys.outboundTls(), keys.frontProxy(), peers, runtime.fileWatcher());
+      return CertificateRenewalTask.start(options, runtime.metrics().meters("certificate"));
     }
 
     @Override
-    public Optional<ServerRotation> createRotation(ServerContext server, StorageBackend store) {
-      return Optional.of(
-          new ServerRotation(store, server.options().dataDirectory(), server.clock()));
+    public Optional<ServerRotation> createRotation(
+        ServerOptions options, ServerRuntime runtime, StorageBackend store) {
+      return Optional.of(new ServerRotation(store, options.dataDirectory(), runtime.clock()));
     }
   }
 
@@ -87,17 +93,18 @@ sealed interface ServerOrigin {
   /// @param store a copy of the original's store, which already has the system objects
   record Fork(ServerKeys keys, StorageBackend store) implements ServerOrigin {
     @Override
-    public ServerKeys openKeys(ServerContext server, ServiceIpRange primaryRange) {
+    public ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) {
       return keys;
     }
 
     @Override
-    public Optional<EtcdEndpointLifecycle> openEtcdEndpoint(ServerContext server) {
+    public Optional<EtcdEndpointLifecycle> openEtcdEndpoint(
+        ServerOptions options, ServerRuntime runtime) {
       return Optional.empty();
     }
 
     @Override
-    public StorageBackend createStore(ServerContext server) {
+    public StorageBackend createStore(ServerOptions options, Extensions extensions) {
       return store;
     }
 
@@ -108,12 +115,13 @@ sealed interface ServerOrigin {
 
     @Override
     public AutoCloseable maintainCertificates(
-        ServerContext server, ServerKeys shared, Optional<PeerTls> peers) {
+        ServerOptions options, ServerRuntime runtime, ServerKeys shared, Optional<PeerTls> peers) {
       return () -> {};
     }
 
     @Override
-    public Optional<ServerRotation> createRotation(ServerContext server, StorageBackend copy) {
+    public Optional<ServerRotation> createRotation(
+        ServerOptions options, ServerRuntime runtime, StorageBackend copy) {
       return Optional.empty();
     }
   }

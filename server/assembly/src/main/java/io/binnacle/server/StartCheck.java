@@ -1,20 +1,11 @@
 package io.binnacle.server;
 
 import io.binnacle.apis.BuiltInApis;
-import io.binnacle.audit.AuditLogFactory;
-import io.binnacle.audit.AuditMetrics;
-import io.binnacle.clients.webhook.CertificateDefectReporter;
-import io.binnacle.clients.webhook.EndpointServiceResolver;
 import io.binnacle.cluster.rotation.DerivedKey;
-import io.binnacle.controllermanager.client.LoopbackClient;
-import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.metrics.AuthorizationMetrics;
-import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.kernel.registry.CachedObjectReader;
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.authorization.ConfiguredAuthorizers;
@@ -24,16 +15,18 @@ import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.extension.UnstartedPeerNetwork;
 import io.binnacle.server.pki.ServerCertificates;
 import io.binnacle.server.request.Tracing;
+import io.binnacle.server.runtime.HostProcess;
+import io.binnacle.server.runtime.LoopbackApi;
+import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.tls.EtcdPki;
 import io.binnacle.tls.FrontProxyTls;
 import io.binnacle.tls.Pki;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Checks for the command `config check` whether a server could start with its options: creates the
 /// extensions without starting them, reads files without writing any, and does not listen.
@@ -61,28 +54,20 @@ public final class StartCheck {
     ServerCertificates.check(options.certificates());
     options.kubelets().check();
     Tracing.check(options.tracingFile());
-    try (Metrics metrics = new Metrics();
-        CachedObjectReader objects =
-            new CachedObjectReader(BuiltInApis::catalog, ServerTime.system())) {
-      LoopbackClient client = new LoopbackClient(objects);
-      SecureRandom random = new SecureRandom();
+    ServerRuntime runtime =
+        ServerRuntime.create(options, ServerEnvironment.ofProcess(), HostProcess.SHARED);
+    try {
+      LoopbackApi api =
+          LoopbackApi.create(
+              BuiltInApis.catalog(), new CompletableFuture<>(), Optional::empty, runtime);
       Extensions extensions =
           new Extensions(
               options,
               plugins,
-              ServerEnvironment.ofProcess(),
-              random,
-              metrics,
-              client,
-              new FileWatcher(metrics.meters("file")),
-              (reason, cause) -> {});
-      extensions.setTokenTrust(
-          () ->
-              new TokenTrust(options.tokens().issuers(), options.tokens().audiences(), List.of()));
-      options
-          .peers()
-          .ifPresent(settings -> extensions.setPeers(new UnstartedPeerNetwork(settings)));
-      extensions.setAuthorizer(request -> Decision.noOpinion());
+              runtime,
+              api.client(),
+              List::of,
+              options.peers().map(UnstartedPeerNetwork::new));
       createAndCheck(extensions, ExtensionPoint.STORAGE, List.of(options.storage()));
       createAndCheck(extensions, ExtensionPoint.AUTHENTICATION, options.authenticators());
       createAndCheck(extensions, ExtensionPoint.AUTHORIZATION, options.authorizers());
@@ -91,27 +76,25 @@ public final class StartCheck {
             new ConfiguredAuthorizers(
                     options.authorizationFile().get(),
                     options.authorizers(),
-                    choice -> createAndCheck(extensions, ExtensionPoint.AUTHORIZATION, choice),
-                    new AuthorizationMetrics(metrics.kubernetesMeters(), Clock.systemUTC(), ""))
+                    choice -> checked(extensions.create(ExtensionPoint.AUTHORIZATION, choice)),
+                    new AuthorizationMetrics(
+                        runtime.metrics().kubernetesMeters(), runtime.clock(), ""))
                 .load();
       }
-      createAndCheck(extensions, ExtensionPoint.ADMISSION, options.admission());
+      for (ExtensionChoice choice : options.admission()) {
+        var _ = checked(extensions.createAdmission(choice, _ -> Decision.noOpinion()));
+      }
       createAndCheck(
           extensions,
           ExtensionPoint.ENCRYPTION,
           options.encryption().keyProvider().stream().toList());
       ConfiguredEncryption.check(options.encryption());
       createAndCheck(extensions, ExtensionPoint.AUDIT, options.audit().sinks());
-      new AuditLogFactory(
-              new AuditMetrics(metrics.registry()),
-              new EndpointServiceResolver(client, random),
-              CertificateDefectReporter.ofWebhooks(metrics.kubernetesMeters()),
-              random,
-              Clock.systemUTC(),
-              System.out)
-          .check(options.audit());
+      RequestComponentsFactory.auditLogs(runtime, api).check(options.audit());
       return new ControllerChecks(options.controllers(), extensions)
           .strictly(options.dataDirectory().resolve("pki"));
+    } finally {
+      runtime.lifecycle().stop();
     }
   }
 
@@ -119,13 +102,11 @@ public final class StartCheck {
       Extensions extensions, ExtensionPoint<?> point, List<ExtensionChoice> choices)
       throws SpiException {
     for (ExtensionChoice choice : choices) {
-      var _ = createAndCheck(extensions, point, choice);
+      var _ = checked(extensions.create(point, choice));
     }
   }
 
-  private static <T> T createAndCheck(
-      Extensions extensions, ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
-    T extension = extensions.create(point, choice);
+  private static <T> T checked(T extension) throws SpiException {
     if (extension instanceof Checkable checkable) {
       checkable.check();
     }

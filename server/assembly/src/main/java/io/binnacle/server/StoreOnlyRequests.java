@@ -2,52 +2,61 @@ package io.binnacle.server;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.join.JoinHandler;
-import io.binnacle.httpserver.RequestHandler;
+import io.binnacle.cluster.maintenance.StorageHealthChecks;
 import io.binnacle.kernel.access.CertificateVerifier;
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthEndpoint;
 import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.FailedRequestLog;
 import io.binnacle.kernel.request.PathHandler;
-import io.binnacle.server.storage.StartupErrors;
+import io.binnacle.server.health.ServerHealth;
+import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.server.runtime.LoopbackApi;
+import io.binnacle.server.runtime.ServerRuntime;
+import io.binnacle.server.storage.GatedStore;
+import io.binnacle.server.storage.StorageComponents;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.tls.ClientCertificates;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers the HTTPS requests of a store-only node. Health checks and the join need no credentials,
-/// all else needs a client certificate in the group `system:masters`. Thread-safe.
-final class StoreOnlyRequests implements RequestHandler {
+/// Answers the HTTPS requests of a store-only server. Health checks and the join need no
+/// credentials, all else needs a client certificate in the group `system:masters`. Thread-safe.
+final class StoreOnlyRequests implements Frontend.Requests {
   private static final Logger LOG = LoggerFactory.getLogger(StoreOnlyRequests.class);
 
   private final FailedRequestLog failedRequests = new FailedRequestLog(System::nanoTime);
   private final ClientCertificates certificates;
   private final PathHandler healthAndMetrics;
   private final PathHandler processPaths;
-  private final StartupErrors startupErrors;
-  private final StatusRendering statuses = new StatusRendering(BuiltInApis.catalog().schemas());
-  private volatile List<PathHandler> storeHandlers = List.of();
+  private final GatedStore store;
+  private final StatusRendering statuses;
 
   StoreOnlyRequests(
-      ClientCertificates certificates,
-      PathHandler healthAndMetrics,
-      PathHandler processPaths,
-      StartupErrors startupErrors) {
-    this.certificates = certificates;
-    this.healthAndMetrics = healthAndMetrics;
-    this.processPaths = processPaths;
-    this.startupErrors = startupErrors;
-  }
-
-  /// Sets the handlers that need the started store.
-  void open(List<PathHandler> handlers) {
-    storeHandlers = List.copyOf(handlers);
+      ServerRuntime runtime,
+      LoopbackApi api,
+      ServerKeys keys,
+      StorageComponents storage,
+      GatedStore store) {
+    StorageHealthChecks checks = new StorageHealthChecks(storage.backend(), store::isStarted);
+    this.certificates =
+        new ClientCertificates(
+            keys.certificates().clientAuthorities(),
+            runtime.clock(),
+            runtime.metrics()::recordClientCertificate,
+            storage::noteClient);
+    this.healthAndMetrics =
+        ServerHealth.start(runtime, checks.etcdChecks(), Set.of(), checks.ownChecks()).routes();
+    this.processPaths = runtime.process().paths();
+    this.store = store;
+    this.statuses = new StatusRendering(api.builtIn().schemas());
   }
 
   @Override
@@ -56,7 +65,7 @@ final class StoreOnlyRequests implements RequestHandler {
     Response response =
         refusal.isPresent() && !isPublic(request.path())
             ? failure(refusal.get(), request)
-            : answerOrFailure(request);
+            : handleAsAdmin(request);
     // As in the API server, clients that are not authenticated cannot keep HTTP/2 connections.
     return refusal.isPresent()
         ? response.withHeaders(List.of(Response.END_HTTP2_CONNECTION))
@@ -89,12 +98,15 @@ final class StoreOnlyRequests implements RequestHandler {
     };
   }
 
-  private Response answerOrFailure(RawRequest request) {
+  @Override
+  public Response handleAsAdmin(RawRequest request) {
     try {
       return healthAndMetrics
           .answer(request)
           .or(() -> processPaths.answer(request))
-          .orElseGet(() -> answerByStore(request));
+          .or(() -> store.answerJoinRequest(request, AuditTrail.NONE))
+          .or(() -> store.answerOperatorRequest(request))
+          .orElseThrow(StoreOnlyRequests::notServed);
     } catch (ApiException e) {
       failedRequests.log(e, "path", request.path());
       return failure(e, request);
@@ -104,18 +116,8 @@ final class StoreOnlyRequests implements RequestHandler {
     }
   }
 
-  private Response answerByStore(RawRequest request) {
-    List<PathHandler> handlers = storeHandlers;
-    if (handlers.isEmpty() && request.path().startsWith("/binnacle/")) {
-      throw startupErrors.error();
-    }
-    for (PathHandler handler : handlers) {
-      Optional<Response> answer = handler.answer(request);
-      if (answer.isPresent()) {
-        return answer.get();
-      }
-    }
-    throw new ApiException(
+  private static ApiException notServed() {
+    return new ApiException(
         Status.failure(
             404, "NotFound", "this server runs with --store-only and does not serve this path"));
   }

@@ -1,6 +1,6 @@
 /// Wires a server together, and defines the order of its startup and shutdown. Start with
-/// [io.binnacle.server.BinnacleServer]. The subpackages set up one concern each, and do not depend
-/// on this package.
+/// [io.binnacle.server.Startup]. The subpackages set up one concern each, and do not depend on this
+/// package.
 @NullMarked
 package io.binnacle.server;
 

@@ -1,6 +1,6 @@
 package io.binnacle.cli;
 
-import io.binnacle.cli.command.server.KernelServer;
+import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.cli.jvm.CacheTraining;
 import io.binnacle.cli.jvm.JvmReplacement;
@@ -13,7 +13,8 @@ import io.binnacle.process.ServerPreload;
 import io.binnacle.process.UncaughtErrorHandler;
 import io.binnacle.process.logging.ErrorStreamLogging;
 import io.binnacle.process.logging.LogLevelHandler;
-import io.binnacle.server.NodeServer;
+import io.binnacle.server.BinnacleServer;
+import io.binnacle.server.runtime.HostProcess;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -40,14 +41,18 @@ public final class Main {
     CommandLineInterface commands =
         new CommandLineInterface(
             environment,
-            (options, plugins) -> {
-              preload.ifPresent(ServerPreload::await);
-              NodeServer server = NodeServer.begin(options, plugins, LogLevelHandler.ofProcess());
-              heap.includeDataSize(server::dataBytes);
-              server.refuseDataWhen(heap::isFullOfLiveObjects);
-              return new KernelServer(
-                  server, () -> CacheTraining.startIfNeeded(Clock.systemUTC(), arguments));
-            });
+            ServerStarter.of(
+                (options, plugins) -> {
+                  preload.ifPresent(ServerPreload::await);
+                  BinnacleServer server =
+                      BinnacleServer.begin(
+                          options,
+                          plugins,
+                          new HostProcess(LogLevelHandler.ofProcess(), heap::isFullOfLiveObjects));
+                  heap.includeDataSize(server::dataBytes);
+                  return server;
+                },
+                _ -> CacheTraining.startIfNeeded(Clock.systemUTC(), arguments)));
     int status = ExitStatus.FAILURE;
     try {
       // The cause of a failure is the last line, even if a thread has outlived the server.

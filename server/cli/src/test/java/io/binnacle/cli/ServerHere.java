@@ -4,23 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.server.ServerStarter;
-import io.binnacle.cli.command.server.ServerStarter.RunningServer;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.logging.LogLevelHandler;
 import io.binnacle.server.BinnacleServer;
-import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.runtime.HostProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -28,11 +25,11 @@ import java.util.concurrent.TimeUnit;
 public final class ServerHere implements AutoCloseable {
   private static final long PATIENCE_SECONDS = 60;
 
-  private final RunningServer server;
+  private final BinnacleServer server;
   private final CompletableFuture<Integer> ended;
   private final ApiClient admin;
 
-  private ServerHere(RunningServer server, CompletableFuture<Integer> ended, ApiClient admin) {
+  private ServerHere(BinnacleServer server, CompletableFuture<Integer> ended, ApiClient admin) {
     this.server = server;
     this.ended = ended;
     this.admin = admin;
@@ -63,7 +60,7 @@ public final class ServerHere implements AutoCloseable {
     List<String> words =
         new ArrayList<>(List.of("dev", "--secure-port", "0", "--data-dir", data.toString()));
     words.addAll(List.of(arguments));
-    CompletableFuture<RunningServer> ready = new CompletableFuture<>();
+    CompletableFuture<BinnacleServer> ready = new CompletableFuture<>();
     CompletableFuture<Integer> ended = new CompletableFuture<>();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Thread.ofVirtual()
@@ -72,14 +69,17 @@ public final class ServerHere implements AutoCloseable {
               ended.complete(
                   command(
                       out,
-                      (options, plugins) ->
-                          new Told(
-                              BinnacleServer.begin(options, plugins, LogLevelHandler.ofProcess()),
-                              ready),
+                      ServerStarter.of(
+                          (options, plugins) ->
+                              BinnacleServer.begin(
+                                  options,
+                                  plugins,
+                                  new HostProcess(LogLevelHandler.ofProcess(), () -> false)),
+                          ready::complete),
                       words.toArray(String[]::new)));
               ready.completeExceptionally(new AssertionError(out.toString(StandardCharsets.UTF_8)));
             });
-    RunningServer server = ready.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    BinnacleServer server = ready.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     return new ServerHere(server, ended, ApiClient.of(data.resolve("admin.kubeconfig")));
   }
 
@@ -90,57 +90,20 @@ public final class ServerHere implements AutoCloseable {
         .run(words);
   }
 
-  /// Tells when the server is ready.
-  private record Told(BinnacleServer server, CompletableFuture<RunningServer> ready)
-      implements RunningServer {
-    @Override
-    public boolean awaitReady() throws StartException, InterruptedException {
-      boolean is = server.awaitReady();
-      ready.complete(this);
-      return is;
-    }
-
-    @Override
-    public URI address() {
-      return server.address();
-    }
-
-    @Override
-    public boolean awaitStop() throws InterruptedException {
-      return server.awaitStop();
-    }
-
-    @Override
-    public Optional<String> failure() {
-      return server.failure();
-    }
-
-    @Override
-    public void stop() {
-      server.close();
-    }
-  }
-
   public ApiClient admin() {
     return admin;
   }
 
   /// Handles a request as if it had come over the network.
   public Response handle(RawRequest request) {
-    return server instanceof Told(BinnacleServer running, var _)
-        ? running.handle(request)
-        : failed();
-  }
-
-  private static Response failed() {
-    throw new IllegalStateException("the server runs elsewhere");
+    return server.handle(request);
   }
 
   /// Stops it as a signal would.
   @Override
   public void close() {
     admin.close();
-    server.stop();
+    server.close();
     assertThat(ended.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join()).isZero();
   }
 }

@@ -3,7 +3,7 @@ package io.binnacle.customresources;
 import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.kernel.catalog.LiveCatalog;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
@@ -482,21 +482,26 @@ public final class ServedCrds {
         .map(CustomResource::definition);
   }
 
-  /// Returns a catalog that has a resource if any server stored its definition before this call:
-  /// clients need not wait until a definition that they have just created is established.
-  ///
+  /// Returns a dispatcher that serves a resource if any server stored its CRD before the request:
+  /// clients need not wait until a CRD that they have just created is established.
+  public OperationDispatcher awaitingNewCrds(OperationDispatcher next) {
+    return request -> {
+      GroupVersionResource resource = request.resource();
+      if (!resource.group().isEmpty() && catalog.get().findServed(resource).isEmpty()) {
+        awaitCrd(resource, request.deadline());
+      }
+      return next.dispatch(request);
+    };
+  }
+
   /// @throws ApiException if the store cannot be reached in time
-  public ResourceCatalog newestCatalog(GroupVersionResource resource, Deadline deadline) {
-    if (resource.group().isEmpty()) {
-      return catalog.get();
-    }
+  private void awaitCrd(GroupVersionResource resource, Deadline deadline) {
     String name = resource.resource() + "." + resource.group();
     Optional<ObjectVersion> newest =
         store.get(definitions, new ObjectKey("", name), ResourceVersions.NEWEST, deadline);
     if (newest.isPresent()) {
       await(name, newest.get().revision(), deadline);
     }
-    return catalog.get();
   }
 
   private void await(String name, long revision, Deadline deadline) {

@@ -33,7 +33,7 @@ final class CrdFixture implements AutoCloseable {
 
   final EngineFixture engine = new EngineFixture();
   final ObjectStore store = engine.store;
-  final CachedObjectReader objects = new CachedObjectReader(engine.catalog, ServerTime.system());
+  final CachedObjectReader objects = engine.reader();
   final ServedCrds served =
       new ServedCrds(
           engine.catalog,
@@ -52,10 +52,10 @@ final class CrdFixture implements AutoCloseable {
 
   /// Starts what follows the definitions.
   CrdFixture start() throws Exception {
-    objects.readFrom(store);
+
     engine.catalog.onChange(objects::wakeWatches);
     served.start();
-    engine.catalog.setUpdater(served::newestCatalog);
+    engine.operations = served.awaitingNewCrds(engine.operations);
     run(served::run);
     runController(
         "status",

@@ -32,16 +32,13 @@ final class ManifestClient {
 
   ManifestClient(ObjectReader objects, Function<RawRequest, Response> pipeline) {
     Function<RawRequest, Response> noting = pipeline.andThen(this::noteWarnings);
-    plain = client(objects, pipeline);
-    strict = client(objects, request -> noting.apply(withStrictValidation(request)));
-    restoring = client(objects, request -> Restoration.during(() -> noting.apply(request)));
-  }
-
-  private static LoopbackClient client(
-      ObjectReader objects, Function<RawRequest, Response> pipeline) {
-    LoopbackClient client = new LoopbackClient(objects, FIELD_MANAGER);
-    client.setPipeline(pipeline);
-    return client;
+    plain = new LoopbackClient(objects, FIELD_MANAGER, pipeline);
+    strict =
+        new LoopbackClient(
+            objects, FIELD_MANAGER, request -> noting.apply(withStrictValidation(request)));
+    restoring =
+        new LoopbackClient(
+            objects, FIELD_MANAGER, request -> Restoration.during(() -> noting.apply(request)));
   }
 
   private static RawRequest withStrictValidation(RawRequest request) {

@@ -25,6 +25,9 @@ public record ControllerOptions(
   /// The controller with which the server serves `metrics.k8s.io` for hollow nodes.
   public static final String HOLLOW_METRICS = "hollow-metrics-controller";
 
+  /// The controller that creates the ServiceAccount `default` in each namespace.
+  public static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
+
   /// The controller that gives Ingresses a simulated address.
   public static final String HOLLOW_INGRESS = "hollow-ingress-controller";
 

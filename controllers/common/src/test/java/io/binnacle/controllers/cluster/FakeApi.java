@@ -25,11 +25,8 @@ public final class FakeApi {
   private final Map<String, ObjectValue> responses = new ConcurrentHashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final LoopbackClient client =
-      new LoopbackClient(new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()));
-
-  public FakeApi() {
-    client.setPipeline(this::handle);
-  }
+      new LoopbackClient(
+          new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()), this::handle);
 
   public ControllerClient client() {
     return client;

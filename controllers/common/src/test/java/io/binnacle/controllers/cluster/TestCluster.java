@@ -62,7 +62,7 @@ public final class TestCluster implements AutoCloseable {
 
   private final PluginRegistry plugins;
   private final BinnacleServer server;
-  private final LoopbackClient client = new LoopbackClient(new NoCache());
+  private final LoopbackClient client = new LoopbackClient(new NoCache(), this::handle);
   private final ControlledTime time = new ControlledTime(Duration.ZERO);
   private final WriteRecorder writes = new WriteRecorder();
   private volatile boolean waitsForControllers = true;
@@ -100,7 +100,7 @@ public final class TestCluster implements AutoCloseable {
                 writes::observe,
                 /* listensAtStart= */ true,
                 /* runsNamespaceController= */ true));
-    client.setPipeline(this::handle);
+
     MissedTriggerExtension.started(this);
   }
 

@@ -23,12 +23,13 @@ class MetricsApisTest {
   void requestsThePathsOfTheMetricsApis() throws Exception {
     List<String> paths = new ArrayList<>();
     LoopbackClient client =
-        new LoopbackClient(new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()));
-    client.setPipeline(
-        request -> {
-          paths.add(request.path());
-          return new Response.Content(200, "", "{\"items\":[{\"value\":\"2\"}]}".getBytes(UTF_8));
-        });
+        new LoopbackClient(
+            new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()),
+            request -> {
+              paths.add(request.path());
+              return new Response.Content(
+                  200, "", "{\"items\":[{\"value\":\"2\"}]}".getBytes(UTF_8));
+            });
     MetricsApis apis = new MetricsApis(client, "ns");
 
     assertThat(apis.podMetrics("rps", "a=b", "")).hasSize(1);

@@ -257,7 +257,7 @@ class CertificateControllersTest {
       throws Exception {
     String user = "system:node:" + node;
     byte[] request = TestRequest.of("O=system:nodes,CN=" + user, List.of(alternativeName));
-    LoopbackClient worker = new LoopbackClient(cluster.client());
+
     // The cluster has no Node authorizer, so the second group permits the request.
     Headers headers =
         new Headers(
@@ -265,7 +265,8 @@ class CertificateControllersTest {
                 "content-type", List.of("application/json"),
                 "impersonate-user", List.of(user),
                 "impersonate-group", List.of("system:nodes", "system:masters")));
-    worker.setPipeline(raw -> cluster.handle(raw.withHeaders(headers)));
+    LoopbackClient worker =
+        new LoopbackClient(cluster.client(), raw -> cluster.handle(raw.withHeaders(headers)));
     var _ =
         worker.create(
             Csrs.RESOURCE,

@@ -115,12 +115,12 @@ class NodeIpamControllerTest {
   void retriesWithTheSameRangeAfterAServerError() {
     List<String> patches = new ArrayList<>();
     LoopbackClient client =
-        new LoopbackClient(new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()));
-    client.setPipeline(
-        request -> {
-          patches.add(new String(request.body().read(), UTF_8));
-          return new Response.Content(500, "", "failed calling webhook".getBytes(UTF_8));
-        });
+        new LoopbackClient(
+            new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()),
+            request -> {
+              patches.add(new String(request.body().read(), UTF_8));
+              return new Response.Content(500, "", "failed calling webhook".getBytes(UTF_8));
+            });
     NodeIpamController controller =
         new NodeIpamController(
             settings("10.0.0.0/23", "", 24),

@@ -517,8 +517,7 @@ class DispatcherTest {
 
   /// Runs the finalizer until the namespace is gone, for at most a minute.
   private void finalizeNamespace(String name) throws Exception {
-    CachedObjectReader objects = new CachedObjectReader(engine.catalog, ServerTime.system());
-    objects.readFrom(engine.store);
+    CachedObjectReader objects = engine.reader();
     NamespaceController finalizer =
         new NamespaceController(
             () -> EngineFixture.CATALOG,

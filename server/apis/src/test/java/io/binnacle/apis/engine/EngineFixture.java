@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 
 /// The engine with the built-in kinds, over a store in memory.
 public final class EngineFixture extends EngineClient implements AutoCloseable {
@@ -46,7 +47,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
   public final LiveCatalog catalog = new LiveCatalog(BuiltInApis.catalog());
 
   public final ObjectStore store;
-  public final OperationDispatcher operations;
+  public volatile OperationDispatcher operations;
 
   final StorageBackend backend;
 
@@ -114,11 +115,16 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
 
   /// Returns a client for controllers, whose requests go to the dispatcher.
   public LoopbackClient client(OperationDispatcher dispatcher) {
-    LoopbackClient client =
-        new LoopbackClient(
-            new CachedObjectReader(catalog, ServerTime.system()), "kube-controller-manager");
-    client.setPipeline(request -> handle(request, dispatcher));
-    return client;
+    return new LoopbackClient(
+        new CachedObjectReader(catalog, ServerTime.system()),
+        "kube-controller-manager",
+        request -> handle(request, dispatcher));
+  }
+
+  /// Returns a reader of this engine's objects, which the caller must close.
+  public CachedObjectReader reader() {
+    return new CachedObjectReader(
+        catalog, CompletableFuture.completedStage(store), ServerTime.system());
   }
 
   /// Serves custom resources.

@@ -25,7 +25,6 @@ public final class NodeAuthorization {
   private final AuthorizerSource source;
 
   private volatile Supplier<List<Authorizer>> authorizers;
-  private volatile boolean isEnabled;
 
   /// @param configured the authorizers of the configuration
   public NodeAuthorization(
@@ -37,7 +36,9 @@ public final class NodeAuthorization {
 
   /// Applies the cluster's default, and records it if the store is new. Must be called once, before
   /// the server handles requests for objects.
-  public void followCluster(Store store) throws SpiException, InterruptedException {
+  ///
+  /// @return whether the default has enabled the authorizer
+  public boolean followCluster(Store store) throws SpiException, InterruptedException {
     NodeAuthorizationOptions options = server.nodeAuthorization();
     Optional<ExtensionChoice> authorizer = options.authorizer();
     boolean isClusterDefault =
@@ -47,14 +48,12 @@ public final class NodeAuthorization {
                     ? ClusterDefault.NODE_AUTHORIZATION.enableIfNew(store)
                     : authorizer.isPresent() && ClusterDefault.NODE_AUTHORIZATION.isEnabled(store));
     if (authorizer.isEmpty()) {
-      return;
+      return false;
     }
     if (isClusterDefault) {
       List<Authorizer> all =
           Stream.concat(Stream.of(source.start(authorizer.get())), authorizers.get().stream())
               .toList();
-      // Admission first: the authorizer allows writes that only admission restricts.
-      isEnabled = true;
       authorizers = () -> all;
     } else if (server.peers().isPresent()) {
       LOG.atWarn()
@@ -63,11 +62,7 @@ public final class NodeAuthorization {
                   + " --authorization-mode Node,RBAC on every server to limit each kubelet to the"
                   + " objects of its own node");
     }
-  }
-
-  /// Whether the cluster's default has enabled the authorizer.
-  public boolean isEnabled() {
-    return isEnabled;
+    return isClusterDefault;
   }
 
   /// Returns the current authorizers in their order.

@@ -13,10 +13,9 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.server.extension.ControllerServices;
 import io.binnacle.server.extension.Extensions;
-import io.binnacle.server.storage.ServerStorage;
+import io.binnacle.server.storage.OpenStore;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
-import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,9 +35,8 @@ final class ControllerManagerFactory {
   private final Extensions extensions;
   private final Supplier<ResourceCatalog> catalog;
 
-  ControllerManagerFactory(
-      PluginRegistry plugins, Extensions extensions, Supplier<ResourceCatalog> catalog) {
-    this.plugins = plugins;
+  ControllerManagerFactory(Extensions extensions, Supplier<ResourceCatalog> catalog) {
+    this.plugins = extensions.plugins();
     this.extensions = extensions;
     this.catalog = catalog;
   }
@@ -49,11 +47,11 @@ final class ControllerManagerFactory {
   /// @param identity identifies this server in the Leases of the controllers
   Optional<ControllerManager> create(
       ControllerOptions options,
-      ServerStorage storage,
+      OpenStore storage,
       ControllerDependencies dependencies,
       String identity)
       throws SpiException {
-    List<ExtensionChoice> choices = storage.controllers();
+    List<ExtensionChoice> choices = options.inCluster(storage.defaults());
     if (!storage.follows(ClusterDefault.CONTROLLERS) && !options.byDefault().isEmpty()) {
       LOG.atWarn()
           .log(
@@ -85,7 +83,7 @@ final class ControllerManagerFactory {
                 factory.fieldManager(),
                 factory.eventComponent(),
                 (informers, fence) ->
-                    createController(
+                    extensions.createController(
                         choice,
                         new ControllerServices(
                             informers, this::resources, Optional.of(clients.asServer(fence)))),
@@ -96,11 +94,6 @@ final class ControllerManagerFactory {
       }
     }
     return controllers;
-  }
-
-  private Controller createController(ExtensionChoice choice, ControllerServices services)
-      throws SpiException {
-    return extensions.createController(choice, services);
   }
 
   /// Returns each resource whose objects can be listed and watched, in the version that its group

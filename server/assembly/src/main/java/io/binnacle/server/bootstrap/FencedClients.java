@@ -1,16 +1,16 @@
 package io.binnacle.server.bootstrap;
 
-import java.util.function.Function;
-import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllermanager.fence.WriteFence;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.server.request.RequestComponents;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.UserInfo;
+import java.util.function.Function;
 
 /// Creates the clients of controllers. Their writes are fenced on whichever thread a controller
 /// uses them. Thread-safe.
@@ -42,8 +42,6 @@ record FencedClients(ObjectReader objects, RequestComponents components)
 
   private LoopbackClient client(
       String userAgent, WriteFence fence, Function<RawRequest, Response> pipeline) {
-    LoopbackClient client = new LoopbackClient(objects, userAgent);
-    client.setPipeline(fence.guard(pipeline));
-    return client;
+    return new LoopbackClient(objects, userAgent, fence.guard(pipeline));
   }
 }

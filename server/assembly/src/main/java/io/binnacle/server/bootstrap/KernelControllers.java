@@ -21,7 +21,7 @@ import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.server.lifecycle.LeaderTasks;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.lifecycle.PostStartTasks;
-import io.binnacle.server.storage.ServerStorage;
+import io.binnacle.server.storage.OpenStore;
 import java.util.random.RandomGenerator;
 
 /// Starts the controllers that every server has, whichever plugins it runs: those of namespaces,
@@ -30,7 +30,7 @@ final class KernelControllers {
   private final LiveCatalog catalog;
   private final ResourceCatalog builtIn;
   private final CachedObjectReader objects;
-  private final ServerStorage storage;
+  private final OpenStore storage;
   private final FencedClients clients;
   private final ObjectReconciler reconciler;
   private final ObjectReconciler leaderReconciler;
@@ -44,7 +44,7 @@ final class KernelControllers {
   KernelControllers(
       LiveCatalog catalog,
       CachedObjectReader objects,
-      ServerStorage storage,
+      OpenStore storage,
       FencedClients clients,
       ObjectReconciler reconciler,
       ObjectReconciler leaderReconciler,
@@ -74,24 +74,21 @@ final class KernelControllers {
       ApiAggregator aggregation,
       boolean runsNamespaceController,
       boolean hasControllers) {
-    tasks.start(
-        "custom-resources",
-        storage.servedDefinitions()::run,
-        PostStartHook.CUSTOM_RESOURCE_INFORMERS);
+    tasks.start("custom-resources", storage.crds()::run, PostStartHook.CUSTOM_RESOURCE_INFORMERS);
     leader.startController(
         "definition-status",
         new CrdStatusController(
             catalog,
             storage.objects(),
             clients.asServer(leader.fence()),
-            storage.servedDefinitions(),
+            storage.crds(),
             leader.isLeader(),
             time),
         PostStartHook.CUSTOM_RESOURCE_CONTROLLERS);
     leader.startController(
         "definition-deletion",
         new InstanceDeletionController(
-            storage.servedDefinitions(),
+            storage.crds(),
             catalog,
             storage.objects(),
             clients.asServer(leader.fence()),

@@ -14,14 +14,17 @@ import io.binnacle.controllermanager.ServerControllerRunner;
 import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.server.context.ServerContext;
+import io.binnacle.options.ServerOptions;
+import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.lifecycle.LeaderTasks;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.lifecycle.PostStartHooks;
 import io.binnacle.server.lifecycle.PostStartTasks;
 import io.binnacle.server.lifecycle.StartProgress;
 import io.binnacle.server.request.RequestComponents;
-import io.binnacle.server.storage.ServerStorage;
+import io.binnacle.server.runtime.LoopbackApi;
+import io.binnacle.server.runtime.ServerRuntime;
+import io.binnacle.server.storage.OpenStore;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.SpiException;
 import java.util.Optional;
@@ -30,69 +33,79 @@ import java.util.function.Function;
 /// The steps of a start that follow the opening of the store: creates the system objects, and
 /// starts the controllers. Confined to the thread that starts the server.
 public final class ServerBootstrap {
-  private final ServerContext server;
+  private final ServerOptions options;
+  private final ServerRuntime runtime;
+  private final LoopbackApi api;
+  private final Extensions extensions;
   private final RequestComponents components;
-  private final ServerStorage storage;
+  private final OpenStore storage;
   private final int port;
   private final DefaultServiceCidr addresses;
   private final SystemObjects systemObjects;
   private final ObjectReconciler reconciler;
-  private final ClientCaPublisher authorities;
+  private final ClientCaPublisher clientCas;
 
-  /// @param storage an open store
   /// @param port the port of the server, which the Service `kubernetes` names
   public ServerBootstrap(
-      ServerContext server, RequestComponents components, ServerStorage storage, int port) {
-    this.server = server;
-    this.components = components;
+      ServerOptions options,
+      ServerRuntime runtime,
+      LoopbackApi api,
+      Extensions extensions,
+      OpenStore storage,
+      int port) {
+    this.options = options;
+    this.runtime = runtime;
+    this.api = api;
+    this.extensions = extensions;
+    this.components = storage.requests();
     this.storage = storage;
     this.port = port;
     this.addresses = new DefaultServiceCidr(components.ranges());
     this.systemObjects = new SystemObjects(components.ranges().getFirst().firstAddress(), port);
     this.reconciler = newReconciler(components::handleAsServer);
-    this.authorities =
+    this.clientCas =
         new ClientCaPublisher(
             components.keys().certificates().clientAuthorities(),
             components.keys().frontProxy(),
             reconciler,
-            server.objects());
+            api.objects());
   }
 
   private ObjectReconciler newReconciler(Function<RawRequest, Response> pipeline) {
-    return new ObjectReconciler(server.builtIn(), pipeline, new ConcurrentSteps());
+    return new ObjectReconciler(api.builtIn(), pipeline, new ConcurrentSteps());
   }
 
   private ObjectReconciler fencedReconciler(WriteFence fence) {
     return newReconciler(fence.guard(components::handleAsServer));
   }
 
-  /// Publishes the authorities of client certificates.
-  public ClientCaPublisher authorities() {
-    return authorities;
+  /// Publishes the CAs of client certificates.
+  public ClientCaPublisher clientCas() {
+    return clientCas;
   }
 
   public void createSystemObjects() throws SpiException, InterruptedException {
-    PostStartHooks hooks = server.hooks();
+    PostStartHooks hooks = runtime.hooks();
     try (StartProgress progress =
-        new StartProgress("creating the system objects", storage::quorumFailure)) {
+        new StartProgress("creating the system objects", storage.leadership()::quorumFailure)) {
       reconciler.reconcile(addresses);
       reconciler.reconcile(systemObjects);
       hooks.markFinished(
           PostStartHook.SYSTEM_NAMESPACES,
           PostStartHook.PRIORITY_CLASSES,
           PostStartHook.FLOW_CONTROL);
-      authorities.publish(Optional.empty());
+      clientCas.publish(Optional.empty());
       hooks.markFinished(PostStartHook.CLUSTER_AUTHENTICATION);
-      reconciler.reconcile(new LegacyTokenTracking(server.clock()));
+      reconciler.reconcile(new LegacyTokenTracking(runtime.clock()));
       hooks.markFinished(PostStartHook.LEGACY_TOKEN_TRACKING);
-      reconciler.reconcile(new BuiltInApiServices(server.builtIn()));
+      reconciler.reconcile(new BuiltInApiServices(api.builtIn()));
       hooks.markFinished(PostStartHook.LOCAL_REGISTRATION_COMPLETE);
-      if (server.options().controllers().includes(ServerAddresses.READER)) {
+      if (options.controllers().includes(ServerAddresses.READER)) {
         reconciler.reconcile(
             new ServerAddresses(
-                storage.leadership().identity().node(), server.names().certificateNames()));
+                storage.leadership().identity().node(), runtime.names().certificateNames()));
       }
-      for (BootstrapObjects wanted : server.extensions().bootstrapObjects()) {
+      for (BootstrapObjects wanted : extensions.bootstrapObjects()) {
         progress.enter("creating the objects of plugins");
         reconciler.reconcile(wanted);
       }
@@ -102,7 +115,7 @@ public final class ServerBootstrap {
 
   /// For a fork, which has the system objects of its origin.
   public void skipSystemObjects() {
-    server
+    runtime
         .hooks()
         .markFinished(
             PostStartHook.SYSTEM_NAMESPACES,
@@ -116,59 +129,58 @@ public final class ServerBootstrap {
 
   /// Starts the tasks that every server has, whichever plugins it runs.
   public void startKernelControllers() {
-    server.background().start("client-authorities", authorities::run);
+    runtime.background().start("client-authorities", clientCas::run);
     PostStartTasks tasks =
         new PostStartTasks(
-            server.background(),
-            server.hooks(),
-            server.lifecycle()::isStopRequested,
-            new ServerControllerRunner(server.featureMetrics().workQueues(), server.time()),
-            server.time());
+            runtime.background(),
+            runtime.hooks(),
+            runtime.lifecycle()::isStopRequested,
+            new ServerControllerRunner(runtime.featureMetrics().workQueues(), runtime.time()),
+            runtime.time());
     LeaderTasks leader =
         storage.leadership().choosesLeader()
             ? LeaderTasks.fenced(tasks, storage.leadership().candidate())
             : LeaderTasks.unfenced(tasks);
     ObjectReconciler leaderReconciler = fencedReconciler(leader.fence());
     new KernelControllers(
-            server.catalog(),
-            server.objects(),
+            api.catalog(),
+            api.objects(),
             storage,
-            new FencedClients(server.objects(), components),
+            new FencedClients(api.objects(), components),
             reconciler,
             leaderReconciler,
             leader,
-            server.time(),
-            server.random())
+            runtime.time(),
+            runtime.random())
         .start(
             addresses,
-            new Server(server.names().advertised().endpointAddress(), port),
+            new Server(runtime.names().advertised().endpointAddress(), port),
             components.aggregation(),
-            server.environment().runsNamespaceController(),
-            !server.options().controllers().isEmpty());
+            runtime.environment().runsNamespaceController(),
+            !options.controllers().isEmpty());
     leader.start(
         "system-objects",
         new SystemObjectUpkeep(
-                systemObjects, leaderReconciler, server.objects(), leader.isLeader(), server.time())
+                systemObjects, leaderReconciler, api.objects(), leader.isLeader(), runtime.time())
             ::run);
     components
         .limits()
-        .start(
-            leader, server.objects(), components::handleAsServer, leaderReconciler, server.time());
+        .start(leader, api.objects(), components::handleAsServer, leaderReconciler, runtime.time());
   }
 
   /// Returns the manager of the plugins' controllers, not started yet; empty if none runs.
   public Optional<ControllerManager> createControllerManager() throws SpiException {
     ControllerDependencies dependencies =
         new ControllerDependencies(
-            server.client(),
-            new FencedClients(server.objects(), components),
-            server.objects()::followWhenServed,
+            api.client(),
+            new FencedClients(api.objects(), components),
+            api.objects()::followWhenServed,
             (wanted, fence) -> fencedReconciler(fence).reconcile(wanted),
-            server.featureMetrics().workQueues(),
-            server.time());
-    return new ControllerManagerFactory(server.plugins(), server.extensions(), server.catalog())
+            runtime.featureMetrics().workQueues(),
+            runtime.time());
+    return new ControllerManagerFactory(extensions, api.catalog())
         .create(
-            server.options().controllers(),
+            options.controllers(),
             storage,
             dependencies,
             storage.leadership().identity().node()

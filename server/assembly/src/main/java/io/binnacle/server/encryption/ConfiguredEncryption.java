@@ -17,7 +17,8 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.options.EncryptionOptions;
 import io.binnacle.options.ObjectFile;
 import io.binnacle.options.ServerOptions;
-import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.extension.Extensions;
+import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.encryption.KeyManagement;
 import java.nio.file.Files;
@@ -50,23 +51,28 @@ public final class ConfiguredEncryption {
 
   /// Starts the key provider of a server and the checks of its key services, and loads its
   /// encryption as [#open] does.
-  public static Supplier<Encryption> start(ServerContext server) throws SpiException {
-    Optional<ExtensionChoice> choice = server.options().encryption().keyProvider();
+  public static Supplier<Encryption> start(
+      ServerOptions options, ServerRuntime runtime, Extensions extensions) throws SpiException {
+    if (options.isStoreOnly()) {
+      Encryption none = Encryption.none(new StorageResources(Map.of()));
+      return () -> none;
+    }
+    Optional<ExtensionChoice> choice = options.encryption().keyProvider();
     Optional<KeyManagement> keyProvider =
         choice.isPresent()
-            ? Optional.of(server.extensions().start(ExtensionPoint.ENCRYPTION, choice.get()))
+            ? Optional.of(extensions.start(ExtensionPoint.ENCRYPTION, choice.get()))
             : Optional.empty();
     Supplier<Encryption> encryption =
         open(
-            server.options(),
+            options,
             new EncryptionFactory(
                 builtInResources(),
-                server.featureMetrics().encryption(),
-                server
+                runtime.featureMetrics().encryption(),
+                runtime
                     .featureMetrics()
                     .encryption()
-                    .registerEnvelopes(server.names().serverId(), server.clock()),
-                server.random(),
+                    .registerEnvelopes(runtime.names().serverId(), runtime.clock()),
+                runtime.random(),
                 provider ->
                     keyProvider
                         .filter(_ -> provider.isKeyProvider(choice.orElseThrow().name()))
@@ -74,20 +80,20 @@ public final class ConfiguredEncryption {
                         .orElseGet(
                             () ->
                                 new GrpcKeyService(
-                                    provider, server.featureMetrics().encryption()))),
-            server.fileWatcher(),
+                                    provider, runtime.featureMetrics().encryption()))),
+            runtime.fileWatcher(),
             new ConfigurationMetrics(
-                server.metrics().kubernetesMeters(),
-                server.clock(),
+                runtime.metrics().kubernetesMeters(),
+                runtime.clock(),
                 "encryption",
-                server.names().serverId()));
-    server.background().start("key-services", new KeyServiceChecks(encryption)::run);
+                runtime.names().serverId()));
+    runtime.background().start("key-services", new KeyServiceChecks(encryption)::run);
     return encryption;
   }
 
   /// Loads the file that the options name, or the one that `--encrypt-secrets` has made here or on
-  /// the node through which this one joined. Where the options name no file, the key provider of a
-  /// plugin encrypts Secrets, and that other file only decrypts them.
+  /// the server through which this one joined. Where the options name no file, the key provider of
+  /// a plugin encrypts Secrets, and that other file only decrypts them.
   ///
   /// @return a supplier of the current encryption, which changes with the file
   /// @throws SpiException naming the file and what is wrong, in kube-apiserver's words

@@ -61,7 +61,7 @@ import java.util.random.RandomGenerator;
 /// @param currentTokenTrust returns the issuers, audiences and keys of the service account tokens
 ///   that are accepted now
 /// @param fileWatcher reloads the files that the extension reads
-/// @param otherAuthorities receives the CAs of client certificates that only the extension accepts
+/// @param otherCas receives the CAs of client certificates that only the extension accepts
 /// @param failure called when the extension reports a fatal error
 record ExtensionContext(
     String instanceName,
@@ -76,10 +76,10 @@ record ExtensionContext(
     Optional<ControllerServices> controllers,
     Optional<SchedulerPluginRegistry> installedSchedulerPlugins,
     Optional<Path> serverKeys,
-    Optional<Supplier<TokenTrust>> currentTokenTrust,
+    Supplier<TokenTrust> currentTokenTrust,
     Optional<PeerNetwork> peers,
     FileWatcher fileWatcher,
-    Consumer<Supplier<List<X509Certificate>>> otherAuthorities,
+    Consumer<Supplier<List<X509Certificate>>> otherCas,
     BiConsumer<String, Throwable> failure)
     implements PluginContext {
   @Override
@@ -94,7 +94,7 @@ record ExtensionContext(
 
   @Override
   public Optional<TokenTrust> tokenTrust() {
-    return currentTokenTrust.map(Supplier::get);
+    return Optional.of(currentTokenTrust.get());
   }
 
   @Override
@@ -147,7 +147,7 @@ record ExtensionContext(
   public ClientCertificateVerifier clientCertificateVerifier(Path file) throws SpiException {
     Supplier<List<X509Certificate>> authorities =
         fileWatcher.watch(List.of(file), () -> PemFile.read(file).certificates());
-    otherAuthorities.accept(authorities);
+    otherCas.accept(authorities);
     ClientCertificates certificates = new ClientCertificates(authorities, clock(), _ -> {});
     return presented -> {
       if (presented.isEmpty()) {

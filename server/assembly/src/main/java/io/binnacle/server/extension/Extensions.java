@@ -8,17 +8,14 @@ import io.binnacle.clients.webhook.WebhookClient;
 import io.binnacle.clients.webhook.WebhookUsers;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ThisRelease;
-import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.admission.AdmissionChain;
-import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.options.ServerEnvironment;
-import io.binnacle.options.ServerNames;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.ErrorKind;
@@ -38,8 +35,8 @@ import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tls.PeerSettings;
-import io.binnacle.tls.PeerTls;
 import java.nio.file.Path;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,11 +46,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /// Creates and starts the configured extensions, and closes them in reverse order.
@@ -65,80 +60,64 @@ public final class Extensions implements AutoCloseable {
 
   private final ServerOptions options;
   private final PluginRegistry plugins;
-  private final ServerEnvironment environment;
-  private final RandomGenerator random;
-  private final Metrics metrics;
+  private final ServerRuntime runtime;
   private final PluginFailureLog pluginFailures;
   private final ControllerClient client;
-  private final FileWatcher fileWatcher;
-  private final BiConsumer<String, Throwable> failure;
+  private final Supplier<TokenTrust> tokenTrust;
+  private final Optional<PeerNetwork> peers;
   private final Deque<Lifecycle> started = new ArrayDeque<>();
   private final List<BootstrapObjects> bootstrapProviders = new ArrayList<>();
 
   /// The CAs of client certificates that only some extensions accept.
-  private final List<Supplier<List<X509Certificate>>> otherAuthorities =
-      new CopyOnWriteArrayList<>();
+  private final List<Supplier<List<X509Certificate>>> otherCas = new CopyOnWriteArrayList<>();
 
   /// The newest instance of each controller that serves a kubelet API, by name.
   private final Map<String, KubeletHost> kubeletHosts = new ConcurrentHashMap<>();
 
   private final String serverId;
-  private Optional<PeerNetwork> peers = Optional.empty();
-  private Optional<Supplier<TokenTrust>> tokenTrust = Optional.empty();
-  private Optional<Authorizer> authorizer = Optional.empty();
 
-  /// @param fileWatcher reloads the files that extensions read
-  /// @param failure called when an extension reports a fatal error
+  /// @param tokenKeys returns the current public keys of service account tokens
+  /// @param peers the network for the store's connections to other members
   public Extensions(
       ServerOptions options,
       PluginRegistry plugins,
-      ServerEnvironment environment,
-      RandomGenerator random,
-      Metrics metrics,
+      ServerRuntime runtime,
       ControllerClient client,
-      FileWatcher fileWatcher,
-      BiConsumer<String, Throwable> failure) {
+      Supplier<List<PublicKey>> tokenKeys,
+      Optional<PeerNetwork> peers) {
     this.options = options;
-    this.serverId = new ServerNames(options).serverId();
     this.plugins = plugins;
-    this.environment = environment;
-    this.random = random;
-    this.metrics = metrics;
-    this.pluginFailures = new PluginFailureLog(metrics.meters("plugin"), environment.time());
+    this.runtime = runtime;
+    this.serverId = runtime.names().serverId();
+    this.pluginFailures = new PluginFailureLog(runtime.metrics().meters("plugin"), runtime.time());
     this.client = client;
-    this.fileWatcher = fileWatcher;
-    this.failure = failure;
+    this.tokenTrust =
+        () ->
+            new TokenTrust(
+                options.tokens().issuers(), options.tokens().audiences(), tokenKeys.get());
+    this.peers = peers;
   }
 
-  /// Sets the network for the store's connections to other members.
-  public void setPeers(PeerNetwork network) {
-    peers = Optional.of(network);
-  }
-
-  /// Loads or creates the certificates of a member, and sets the network that uses them.
-  ///
-  /// @return empty for a server that is not part of a cluster
-  public Optional<PeerTls> openPeers() throws SpiException {
-    if (options.peers().isEmpty()) {
-      return Optional.empty();
-    }
-    PeerTls tls =
-        PeerTls.open(
-            options.dataDirectory().resolve("pki"),
-            options.peers().get(),
-            environment.time().clock());
-    setPeers(tls);
-    return Optional.of(tls);
-  }
-
-  /// Sets which service account tokens extensions accept.
-  public void setTokenTrust(Supplier<TokenTrust> trust) {
-    tokenTrust = Optional.of(trust);
+  /// The plugins that provide the extensions.
+  public PluginRegistry plugins() {
+    return plugins;
   }
 
   /// Creates an extension without starting it.
   public <T> T create(ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
-    return plugins.create(point, choice, context(point, choice, Optional.empty()), pluginFailures);
+    return plugins.create(
+        point, choice, context(point, choice, Optional.empty(), Optional.empty()), pluginFailures);
+  }
+
+  /// Creates an admission plugin without starting it.
+  ///
+  /// @param authorizer checks the permissions of users for the plugin
+  public AdmissionPlugin createAdmission(ExtensionChoice choice, Authorizer authorizer)
+      throws SpiException {
+    ExtensionPoint<AdmissionPlugin> point = ExtensionPoint.ADMISSION;
+    Optional<AdmissionServices> services = Optional.of(admissionServices(authorizer));
+    return plugins.create(
+        point, choice, context(point, choice, services, Optional.empty()), pluginFailures);
   }
 
   /// Creates a controller without starting it. The controller manager starts and closes it.
@@ -148,7 +127,7 @@ public final class Extensions implements AutoCloseable {
         plugins.create(
             ExtensionPoint.CONTROLLERS,
             choice,
-            context(ExtensionPoint.CONTROLLERS, choice, Optional.of(services)),
+            context(ExtensionPoint.CONTROLLERS, choice, Optional.empty(), Optional.of(services)),
             pluginFailures);
     if (controller instanceof KubeletHost host) {
       kubeletHosts.put(choice.name(), host);
@@ -165,7 +144,8 @@ public final class Extensions implements AutoCloseable {
   ConfigurationReport checkController(ExtensionChoice choice, ControllerServices services)
       throws SpiException {
     return plugins.checkController(
-        choice, context(ExtensionPoint.CONTROLLERS, choice, Optional.of(services)));
+        choice,
+        context(ExtensionPoint.CONTROLLERS, choice, Optional.empty(), Optional.of(services)));
   }
 
   /// Starts the store, which is closed last, after all extensions that use it.
@@ -184,7 +164,7 @@ public final class Extensions implements AutoCloseable {
     }
   }
 
-  /// Starts the store of a node that has joined a cluster, and checks that it is that cluster's.
+  /// Starts the store of a server that has joined a cluster, and checks that it is that cluster's.
   private void startJoinedStore(StorageBackend store, Entrance.Join join) throws SpiException {
     if (join.members().isEmpty() && store.capabilities().contains(Capability.REPLICATED)) {
       throw wrongStore("is not the cluster's shared store; specify that store with --store");
@@ -230,11 +210,6 @@ public final class Extensions implements AutoCloseable {
     return extensions;
   }
 
-  /// Sets the authorizer for admission plugins.
-  public void setAuthorizer(Authorizer authorization) {
-    authorizer = Optional.of(authorization);
-  }
-
   /// Starts the admission plugins.
   ///
   /// @param authorization the authorizer for the plugins
@@ -242,15 +217,17 @@ public final class Extensions implements AutoCloseable {
   ///   plugins called that belong to it
   public List<AdmissionChain.OrderedPlugin> startAdmission(
       Authorizer authorization, Predicate<ClusterDefault> isEnabled) throws SpiException {
-    setAuthorizer(authorization);
+
     List<AdmissionChain.OrderedPlugin> orderedPlugins = new ArrayList<>();
-    addAdmission(orderedPlugins, options.admission(), () -> true);
+    addAdmission(orderedPlugins, authorization, options.admission(), () -> true);
     addAdmission(
         orderedPlugins,
+        authorization,
         options.controllers().admissionByDefault(),
         () -> isEnabled.test(ClusterDefault.CONTROLLERS));
     addAdmission(
         orderedPlugins,
+        authorization,
         options.nodeAuthorization().admission(),
         () -> isEnabled.test(ClusterDefault.NODE_AUTHORIZATION));
     return orderedPlugins;
@@ -258,6 +235,7 @@ public final class Extensions implements AutoCloseable {
 
   private void addAdmission(
       List<AdmissionChain.OrderedPlugin> orderedPlugins,
+      Authorizer authorization,
       List<ExtensionChoice> choices,
       BooleanSupplier isActive)
       throws SpiException {
@@ -266,7 +244,8 @@ public final class Extensions implements AutoCloseable {
           plugins.factory(ExtensionPoint.ADMISSION, choice) instanceof AdmissionFactory<?> factory
               ? factory.order()
               : Integer.MAX_VALUE;
-      AdmissionPlugin plugin = start(ExtensionPoint.ADMISSION, choice);
+      AdmissionPlugin plugin = createAdmission(choice, authorization);
+      start(plugin);
       orderedPlugins.add(new AdmissionChain.OrderedPlugin(choice.name(), order, plugin, isActive));
     }
   }
@@ -274,9 +253,8 @@ public final class Extensions implements AutoCloseable {
   /// Returns the CAs whose client certificates the server or one of its extensions accepts.
   ///
   /// @param own the CAs whose certificates the server itself accepts
-  public List<X509Certificate> clientAuthorities(List<X509Certificate> own) {
-    return Stream.concat(
-            own.stream(), otherAuthorities.stream().flatMap(others -> others.get().stream()))
+  public List<X509Certificate> clientCas(List<X509Certificate> own) {
+    return Stream.concat(own.stream(), otherCas.stream().flatMap(others -> others.get().stream()))
         .toList();
   }
 
@@ -293,7 +271,10 @@ public final class Extensions implements AutoCloseable {
   }
 
   private ExtensionContext context(
-      ExtensionPoint<?> point, ExtensionChoice choice, Optional<ControllerServices> controllers) {
+      ExtensionPoint<?> point,
+      ExtensionChoice choice,
+      Optional<AdmissionServices> admission,
+      Optional<ControllerServices> controllers) {
     boolean storage = point.equals(ExtensionPoint.STORAGE);
     Path directory =
         storage
@@ -306,46 +287,47 @@ public final class Extensions implements AutoCloseable {
     return new ExtensionContext(
         choice.name(),
         directory,
-        environment.time(),
-        random,
-        metrics.meters(point.key() + "_" + choice.name()),
-        metrics.kubernetesMeters(),
+        runtime.time(),
+        runtime.random(),
+        runtime.metrics().meters(point.key() + "_" + choice.name()),
+        runtime.metrics().kubernetesMeters(),
         serverId,
         controllers.flatMap(ControllerServices::client).orElse(client),
-        point.equals(ExtensionPoint.ADMISSION)
-            ? authorizer.map(this::admissionServices)
-            : Optional.empty(),
+        admission,
         controllers,
         controllers.map(this::schedulerPlugins),
         controllers.map(_ -> options.dataDirectory().resolve("pki")),
         tokenTrust,
         storage ? peers : Optional.empty(),
-        fileWatcher,
-        otherAuthorities::add,
-        failure);
+        runtime.fileWatcher(),
+        otherCas::add,
+        runtime.lifecycle()::fail);
   }
 
   private SchedulerPluginRegistry schedulerPlugins(ControllerServices services) {
     return new InstalledSchedulerPlugins(
         plugins,
         pluginFailures,
-        choice -> context(ExtensionPoint.SCHEDULING, choice, Optional.of(services)));
+        choice ->
+            context(ExtensionPoint.SCHEDULING, choice, Optional.empty(), Optional.of(services)));
   }
 
   private AdmissionServices admissionServices(Authorizer authorization) {
     return new AdmissionServices(
         authorization,
         kubeconfig ->
-            environment
+            runtime
+                .environment()
                 .webhooks()
                 .apply(
                     new AdmissionWebhookClient(
                         new WebhookClient(
-                            new EndpointServiceResolver(client, random),
+                            new EndpointServiceResolver(client, runtime.random()),
                             kubeconfig.isPresent()
                                 ? WebhookUsers.read(kubeconfig.get())
                                 : WebhookUsers.none(),
-                            CertificateDefectReporter.ofWebhooks(metrics.kubernetesMeters())))),
+                            CertificateDefectReporter.ofWebhooks(
+                                runtime.metrics().kubernetesMeters())))),
         webhook -> new CompiledMatchConditions(webhook, authorization));
   }
 

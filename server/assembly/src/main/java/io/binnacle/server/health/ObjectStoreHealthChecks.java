@@ -5,7 +5,6 @@ import io.binnacle.encryption.Encryption;
 import io.binnacle.kernel.health.HealthCheck;
 import io.binnacle.kernel.health.HealthEndpoint;
 import io.binnacle.kernel.registry.ObjectStore;
-import io.binnacle.spi.storage.StorageBackend;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +21,11 @@ public final class ObjectStoreHealthChecks {
   /// @param objects returns empty until the store is open
   /// @param reloadsEncryption whether KMS plugins can be added while the server runs
   public ObjectStoreHealthChecks(
-      StorageBackend backend,
+      StorageHealthChecks storage,
       Supplier<Optional<ObjectStore>> objects,
       Supplier<Encryption> encryption,
       boolean reloadsEncryption) {
-    this.storage = new StorageHealthChecks(backend, () -> objects.get().isPresent());
+    this.storage = storage;
     this.objects = objects;
     this.encryption = encryption;
     this.reloadsEncryption = reloadsEncryption;

@@ -3,8 +3,10 @@ package io.binnacle.server.lifecycle;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,9 @@ public final class ServerLifecycle {
   private static final Duration START_INTERRUPT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration FAILED_STOP_TIMEOUT = Duration.ofSeconds(10);
 
-  private final Runnable closeParts;
+  private record Part(ShutdownStage stage, AutoCloseable closeable) {}
+
+  private final List<Part> parts = new CopyOnWriteArrayList<>();
 
   /// Completed with true when the server is ready, with false when it is stopped before that.
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
@@ -34,9 +38,10 @@ public final class ServerLifecycle {
   /// The reason of the fatal error that a plugin reported; null if there is none.
   private volatile @Nullable String failure;
 
-  /// @param closeParts closes all parts of the server
-  public ServerLifecycle(Runnable closeParts) {
-    this.closeParts = closeParts;
+  /// Adds a part to close when the server stops. That can happen at any point of startup, so a part
+  /// must be added as soon as it exists.
+  public void closeAt(ShutdownStage stage, AutoCloseable part) {
+    parts.add(new Part(stage, part));
   }
 
   @FunctionalInterface
@@ -192,13 +197,17 @@ public final class ServerLifecycle {
     if (stopped.isDone()) {
       return;
     }
-    closeParts.run();
+    for (ShutdownStage stage : ShutdownStage.values()) {
+      List.copyOf(parts).reversed().stream()
+          .filter(part -> part.stage() == stage)
+          .forEach(part -> close(part.closeable()));
+    }
     ready.complete(false);
     stopped.complete(requested);
   }
 
   /// Closes a part of the server. A failure is logged, so that the other parts are closed too.
-  public static void close(AutoCloseable part) {
+  private static void close(AutoCloseable part) {
     try {
       part.close();
     } catch (Exception e) {

@@ -7,11 +7,13 @@ import io.binnacle.options.ServerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.FrontProxyTls;
 import io.binnacle.tls.OutboundTls;
+import io.binnacle.tls.PeerTls;
 import io.binnacle.tls.Pki;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Collection;
+import java.util.Optional;
 
 /// The certificates and keys of a server, except for its connections to other members. A server and
 /// its forks share them. Thread-safe.
@@ -39,6 +41,17 @@ public record ServerKeys(
         new TokenSigner(certificates.tokenKeys()),
         OutboundTls.open(options.kubelets().tlsSettings(pki, directory.resolve("ca.crt"))),
         FrontProxyTls.open(directory, clock));
+  }
+
+  /// Loads or creates the certificates for the connections to other members.
+  ///
+  /// @return empty for a server that is not part of a cluster
+  public static Optional<PeerTls> openPeers(ServerOptions options, Clock clock)
+      throws SpiException {
+    return options.peers().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            PeerTls.open(options.dataDirectory().resolve("pki"), options.peers().get(), clock));
   }
 
   /// Writes `DATA/admin.kubeconfig` for a server that listens at this address.

@@ -9,8 +9,8 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.RequestPipeline;
 import io.binnacle.server.authorization.NodeAuthorization;
-import io.binnacle.server.context.ServerContext;
 import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 
 /// The components of request processing that do not need the store. They are created before the
@@ -25,8 +25,12 @@ public record RequestComponents(
     NodeAuthorization nodeAuthorization,
     AdmissionChain admission,
     ApiAggregator aggregation) {
+  /// The user for the server's own requests.
+  public static final UserInfo SELF =
+      UserInfo.of("system:apiserver", UserInfo.MASTERS, UserInfo.ALL_AUTHENTICATED);
+
   /// Handles one of the server's own requests.
   public Response handleAsServer(RawRequest request) {
-    return pipeline.handleAs(ServerContext.SELF, request);
+    return pipeline.handleAs(SELF, request);
   }
 }

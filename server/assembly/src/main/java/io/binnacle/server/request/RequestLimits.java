@@ -72,8 +72,8 @@ public final class RequestLimits {
         new FlowControlUpkeep(reconciler, objects, tasks.isLeader(), time)::run,
         PostStartHook.FLOW_CONTROL);
     if (flowControl.isPresent()) {
-      LoopbackClient client = new LoopbackClient(objects, FlowControlController.FIELD_MANAGER);
-      client.setPipeline(requests);
+      LoopbackClient client =
+          new LoopbackClient(objects, FlowControlController.FIELD_MANAGER, requests);
       tasks.startController(
           "flow-control",
           new FlowControlController(flowControl.get(), client, tasks.isLeader(), time),

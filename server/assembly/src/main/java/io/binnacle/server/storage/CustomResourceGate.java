@@ -1,7 +1,6 @@
 package io.binnacle.server.storage;
 
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.cluster.release.Feature;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -16,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Refuses the first custom resource of a cluster while a member does not know them. A member that
-/// does not answer is no obstacle, since a cluster must serve while a node is down. Thread-safe.
+/// does not answer is no obstacle, since a cluster must serve while a server is down. Thread-safe.
 final class CustomResourceGate implements OperationDispatcher {
   private static final Logger LOG = LoggerFactory.getLogger(CustomResourceGate.class);
 
@@ -25,12 +24,13 @@ final class CustomResourceGate implements OperationDispatcher {
 
   private final OperationDispatcher next;
   private final ClusterFeatures features;
-  private final ResourceCatalog builtIn = BuiltInApis.catalog();
+  private final ResourceCatalog builtIn;
   private final RecentAnswer<Optional<String>> refusalOfMembers;
   private volatile boolean isOpen;
 
-  CustomResourceGate(OperationDispatcher next, ClusterFeatures features) {
+  CustomResourceGate(OperationDispatcher next, ResourceCatalog builtIn, ClusterFeatures features) {
     this.next = next;
+    this.builtIn = builtIn;
     this.features = features;
     this.refusalOfMembers =
         new RecentAnswer<>(

@@ -4,11 +4,11 @@ import io.binnacle.cluster.maintenance.EtcdQuota;
 import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.files.FileWatcher;
 import io.binnacle.files.HostName;
-import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.options.EtcdEndpoint;
 import io.binnacle.options.EtcdEndpointOptions;
 import io.binnacle.options.ServerNames;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageBackend;
@@ -20,9 +20,7 @@ import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
-import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -30,21 +28,20 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdEndpointLifecycle implements AutoCloseable {
   private final EtcdEndpointOptions options;
   private final String host;
-  private final String nodeName;
+  private final String serverName;
   private final SSLContext tls;
-  private final Clock clock;
+
   private volatile @Nullable EtcdEndpoint endpoint;
 
   /// Guarded by this.
   private boolean closed;
 
   private EtcdEndpointLifecycle(
-      EtcdEndpointOptions options, String host, String nodeName, SSLContext tls, Clock clock) {
+      EtcdEndpointOptions options, String host, String serverName, SSLContext tls) {
     this.options = options;
     this.host = host;
-    this.nodeName = nodeName;
+    this.serverName = serverName;
     this.tls = tls;
-    this.clock = clock;
   }
 
   /// Loads the certificates and creates missing ones. Those of the API must exist.
@@ -62,18 +59,16 @@ public final class EtcdEndpointLifecycle implements AutoCloseable {
         options,
         names.etcdHost(options.bindAddress()),
         server.peers().map(PeerSettings::name).orElseGet(HostName::get),
-        pki.serverContext(watcher.watch(pki.servingFiles(), pki::readServing)),
-        clock);
+        pki.serverContext(watcher.watch(pki.servingFiles(), pki::readServing)));
   }
 
-  /// Starts the endpoint; see [EtcdEndpoint.Dependencies].
+  /// Starts the endpoint unless it runs; see [EtcdEndpoint.Dependencies].
   public void start(
-      StorageBackend storage,
-      Optional<UnaryOperator<Entry>> objectDecoder,
-      BooleanSupplier memoryIsShort,
-      Metrics metrics,
-      RandomGenerator random)
+      StorageBackend storage, Optional<UnaryOperator<Entry>> objectDecoder, ServerRuntime runtime)
       throws SpiException {
+    if (endpoint != null) {
+      return;
+    }
     EtcdEndpoint started =
         options
             .starter()
@@ -81,13 +76,13 @@ public final class EtcdEndpointLifecycle implements AutoCloseable {
                 new EtcdEndpoint.Dependencies(
                     storage,
                     host,
-                    nodeName,
+                    serverName,
                     tls,
                     objectDecoder,
-                    memoryIsShort,
-                    metrics.meters("etcd"),
-                    clock,
-                    random));
+                    runtime.process().isShortOfMemory(),
+                    runtime.metrics().meters("etcd"),
+                    runtime.clock(),
+                    runtime.random()));
     synchronized (this) {
       if (!closed) {
         endpoint = started;

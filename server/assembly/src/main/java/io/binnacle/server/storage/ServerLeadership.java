@@ -1,6 +1,7 @@
 package io.binnacle.server.storage;
 
 import io.binnacle.cluster.maintenance.ServerIdentity;
+import io.binnacle.cluster.maintenance.StorageHealthChecks;
 import io.binnacle.cluster.presence.MasterLeases;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.controllermanager.StoreLeadership;
@@ -9,13 +10,14 @@ import io.binnacle.files.HostName;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
+import java.util.Optional;
 
 /// This server among those that share its store: its identity, and whether it leads. Thread-safe.
 public final class ServerLeadership implements StoreLeadership {
   private final StorageBackend storage;
   private final ServerOptions options;
 
-  ServerLeadership(StorageBackend storage, ServerOptions options) {
+  public ServerLeadership(StorageBackend storage, ServerOptions options) {
     this.storage = storage;
     this.options = options;
   }
@@ -43,13 +45,14 @@ public final class ServerLeadership implements StoreLeadership {
   }
 
   public ServerIdentity identity() {
-    return identityOf(storage, options);
-  }
-
-  static ServerIdentity identityOf(StorageBackend storage, ServerOptions options) {
     return new ServerIdentity(
         storage.leadership().map(Leadership::self).orElseGet(HostName::get),
         ThisRelease.version(),
         options.storage().name());
+  }
+
+  /// Why the store has no quorum, or this server is behind; empty if all is well.
+  public Optional<String> quorumFailure() {
+    return StorageHealthChecks.quorumFailure(storage.health());
   }
 }

@@ -1,64 +1,92 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.cluster.join.JoinHandler;
+import io.binnacle.cluster.join.StoredJoinTokens;
 import io.binnacle.cluster.maintenance.EtcdQuota;
 import io.binnacle.cluster.maintenance.MembershipHandler;
 import io.binnacle.cluster.maintenance.ServerIdentity;
+import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.doctor.ServerDoctor;
-import io.binnacle.encryption.Encryption;
-import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.server.runtime.LoopbackApi;
+import io.binnacle.server.runtime.ServerRuntime;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
-import java.time.Clock;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
-/// What every server runs on a started store, with or without the Kubernetes API.
+/// What every server runs on a started store, with or without the Kubernetes API. Thread-safe.
 ///
-/// @param handlers the handlers of the operators' paths for maintenance, the doctor and membership
+/// @param operatorPaths the handlers of the paths for operators, such as backups and membership
 public record StoreServices(
-    StoreMaintenance maintenance, ServerDoctor doctor, List<PathHandler> handlers) {
+    StoreMaintenance maintenance,
+    ServerDoctor doctor,
+    JoinHandler join,
+    List<PathHandler> operatorPaths) {
+
   public StoreServices {
-    handlers = List.copyOf(handlers);
+    operatorPaths = List.copyOf(operatorPaths);
   }
 
   /// Creates the services without starting their background tasks.
-  ///
-  /// @param etcd the part of the store that belongs to etcd's clients, if it has its own quota
-  /// @param encryption returns the current encryption
   public static StoreServices create(
-      StorageBackend storage,
       ServerOptions options,
-      Optional<EtcdQuota> etcd,
-      Supplier<Encryption> encryption,
-      CachedObjectReader objects,
       PluginRegistry plugins,
-      BooleanSupplier memoryShortage,
-      Clock clock,
-      RandomGenerator random,
-      Metrics metrics) {
-    ServerIdentity identity = ServerLeadership.identityOf(storage, options);
+      ServerRuntime runtime,
+      LoopbackApi api,
+      StorageComponents store) {
+    StorageBackend storage = store.observed();
+    ServerIdentity identity = store.leadership().identity();
+    // Without the API, the quota of etcd's clients is that of the whole store.
+    Optional<EtcdQuota> etcd =
+        store.etcd().filter(_ -> !options.isStoreOnly()).map(EtcdEndpointLifecycle::quota);
     StoreMaintenance maintenance =
-        new StoreMaintenance(storage, options, etcd, encryption, identity, clock, random, metrics);
+        new StoreMaintenance(
+            storage,
+            options,
+            etcd,
+            store.encryption(),
+            identity,
+            runtime.clock(),
+            runtime.random(),
+            runtime.metrics());
     ServerDoctor doctor =
         new ServerDoctor(
             identity.node(),
-            maintenance.resourceChecks(options, memoryShortage),
-            objects,
+            maintenance.resourceChecks(options, runtime.process().isShortOfMemory()),
+            api.objects(),
             plugins,
-            encryption,
-            metrics);
-    return new StoreServices(
-        maintenance,
-        doctor,
-        List.of(
-            maintenance.requestHandler(),
-            doctor.requestHandler(),
-            new MembershipHandler(storage).routes()));
+            store.encryption(),
+            runtime.metrics());
+    List<PathHandler> paths = new ArrayList<>();
+    paths.add(maintenance.requestHandler());
+    paths.add(doctor.requestHandler());
+    paths.add(new MembershipHandler(storage).routes());
+    store.rotation().ifPresent(rotation -> paths.add(rotation.requestHandler(runtime.random())));
+
+    Optional<String> cluster = storage.leadership().map(Leadership::cluster);
+    Path pki = options.dataDirectory().resolve("pki");
+    JoinHandler join;
+    if (options.isStoreOnly()) {
+      StoredJoinTokens tokens = new StoredJoinTokens(storage.store(), runtime.clock());
+      paths.add(tokens.routes());
+      join =
+          JoinHandler.ofStoreOnlyNode(storage.membership(), cluster, tokens, pki, runtime.clock());
+    } else {
+      paths.add(maintenance.reencryptionHandler());
+      join =
+          new JoinHandler(
+              storage.membership(),
+              cluster,
+              new ClusterFeatures(storage)::inUse,
+              api.client(),
+              pki,
+              runtime.clock());
+    }
+    return new StoreServices(maintenance, doctor, join, paths);
   }
 }

@@ -5,7 +5,6 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -13,7 +12,6 @@ import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -22,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// The server's client for its own API: reads objects from the watch cache and writes them through
 /// the request pipeline. Thread-safe.
@@ -46,23 +43,19 @@ public final class LoopbackClient implements ControllerClient {
 
   private final ObjectReader objects;
   private final String userAgent;
-  private volatile @Nullable Function<RawRequest, Response> pipeline;
+  private final Function<RawRequest, Response> pipeline;
 
-  public LoopbackClient(ObjectReader objects) {
-    this(objects, RawRequest.SERVER_USER_AGENT);
+  public LoopbackClient(ObjectReader objects, Function<RawRequest, Response> pipeline) {
+    this(objects, RawRequest.SERVER_USER_AGENT, pipeline);
   }
 
   /// @param userAgent the name that `managedFields` shows
-  public LoopbackClient(ObjectReader objects, String userAgent) {
+  /// @param pipeline handles requests as the client's user
+  public LoopbackClient(
+      ObjectReader objects, String userAgent, Function<RawRequest, Response> pipeline) {
     this.objects = objects;
     this.userAgent = userAgent;
-  }
-
-  /// Sets the request pipeline. Until then, writes fail with status 503.
-  ///
-  /// @param requests handles requests as a user with the permissions of the server
-  public void setPipeline(Function<RawRequest, Response> requests) {
-    pipeline = requests;
+    this.pipeline = pipeline;
   }
 
   @Override
@@ -242,15 +235,8 @@ public final class LoopbackClient implements ControllerClient {
       Query query,
       String contentType,
       RequestBody content,
-      String accept)
-      throws ApiFailure {
-    Function<RawRequest, Response> handler = pipeline;
-    if (handler == null) {
-      throw new ApiFailure(
-          ErrorKind.UNAVAILABLE,
-          Status.failure(503, "ServiceUnavailable", "the server is still starting"));
-    }
-    return handler.apply(
+      String accept) {
+    return pipeline.apply(
         RawRequest.loopback(method, path, query, contentType, content, userAgent, accept));
   }
 }

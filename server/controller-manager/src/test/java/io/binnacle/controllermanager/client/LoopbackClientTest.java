@@ -41,15 +41,13 @@ class LoopbackClientTest {
               () -> {
                 throw new AssertionError("these tests read nothing from the cache");
               },
-              ServerTime.system()));
+              ServerTime.system()),
+          this::receive);
   private Response response = new Response.Content(200, "", "{}".getBytes(UTF_8));
 
-  LoopbackClientTest() {
-    client.setPipeline(
-        request -> {
-          sent.add(request);
-          return response;
-        });
+  private Response receive(RawRequest request) {
+    sent.add(request);
+    return response;
   }
 
   private static final class FakeBody implements ProxiedBody {

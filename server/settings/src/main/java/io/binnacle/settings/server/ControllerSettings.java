@@ -36,7 +36,6 @@ final class ControllerSettings {
           ControllerOptions.HOLLOW_METRICS,
           ControllerOptions.HOLLOW_INGRESS);
 
-  private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
   private static final String SERVICE_ACCOUNT_ADMISSION = "service-account";
 
   /// Controllers of upstream whose work the API server always does. `--controllers` accepts their
@@ -265,7 +264,7 @@ final class ControllerSettings {
   /// Returns the admission plugin for service accounts if the controller that creates them runs by
   /// default: pods then need their tokens.
   private List<ExtensionChoice> admissionByDefault() {
-    return runsByDefault(SERVICE_ACCOUNTS)
+    return runsByDefault(ControllerOptions.SERVICE_ACCOUNTS)
         ? EnabledExtensions.unlessSpecified(
             configuration, SERVICE_ACCOUNT_ADMISSION, Setting.CONTROLLERS)
         : List.of();
@@ -282,9 +281,11 @@ final class ControllerSettings {
       return configuration.isTrue(Setting.REAL_NODES);
     }
     List<String> items = configuration.list(Setting.CONTROLLERS);
-    boolean isNamed = items.contains(SERVICE_ACCOUNTS) || items.contains("serviceaccount");
+    boolean isNamed =
+        items.contains(ControllerOptions.SERVICE_ACCOUNTS) || items.contains("serviceaccount");
     boolean isExcluded =
-        items.contains("-" + SERVICE_ACCOUNTS) || items.contains("-serviceaccount");
+        items.contains("-" + ControllerOptions.SERVICE_ACCOUNTS)
+            || items.contains("-serviceaccount");
     return !items.contains("-*") && (isNamed || (items.contains("*") && !isExcluded));
   }
 }

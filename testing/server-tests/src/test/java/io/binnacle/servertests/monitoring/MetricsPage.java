@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.jar.JarResource;
-import io.binnacle.server.context.MetricHelp;
+import io.binnacle.server.runtime.MetricHelp;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

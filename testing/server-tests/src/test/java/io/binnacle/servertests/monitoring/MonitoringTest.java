@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.kernel.metrics.Metrics;
-import io.binnacle.server.context.MetricHelp;
+import io.binnacle.server.runtime.MetricHelp;
 import io.binnacle.testing.Checkout;
 import io.binnacle.testing.GeneratedPage;
 import java.io.IOException;

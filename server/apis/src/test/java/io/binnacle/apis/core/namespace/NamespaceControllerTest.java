@@ -33,14 +33,13 @@ class NamespaceControllerTest {
   private final AtomicReference<String> leader = new AtomicReference<>("one");
   private final Queue<String> finalized = new ConcurrentLinkedQueue<>();
   private final List<Thread> servers = new ArrayList<>();
-  private final CachedObjectReader objects =
-      new CachedObjectReader(() -> EngineFixture.CATALOG, ServerTime.system());
+  private CachedObjectReader objects;
   private EngineFixture engine;
 
   @BeforeEach
   void startEngine() throws Exception {
     engine = new EngineFixture();
-    objects.readFrom(engine.store);
+    objects = engine.reader();
   }
 
   @AfterEach

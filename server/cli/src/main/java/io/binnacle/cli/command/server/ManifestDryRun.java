@@ -5,6 +5,7 @@ import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.options.ControllerOptions;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.process.logging.ErrorStreamLogging;
@@ -31,7 +32,6 @@ import java.util.Set;
 /// missing Namespace or CRD, or a rejection by admission. That server has no port, and none of the
 /// settings that would write to the user's files.
 final class ManifestDryRun {
-  private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
 
   /// The stores that are empty if the data directory is.
   private static final Set<String> LOCAL_STORES =
@@ -96,8 +96,8 @@ final class ManifestDryRun {
         .filter(configuration::isSet)
         .forEach(setting -> flags.put(setting, configuration.text(setting)));
     flags.put(Setting.EPHEMERAL, "true");
-    if (options.controllers().includes(SERVICE_ACCOUNTS)) {
-      flags.put(Setting.CONTROLLERS, SERVICE_ACCOUNTS);
+    if (options.controllers().includes(ControllerOptions.SERVICE_ACCOUNTS)) {
+      flags.put(Setting.CONTROLLERS, ControllerOptions.SERVICE_ACCOUNTS);
     }
     ExtensionPoint<?> admission = ExtensionPoint.ADMISSION;
     ObjectValue sections = ObjectValue.of(admission.key(), configuration.sections(admission));

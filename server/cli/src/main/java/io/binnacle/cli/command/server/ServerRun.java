@@ -1,7 +1,6 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.cli.command.TargetServer;
-import io.binnacle.cli.command.server.ServerStarter.RunningServer;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -11,6 +10,7 @@ import io.binnacle.manifests.StartupManifests;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
+import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
@@ -130,11 +130,12 @@ final class ServerRun {
               plugins,
               manifests);
       SettingsRecorder.record(configuration, plugins, directory.path());
-      RunningServer server = starter.start(options, plugins);
-      shutdown.setStopAction(server::stop);
+      BinnacleServer server = starter.start(options, plugins);
+      shutdown.setStopAction(server::close);
       if (!server.awaitReady()) {
         return awaitStop(server);
       }
+      starter.onReady(server);
       environment.out().println(String.join(System.lineSeparator(), readyLines(server, options)));
       environment.out().flush();
       if (options.peers().isEmpty() && !options.isStoreOnly()) {
@@ -151,7 +152,7 @@ final class ServerRun {
   }
 
   /// @throws SpiException after a fatal error, whose reason then becomes the last line of output
-  private static int awaitStop(RunningServer server) throws SpiException, InterruptedException {
+  private static int awaitStop(BinnacleServer server) throws SpiException, InterruptedException {
     if (server.awaitStop()) {
       return ExitStatus.CLEAN;
     }
@@ -161,7 +162,7 @@ final class ServerRun {
         "the server stopped: " + server.failure().orElse("see the log for the cause"));
   }
 
-  private static List<String> readyLines(RunningServer server, ServerOptions options) {
+  private static List<String> readyLines(BinnacleServer server, ServerOptions options) {
     List<String> lines = new ArrayList<>();
     if (!options.isStoreOnly()) {
       Path kubeconfig = options.dataDirectory().resolve(TargetServer.ADMIN_KUBECONFIG);

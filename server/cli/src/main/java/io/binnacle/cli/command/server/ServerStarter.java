@@ -2,49 +2,32 @@ package io.binnacle.cli.command.server;
 
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.lifecycle.StartException;
-import java.net.URI;
-import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
 
-/// Starts a server.
+/// Starts the server of a command.
 @FunctionalInterface
 public interface ServerStarter {
-
   /// Starts a server and returns when it listens, which can be before it is ready.
-  RunningServer start(ServerOptions options, PluginRegistry plugins) throws StartException;
+  BinnacleServer start(ServerOptions options, PluginRegistry plugins) throws StartException;
 
-  /// A started server.
-  interface RunningServer {
+  /// Called when the server is ready, before the command reports that.
+  default void onReady(BinnacleServer server) {}
 
-    /// Waits until it is ready.
-    ///
-    /// @return false when it was stopped before
-    boolean awaitReady() throws StartException, InterruptedException;
+  /// Returns a starter that runs an action in [#onReady].
+  static ServerStarter of(ServerStarter starter, Consumer<BinnacleServer> whenReady) {
+    return new ServerStarter() {
+      @Override
+      public BinnacleServer start(ServerOptions options, PluginRegistry plugins)
+          throws StartException {
+        return starter.start(options, plugins);
+      }
 
-    /// The URL that the server listens at.
-    URI address();
-
-    /// The URLs of the etcd endpoint of a ready server, by the names of their protocols.
-    default Map<String, URI> endpointAddresses() {
-      return Map.of();
-    }
-
-    /// Whether a ready server runs the controllers that no setting selects.
-    default boolean runsDefaultControllers() {
-      return true;
-    }
-
-    /// Waits until the server stops.
-    ///
-    /// @return whether it was stopped, as opposed to failed
-    boolean awaitStop() throws InterruptedException;
-
-    /// Returns the reason of the fatal error that has stopped the server.
-    Optional<String> failure();
-
-    /// Stops the server: it accepts no more requests, closes watches, and writes everything to
-    /// disk.
-    void stop();
+      @Override
+      public void onReady(BinnacleServer server) {
+        whenReady.accept(server);
+      }
+    };
   }
 }

@@ -3,10 +3,10 @@ package io.binnacle.cli.command.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
-import io.binnacle.cli.command.server.KernelServer;
+import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.process.CommandEnvironment;
-import io.binnacle.server.NodeServer;
+import io.binnacle.server.BinnacleServer;
 import io.binnacle.testing.ReservedPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// A store-only node within this JVM. Its data directory is `folder/NAME`.
 record StoreOnlyMember(
-    Path folder, String name, NodeServer server, CompletableFuture<Integer> status)
+    Path folder, String name, BinnacleServer server, CompletableFuture<Integer> status)
     implements AutoCloseable {
   static StoreOnlyMember start(Path folder, String name, int peerPort, String... flags) {
     List<String> words = new ArrayList<>(List.of("server", "--store-only", dataDir(folder, name)));
@@ -29,15 +29,12 @@ record StoreOnlyMember(
     words.addAll(List.of(flags));
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-    CompletableFuture<NodeServer> ready = new CompletableFuture<>();
+    CompletableFuture<BinnacleServer> ready = new CompletableFuture<>();
     CompletableFuture<Integer> status = new CompletableFuture<>();
     CommandLineInterface commands =
         new CommandLineInterface(
             new CommandEnvironment(out, out, Map.of(), folder),
-            (options, plugins) -> {
-              NodeServer server = NodeServer.begin(options, plugins);
-              return new KernelServer(server, () -> ready.complete(server));
-            });
+            ServerStarter.of(BinnacleServer::begin, ready::complete));
     Thread.ofVirtual()
         .start(
             () -> {

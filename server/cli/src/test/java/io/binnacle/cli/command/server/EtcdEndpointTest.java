@@ -11,7 +11,7 @@ import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.files.PemFile;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.server.NodeServer;
+import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.storage.StoreOnlyData;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Tier;
@@ -44,7 +44,7 @@ class EtcdEndpointTest {
   /// A command that runs a server until it is closed.
   private final class Node implements AutoCloseable {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    private final CompletableFuture<NodeServer> ready = new CompletableFuture<>();
+    private final CompletableFuture<BinnacleServer> ready = new CompletableFuture<>();
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
 
     Node(String data, String... flags) {
@@ -56,10 +56,7 @@ class EtcdEndpointTest {
       CommandLineInterface commands =
           new CommandLineInterface(
               new CommandEnvironment(out, out, Map.of(), folder),
-              (options, plugins) -> {
-                NodeServer server = NodeServer.begin(options, plugins);
-                return new KernelServer(server, () -> ready.complete(server));
-              });
+              ServerStarter.of(BinnacleServer::begin, ready::complete));
       Thread.ofVirtual()
           .start(
               () -> {
@@ -68,7 +65,7 @@ class EtcdEndpointTest {
               });
     }
 
-    NodeServer server() {
+    BinnacleServer server() {
       return ready.join();
     }
 

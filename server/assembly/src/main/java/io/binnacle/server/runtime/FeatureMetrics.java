@@ -1,4 +1,4 @@
-package io.binnacle.server.context;
+package io.binnacle.server.runtime;
 
 import io.binnacle.aggregation.AggregationMetrics;
 import io.binnacle.audit.AuditMetrics;

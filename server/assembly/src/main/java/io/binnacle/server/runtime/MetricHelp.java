@@ -1,4 +1,4 @@
-package io.binnacle.server.context;
+package io.binnacle.server.runtime;
 
 import io.binnacle.apimachinery.jar.JarResource;
 import java.util.Map;

@@ -1,0 +1,26 @@
+package io.binnacle.server.lifecycle;
+
+/// The order in which the parts of a server are closed. Within a stage, the newest part is first.
+public enum ShutdownStage {
+  /// Includes the controllers.
+  BACKGROUND_TASKS,
+
+  /// Before the watches, so that no client can watch here again when its watch ends. An informer
+  /// lists again if its watch ends at once.
+  LISTENER,
+
+  WATCHES,
+
+  /// What must outlive the last request, such as the audit log.
+  SERVICES,
+
+  /// The watches of plugins and of the server itself.
+  OBSERVERS,
+
+  WATCH_CACHE,
+
+  /// The store is the last of them.
+  EXTENSIONS,
+
+  METRICS
+}

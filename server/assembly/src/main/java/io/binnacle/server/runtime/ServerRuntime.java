@@ -1,0 +1,60 @@
+package io.binnacle.server.runtime;
+
+import io.binnacle.discovery.ServerVersion;
+import io.binnacle.files.FileWatcher;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.time.BackgroundTasks;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.options.ServerEnvironment;
+import io.binnacle.options.ServerNames;
+import io.binnacle.options.ServerOptions;
+import io.binnacle.server.lifecycle.PostStartHooks;
+import io.binnacle.server.lifecycle.ServerLifecycle;
+import io.binnacle.server.lifecycle.ShutdownStage;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.random.RandomGenerator;
+
+/// The surroundings in which the parts of one server run. It gives access to none of these parts.
+public record ServerRuntime(
+    ServerEnvironment environment,
+    HostProcess process,
+    ServerNames names,
+    RandomGenerator random,
+    Metrics metrics,
+    FeatureMetrics featureMetrics,
+    FileWatcher fileWatcher,
+    BackgroundTasks background,
+    PostStartHooks hooks,
+    ServerLifecycle lifecycle) {
+
+  /// Starts no thread. [ServerLifecycle#stop] closes the result.
+  public static ServerRuntime create(
+      ServerOptions options, ServerEnvironment environment, HostProcess process) {
+    Metrics metrics = new Metrics(MetricHelp.load());
+    metrics.showVersion(ServerVersion.labels());
+    BackgroundTasks background = new BackgroundTasks();
+    ServerLifecycle lifecycle = new ServerLifecycle();
+    lifecycle.closeAt(ShutdownStage.BACKGROUND_TASKS, background);
+    lifecycle.closeAt(ShutdownStage.METRICS, metrics);
+    return new ServerRuntime(
+        environment,
+        process,
+        new ServerNames(options),
+        new SecureRandom(),
+        metrics,
+        FeatureMetrics.register(metrics),
+        new FileWatcher(metrics.meters("file")),
+        background,
+        new PostStartHooks(),
+        lifecycle);
+  }
+
+  public ServerTime time() {
+    return environment.time();
+  }
+
+  public Clock clock() {
+    return time().clock();
+  }
+}

@@ -1,0 +1,184 @@
+package io.binnacle.server.storage;
+
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.admissionregistration.PolicyParameterCheck;
+import io.binnacle.apis.allocation.ServiceIpRange;
+import io.binnacle.apis.kind.ApiDependencies;
+import io.binnacle.apis.proxy.ProxySettings;
+import io.binnacle.apis.rbac.EscalationCheck;
+import io.binnacle.apis.review.AccessReviews;
+import io.binnacle.apis.token.TokenRequests;
+import io.binnacle.clients.http.OutboundClient;
+import io.binnacle.clients.http.Proxy;
+import io.binnacle.clients.webhook.CertificateDefectReporter;
+import io.binnacle.clients.webhook.EndpointServiceResolver;
+import io.binnacle.clients.webhook.WebhookClient;
+import io.binnacle.clients.webhook.WebhookUsers;
+import io.binnacle.cluster.join.JoinTokenWriteCheck;
+import io.binnacle.cluster.maintenance.StoreRetries;
+import io.binnacle.cluster.release.ClusterDefault;
+import io.binnacle.cluster.release.ClusterFeatures;
+import io.binnacle.customresources.ServedCrds;
+import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
+import io.binnacle.dashboard.DashboardStore;
+import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.engine.ResourceEngine;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.options.ServerOptions;
+import io.binnacle.server.extension.Extensions;
+import io.binnacle.server.lifecycle.ShutdownStage;
+import io.binnacle.server.request.RequestComponents;
+import io.binnacle.server.runtime.LoopbackApi;
+import io.binnacle.server.runtime.ServerRuntime;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.Store;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// Loads the API objects of a started store, and wires the operations on them.
+public record StoreLoader(
+    ServerOptions options, ServerRuntime runtime, LoopbackApi api, StorageComponents store) {
+
+  /// Waits for a quorum.
+  public OpenStore load(StoreServices services, RequestComponents requests, Extensions extensions)
+      throws SpiException, InterruptedException {
+    StorageBackend storage = store.observed();
+    if (store.existed()) {
+      StoreOnlyData.requireNotStoreOnly(storage.store(), options.dataDirectory());
+    }
+    Set<ClusterDefault> defaults = EnumSet.of(ClusterDefault.CONTROLLERS);
+    if (!options.ephemeral()) {
+      defaults = StoreRetries.whileUnavailable(() -> readDefaults(storage.store()));
+      if (requests.nodeAuthorization().followCluster(storage.store())) {
+        defaults.add(ClusterDefault.NODE_AUTHORIZATION);
+      }
+    }
+    StorageBackend forObjects = services.maintenance().storageForObjects();
+    ObjectStore objects =
+        new ObjectStore(
+            forObjects,
+            BuiltInApis.storedResources(options.resources().eventTtl()),
+            runtime.metrics().storage(),
+            runtime.time());
+    runtime.lifecycle().closeAt(ShutdownStage.WATCHES, objects::endWatches);
+    runtime.lifecycle().closeAt(ShutdownStage.WATCH_CACHE, objects);
+    DashboardStore dashboard = DashboardStore.of(objects, forObjects, runtime.clock());
+    StoreRetries.whileUnavailable(
+        () -> {
+          objects.start();
+          return objects;
+        });
+    ServedCrds crds = serveCrds(objects);
+    OperationDispatcher operations =
+        crds.awaitingNewCrds(dispatcher(objects, requests, extensions));
+    return new OpenStore(
+        store.leadership(),
+        defaults,
+        objects,
+        crds,
+        dashboard,
+        storage.membership().isPresent()
+            ? new CustomResourceGate(operations, api.builtIn(), new ClusterFeatures(storage))
+            : operations,
+        requests);
+  }
+
+  /// Returns the defaults for controllers that this server follows. A new store gets them first.
+  private Set<ClusterDefault> readDefaults(Store keys) throws StorageException {
+    Set<ClusterDefault> followed = EnumSet.noneOf(ClusterDefault.class);
+    if (ClusterDefault.CONTROLLERS.enableIfNew(keys)) {
+      followed.add(ClusterDefault.CONTROLLERS);
+    }
+    if (options.controllers().simulation().isPresent() && hasSimulationDefault(keys)) {
+      followed.add(ClusterDefault.SIMULATION);
+      if (ClusterDefault.SIMULATED_INGRESS.enableIfNew(keys)) {
+        followed.add(ClusterDefault.SIMULATED_INGRESS);
+      }
+    }
+    return followed;
+  }
+
+  /// A copy of another cluster does not get the default: a default StorageClass would bind its
+  /// pending claims, and its Pods would wait for the Secrets that a partial dump lacks.
+  private boolean hasSimulationDefault(Store keys) throws StorageException {
+    return options.manifests().hasExportedNodes()
+        ? ClusterDefault.SIMULATION.isEnabled(keys)
+        : ClusterDefault.SIMULATION.enableIfNew(keys);
+  }
+
+  private ServedCrds serveCrds(ObjectStore objects) throws SpiException, InterruptedException {
+    // Loading custom resources can call conversion webhooks, before `api` can read their Services.
+    CachedObjectReader services =
+        new CachedObjectReader(
+            api.catalog(), CompletableFuture.completedStage(objects), runtime.time());
+    ServedCrds crds =
+        new ServedCrds(
+            api.catalog(),
+            objects,
+            new CustomResourceConverterFactory(
+                new WebhookClient(
+                    new EndpointServiceResolver(services, runtime.random()),
+                    WebhookUsers.none(),
+                    CertificateDefectReporter.ofWebhooks(runtime.metrics().kubernetesMeters()))));
+    return StoreRetries.whileUnavailable(
+        () -> {
+          crds.start();
+          return crds;
+        });
+  }
+
+  /// Wires the operations on objects to the store, admission, authorization and the kubelets.
+  private OperationDispatcher dispatcher(
+      ObjectStore objects, RequestComponents requests, Extensions extensions) {
+    AuthorizationChain authorization = requests.authorization();
+    PolicyParameterCheck policyParameters =
+        new PolicyParameterCheck(
+            authorization,
+            api.objects(),
+            kind -> api.catalog().get().ofKind(kind).map(ResourceDefinition::address));
+    ResourceEngine engine =
+        ResourceEngine.of(
+            api.catalog(),
+            objects,
+            DispatcherAdapters.admissionControl(
+                requests.admission(),
+                new EscalationCheck(authorization, api.objects()),
+                List.of(new JoinTokenWriteCheck(authorization)::check, policyParameters::check)),
+            request -> DispatcherAdapters.requireCreatePermission(authorization, request),
+            (request, verb) -> DispatcherAdapters.refusal(authorization, request, verb),
+            runtime.clock(),
+            runtime.random());
+    return BuiltInApis.dispatcher(
+        new ApiDependencies(
+            engine,
+            requests.ranges().stream().map(ServiceIpRange::family).toList(),
+            options.resources().nodePorts(),
+            authorization::refusal,
+            new AccessReviews(
+                requests.authentication(),
+                authorization,
+                options.tokens().audiences(),
+                runtime.clock()),
+            new TokenRequests(
+                options.tokens(),
+                requests.keys().tokenSigner(),
+                api.objects(),
+                runtime.clock(),
+                runtime.random()),
+            new ProxySettings(
+                new Proxy(new OutboundClient(requests.keys().outboundTls())),
+                options.kubelets().addressTypes(),
+                request -> DispatcherAdapters.connectionRefusal(authorization, request),
+                extensions::servesKubeletAt),
+            store.leadership()::quorumFailure,
+            runtime.clock(),
+            runtime.random()));
+  }
+}
