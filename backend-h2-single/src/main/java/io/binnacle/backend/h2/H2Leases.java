@@ -2,24 +2,21 @@ package io.binnacle.backend.h2;
 
 import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.mvcc.EntryTree;
+import io.binnacle.mvcc.LeaseTable;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.Event;
-import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.Lease;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
@@ -34,34 +31,25 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe.
 final class H2Leases implements Leases {
   private static final Logger LOG = LoggerFactory.getLogger(H2Leases.class);
-  private static final Duration MIN_TTL = Duration.ofSeconds(1);
   private static final long POLL_MILLIS = 100;
 
   private final CommitWriter writer;
-  private final ConcurrentSkipListMap<Long, ActiveLease> leases = new ConcurrentSkipListMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /// Used by the writer's thread alone.
-  private long lastId;
+  /// Changed by the writer's thread alone.
+  private final LeaseTable<ActiveLease> leases;
 
   H2Leases(CommitWriter writer, SortedMap<Long, Long> stored, long lastId, EntryTree state) {
     this.writer = writer;
-    this.lastId = lastId;
+    this.leases = new LeaseTable<>(new TreeMap<>(), lastId, state);
     stored.forEach(
         (id, ttlMillis) -> leases.put(id, new ActiveLease(id, Duration.ofMillis(ttlMillis))));
-    state.visit(
-        KeyRange.all(),
-        entry -> {
-          attach(entry);
-          return true;
-        });
   }
 
-  /// One lease. Thread-safe except for its keys, which only the writer's thread uses.
+  /// One lease. Thread-safe.
   private static final class ActiveLease {
     private final long id;
     private final Duration ttl;
-    private final Set<Bytes> keys = new HashSet<>();
     private long deadline;
     private boolean ending;
 
@@ -121,10 +109,10 @@ final class H2Leases implements Leases {
 
   @Override
   public Lease grant(Duration ttl) throws StorageException {
-    Duration granted = ttl.compareTo(MIN_TTL) < 0 ? MIN_TTL : ttl;
+    Duration granted = LeaseTable.grantedTtl(ttl);
     return writer.write(
         batch -> {
-          long id = ++lastId;
+          long id = leases.nextId();
           batch.add(
               new StoreMutation.LeaseGranted(id, granted.toMillis()),
               () -> leases.put(id, new ActiveLease(id, granted)));
@@ -136,9 +124,9 @@ final class H2Leases implements Leases {
   @Override
   public Lease keepAlive(long id) throws StorageException {
     writer.checkServing();
-    ActiveLease lease = find(id);
+    ActiveLease lease = leases.find(id);
     if (!lease.renew()) {
-      throw notFound(id);
+      throw LeaseTable.notFound(id);
     }
     return lease.toLease();
   }
@@ -148,7 +136,7 @@ final class H2Leases implements Leases {
     boolean ended =
         writer.write(
             batch -> {
-              ActiveLease lease = find(id);
+              ActiveLease lease = leases.find(id);
               boolean marked = lease.markEnding();
               if (marked) {
                 addEnd(lease, batch);
@@ -157,71 +145,55 @@ final class H2Leases implements Leases {
             },
             Deadline.usual());
     if (!ended) {
-      throw notFound(id);
+      throw LeaseTable.notFound(id);
     }
   }
 
   @Override
   public Lease timeToLive(long id) throws StorageException {
     writer.checkServing();
-    return find(id).toLease();
+    return leases.find(id).toLease();
   }
 
   @Override
   public List<Lease> list() throws StorageException {
     writer.checkServing();
-    return leases.values().stream().map(ActiveLease::toLease).toList();
+    return leases.all().values().stream().map(ActiveLease::toLease).toList();
   }
 
   /// Returns the TTLs of the leases in milliseconds, by lease id.
   Map<Long, Long> ttls() {
     Map<Long, Long> times = new ConcurrentSkipListMap<>();
-    leases.forEach((id, lease) -> times.put(id, lease.ttl.toMillis()));
+    leases.all().forEach((id, lease) -> times.put(id, lease.ttl.toMillis()));
     return times;
   }
 
   /// Checks that the lease of every put exists.
   void checkLeasesExist(List<Change> changes) throws StorageException {
-    for (Change change : changes) {
-      if (change instanceof Change.Put put
-          && put.leaseId() != 0
-          && !find(put.leaseId()).isAlive()) {
-        throw notFound(put.leaseId());
-      }
-    }
+    leases.checkLeases(changes, ActiveLease::isAlive);
   }
 
   /// Attaches changed keys to their new leases, and detaches them from their old ones. Called by
   /// the writer.
   void updateAttachedKeys(List<StoreRevision> revisions) {
-    for (StoreRevision revision : revisions) {
-      for (Event event : revision.events()) {
-        event
-            .previous()
-            .map(previous -> leases.get(previous.leaseId()))
-            .ifPresent(lease -> lease.keys.remove(event.key()));
-        if (event instanceof Event.Put put) {
-          attach(put.entry());
-        }
-      }
-    }
-  }
-
-  private void attach(Entry entry) {
-    Optional.ofNullable(leases.get(entry.leaseId()))
-        .ifPresent(lease -> lease.keys.add(entry.key()));
+    revisions.forEach(leases::updateAttachedKeys);
   }
 
   /// Adds the end of a lease and the deletion of its keys to a batch.
   private void addEnd(ActiveLease lease, WriteBatch batch) {
-    // Keys that this batch attached to the lease are not in `lease.keys` yet.
-    Set<Bytes> candidates = new TreeSet<>(lease.keys);
+    // Keys that this batch attached to the lease are not in the table yet.
+    Set<Bytes> candidates = new TreeSet<>(leases.keys(lease.id));
     for (StoreRevision revision : batch.revisions()) {
       revision.events().forEach(event -> candidates.add(event.key()));
     }
     List<Change> deletions = new ArrayList<>();
     for (Bytes key : candidates) {
-      if (batch.state().get(key).filter(entry -> entry.leaseId() == lease.id).isPresent()) {
+      if (batch
+          .newest()
+          .state()
+          .get(key)
+          .filter(entry -> entry.leaseId() == lease.id)
+          .isPresent()) {
         deletions.add(new Change.Delete(key));
       }
     }
@@ -233,7 +205,7 @@ final class H2Leases implements Leases {
   private void expire() {
     try {
       while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS) && writer.stopCause().isEmpty()) {
-        for (ActiveLease lease : leases.values()) {
+        for (ActiveLease lease : leases.all().values()) {
           if (lease.remainingNanos() == 0) {
             expire(lease);
           }
@@ -258,17 +230,5 @@ final class H2Leases implements Leases {
     } catch (StorageException e) {
       LOG.atDebug().setCause(e).log("failed to expire a lease; retrying");
     }
-  }
-
-  private ActiveLease find(long id) throws StorageException {
-    ActiveLease lease = leases.get(id);
-    if (lease == null) {
-      throw notFound(id);
-    }
-    return lease;
-  }
-
-  private static StorageException notFound(long id) {
-    return new StorageException(StorageException.Code.LEASE_NOT_FOUND, "there is no lease " + id);
   }
 }

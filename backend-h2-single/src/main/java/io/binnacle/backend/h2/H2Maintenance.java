@@ -49,7 +49,7 @@ final class H2Maintenance implements Maintenance {
         .writer()
         .write(
             batch -> {
-              if (revision > batch.revision()) {
+              if (revision > batch.newest().number()) {
                 timeline.checkReadable(revision); // Fails: there is no such revision yet.
               }
               if (revision > timeline.compactedRevision()) {

@@ -2,7 +2,6 @@ package io.binnacle.backend.h2;
 
 import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.log.StoreMutation;
-import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.CommitResult;
@@ -10,8 +9,8 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Collects the changes of several writes that are written to the journal together. Until then, the
@@ -20,8 +19,7 @@ import java.util.function.UnaryOperator;
 /// Used by the writer's thread alone.
 final class WriteBatch {
   private final UnaryOperator<Bytes> offload;
-  private EntryTree state;
-  private long revision;
+  private StoreRevision newest;
   private final List<StoreMutation> mutations = new ArrayList<>();
   private final List<StoreRevision> revisions = new ArrayList<>();
   private final List<Runnable> effects = new ArrayList<>();
@@ -30,16 +28,12 @@ final class WriteBatch {
   /// @param offload moves a new value out of the heap if it is large
   WriteBatch(StoreRevision newest, UnaryOperator<Bytes> offload) {
     this.offload = offload;
-    this.state = newest.state();
-    this.revision = newest.number();
+    this.newest = newest;
   }
 
-  EntryTree state() {
-    return state;
-  }
-
-  long revision() {
-    return revision;
+  /// Returns the revision that includes the writes so far.
+  StoreRevision newest() {
+    return newest;
   }
 
   List<StoreMutation> mutations() {
@@ -67,49 +61,30 @@ final class WriteBatch {
 
   /// Applies the changes of one write as a new revision. The caller has checked its conditions.
   CommitResult.Committed apply(List<? extends Change> changes) {
-    long number = revision + 1;
-    List<Optional<Entry>> previous = new ArrayList<>(changes.size());
-    List<Event> events = new ArrayList<>(changes.size());
-    for (Change change : changes) {
-      Optional<Entry> oldEntry = state.get(change.key());
-      previous.add(oldEntry);
-      if (change instanceof Change.Delete && oldEntry.isEmpty()) {
-        continue;
-      }
-      Row row = row(change, number, events.size(), oldEntry);
-      mutations.add(new StoreMutation.KeyChanged(row));
-      if (row.deleted()) {
-        state = state.without(row.key());
-        events.add(new Event.Deleted(row.key(), oldEntry));
-      } else {
-        Entry entry = row.entry(offload);
-        state = state.with(entry);
-        events.add(new Event.Put(entry, oldEntry));
-      }
+    StoreRevision.Applied applied = newest.apply(changes, offload);
+    if (applied.revision().isPresent()) {
+      newest = applied.revision().get();
+      revisions.add(newest);
+      addRows(changes);
     }
-    if (events.isEmpty()) {
-      return new CommitResult.Committed(revision, previous);
-    }
-    revision = number;
-    revisions.add(new StoreRevision(number, state, List.copyOf(events)));
-    return new CommitResult.Committed(number, previous);
+    return applied.result();
   }
 
-  private static Row row(Change change, long number, int position, Optional<Entry> oldEntry) {
-    long previousRevision = oldEntry.map(Entry::modRevision).orElse(0L);
-    return switch (change) {
-      case Change.Put put ->
-          Row.put(
-              new Entry(
-                  oldEntry.map(Entry::key).orElse(put.key()), // One copy for all versions.
-                  put.value(),
-                  oldEntry.map(Entry::createRevision).orElse(number),
-                  number,
-                  oldEntry.map(Entry::version).orElse(0L) + 1,
-                  put.leaseId()),
-              position,
-              previousRevision);
-      case Change.Delete delete -> Row.deletion(number, position, delete.key(), previousRevision);
-    };
+  /// Rows take their values from the changes, since those of the events may be out of the heap.
+  private void addRows(List<? extends Change> changes) {
+    Iterator<Change.Put> puts =
+        changes.stream()
+            .filter(Change.Put.class::isInstance)
+            .map(Change.Put.class::cast)
+            .iterator();
+    for (int i = 0; i < newest.events().size(); i++) {
+      Event event = newest.events().get(i);
+      long previous = event.previous().map(Entry::modRevision).orElse(0L);
+      Row row =
+          event instanceof Event.Put put
+              ? Row.put(StoreRevision.withValue(put.entry(), puts.next().value()), i, previous)
+              : Row.deletion(newest.number(), i, event.key(), previous);
+      mutations.add(new StoreMutation.KeyChanged(row));
+    }
   }
 }

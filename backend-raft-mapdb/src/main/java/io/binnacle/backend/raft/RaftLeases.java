@@ -3,6 +3,7 @@ package io.binnacle.backend.raft;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.peer.RaftMember;
+import io.binnacle.mvcc.LeaseTable;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Lease;
 import io.binnacle.spi.storage.Leases;
@@ -16,7 +17,6 @@ import java.util.Optional;
 /// The store's leases for the storage SPI. Grants and revokes them through the Raft log; the leader
 /// renews them. Thread-safe.
 final class RaftLeases implements Leases {
-  private static final Duration MIN_TTL = Duration.ofSeconds(1);
 
   private final RaftMember member;
 
@@ -26,7 +26,7 @@ final class RaftLeases implements Leases {
 
   @Override
   public Lease grant(Duration ttl) throws StorageException {
-    Duration granted = ttl.compareTo(MIN_TTL) < 0 ? MIN_TTL : ttl;
+    Duration granted = LeaseTable.grantedTtl(ttl);
     Outcome outcome =
         member.propose(id -> new Operation.GrantLease(id, granted.toMillis()), Deadline.usual());
     if (outcome.orThrow() instanceof Outcome.LeaseGranted grantedLease) {
@@ -54,7 +54,7 @@ final class RaftLeases implements Leases {
 
   /// @param leaderAnswer the remaining time by the leader's clock; empty for an unknown lease
   private Lease lease(long id, Optional<Duration> leaderAnswer) throws StorageException {
-    Duration remaining = leaderAnswer.orElseThrow(() -> notFound(id));
+    Duration remaining = leaderAnswer.orElseThrow(() -> LeaseTable.notFound(id));
     // The leader may know a lease whose grant this member has not applied yet.
     long ttl = member.stateMachine().leaseTtl(id).orElseGet(remaining::toMillis);
     return new Lease(id, Duration.ofMillis(ttl), remaining);
@@ -70,9 +70,5 @@ final class RaftLeases implements Leases {
       }
     }
     return leases;
-  }
-
-  private static StorageException notFound(long id) {
-    return new StorageException(StorageException.Code.LEASE_NOT_FOUND, "there is no lease " + id);
   }
 }

@@ -7,27 +7,18 @@ import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
-import io.binnacle.spi.storage.ChangeListener;
+import io.binnacle.mvcc.TimelineStore;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.storage.KeyRange;
-import io.binnacle.spi.storage.ListOptions;
-import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.ReadOptions;
-import io.binnacle.spi.storage.ReadResult;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageLimits;
-import io.binnacle.spi.storage.Store;
-import io.binnacle.spi.storage.Subscription;
-import io.binnacle.spi.storage.WatchOptions;
-import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
-import java.util.OptionalLong;
 
 /// Reads the state that this member has applied, and commits through the Raft log. Thread-safe.
-final class RaftStore implements Store {
+final class RaftStore extends TimelineStore {
   private final RaftBackend backend;
   private final RecentLatencies commitLatencies;
   private final MemberMeters meters;
@@ -36,22 +27,6 @@ final class RaftStore implements Store {
     this.backend = backend;
     this.commitLatencies = commitLatencies;
     this.meters = meters;
-  }
-
-  @Override
-  public ReadResult read(Bytes key, ReadOptions options) throws StorageException {
-    StoreRevision revision = requestedRevision(options);
-    return new ReadResult(revision.number(), revision.state().get(key));
-  }
-
-  @Override
-  public Page list(KeyRange range, ListOptions options) throws StorageException {
-    return requestedRevision(options.read()).page(range, options);
-  }
-
-  @Override
-  public long count(KeyRange range, ReadOptions options) throws StorageException {
-    return requestedRevision(options).state().count(range);
   }
 
   @Override
@@ -86,10 +61,8 @@ final class RaftStore implements Store {
   }
 
   @Override
-  public Subscription watch(
-      KeyRange range, long after, WatchOptions options, ChangeListener listener)
-      throws StorageException {
-    return backend.stateMachine().timeline().subscribe(range, after, options, listener);
+  protected RevisionTimeline timeline() throws StorageException {
+    return backend.stateMachine().timeline();
   }
 
   @Override
@@ -101,13 +74,12 @@ final class RaftStore implements Store {
     return member.stateMachine().timeline().newest().number();
   }
 
-  private StoreRevision requestedRevision(ReadOptions options) throws StorageException {
+  @Override
+  protected StoreRevision requestedRevision(ReadOptions options) throws StorageException {
     RaftMember member = backend.member();
     if (options.consistency() == Consistency.LINEARIZABLE) {
       member.awaitAcknowledged(options.deadline());
     }
-    RevisionTimeline timeline = member.stateMachine().timeline();
-    OptionalLong requested = options.atRevision();
-    return requested.isEmpty() ? timeline.newest() : timeline.at(requested.getAsLong());
+    return member.stateMachine().timeline().at(options.atRevision());
   }
 }

@@ -8,6 +8,7 @@ import io.binnacle.spi.storage.WatchOptions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -109,6 +110,11 @@ public final class RevisionTimeline {
     // Compaction may have removed rows while they were read.
     checkReadable(revision);
     return new StoreRevision(revision, state, List.of());
+  }
+
+  /// Returns the requested revision, or else the newest one.
+  public StoreRevision at(OptionalLong requested) throws StorageException {
+    return requested.isEmpty() ? newest() : at(requested.getAsLong());
   }
 
   /// Makes durable revisions visible and passes them to the watches.

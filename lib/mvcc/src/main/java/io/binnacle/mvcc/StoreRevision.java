@@ -1,6 +1,9 @@
 package io.binnacle.mvcc;
 
+import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.ChangeBatch;
+import io.binnacle.spi.storage.CommitResult;
+import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
@@ -12,6 +15,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// One revision of the store: the state after it, and its changes. Immutable.
 ///
@@ -33,6 +37,57 @@ public record StoreRevision(long number, EntryTree state, List<Event> events) {
     }
   }
 
+  /// Returns the conflict of a commit on top of this revision; empty if its conditions hold.
+  public Optional<CommitResult.Conflict> conflict(List<Condition> conditions) {
+    List<Optional<Entry>> current = new ArrayList<>(conditions.size());
+    boolean conditionsHold = true;
+    for (Condition condition : conditions) {
+      Optional<Entry> entry = state.get(condition.key());
+      current.add(entry);
+      conditionsHold &= entry.map(Entry::modRevision).orElse(0L) == condition.expectedModRevision();
+    }
+    return conditionsHold
+        ? Optional.empty()
+        : Optional.of(new CommitResult.Conflict(number, current));
+  }
+
+  /// @param revision the new revision; empty if nothing changed
+  public record Applied(CommitResult.Committed result, Optional<StoreRevision> revision) {}
+
+  /// Applies the changes of one commit on top of this revision. The caller publishes the result.
+  ///
+  /// @param offload moves a new value out of the heap if it is large
+  public Applied apply(List<? extends Change> changes, UnaryOperator<Bytes> offload) {
+    long next = number + 1;
+    EntryTree entries = state;
+    List<Optional<Entry>> previous = new ArrayList<>(changes.size());
+    List<Event> newEvents = new ArrayList<>(changes.size());
+    for (Change change : changes) {
+      Optional<Entry> before = entries.get(change.key());
+      previous.add(before);
+      if (change instanceof Change.Put put) {
+        Entry entry =
+            new Entry(
+                before.map(Entry::key).orElse(put.key()), // One copy for all versions.
+                offload.apply(put.value()),
+                before.map(Entry::createRevision).orElse(next),
+                next,
+                before.map(Entry::version).orElse(0L) + 1,
+                put.leaseId());
+        entries = entries.with(entry);
+        newEvents.add(new Event.Put(entry, before));
+      } else if (before.isPresent()) {
+        entries = entries.without(change.key());
+        newEvents.add(new Event.Deleted(change.key(), before));
+      }
+    }
+    return newEvents.isEmpty()
+        ? new Applied(new CommitResult.Committed(number, previous), Optional.empty())
+        : new Applied(
+            new CommitResult.Committed(next, previous),
+            Optional.of(new StoreRevision(next, entries, List.copyOf(newEvents))));
+  }
+
   /// Returns the entries of a range, up to the limit in the options.
   public Page page(KeyRange range, ListOptions options) {
     int limit = options.limit() == 0 ? Integer.MAX_VALUE : options.limit();
@@ -46,7 +101,7 @@ public record StoreRevision(long number, EntryTree state, List<Event> events) {
             next.add(entry.key());
             return false;
           }
-          entries.add(options.keysOnly() ? withoutValue(entry) : entry);
+          entries.add(options.keysOnly() ? withValue(entry, Bytes.empty()) : entry);
           return true;
         });
     if (next.isEmpty()) {
@@ -82,10 +137,11 @@ public record StoreRevision(long number, EntryTree state, List<Event> events) {
         .flip();
   }
 
-  private static Entry withoutValue(Entry entry) {
+  /// Returns the same version of an entry with another value.
+  public static Entry withValue(Entry entry, Bytes value) {
     return new Entry(
         entry.key(),
-        Bytes.empty(),
+        value,
         entry.createRevision(),
         entry.modRevision(),
         entry.version(),

@@ -2,16 +2,14 @@ package io.binnacle.backend.raft.machine;
 
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.LargeValues;
+import io.binnacle.mvcc.LeaseTable;
 import io.binnacle.mvcc.LiveDataQuota;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.CommitResult;
-import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +27,10 @@ public final class StoreStateMachine {
   private static final long FIRST_REVISION = 1;
 
   private final RevisionTimeline timeline;
-  private final LeaseRegistry leases;
+
+  /// The TTLs in milliseconds. The leader decides when a lease expires.
+  private final LeaseTable<Long> leases;
+
   private final LiveDataQuota storageQuota;
   private final AppliedOperations appliedOperations;
   private final LargeValues largeValues;
@@ -64,7 +65,7 @@ public final class StoreStateMachine {
     this.largeValues = largeValues;
     this.timeline = new RevisionTimeline(state.revisions(), state.compactedRevision());
     this.storageQuota = new LiveDataQuota(state.newest().state(), state.quota());
-    this.leases = new LeaseRegistry(state.leaseTtls(), state.lastLeaseId(), state.newest().state());
+    this.leases = new LeaseTable<>(state.leaseTtls(), state.lastLeaseId(), state.newest().state());
     this.appliedOperations = new AppliedOperations(state.appliedOperations());
     this.registry = state.registry();
   }
@@ -83,12 +84,12 @@ public final class StoreStateMachine {
 
   /// Returns a copy of the leases' TTLs in milliseconds, by lease id.
   public SortedMap<Long, Long> leaseTtls() {
-    return leases.ttls();
+    return new TreeMap<>(leases.all());
   }
 
   /// Returns the TTL of a lease in milliseconds.
   public Optional<Long> leaseTtl(long id) {
-    return leases.ttl(id);
+    return Optional.ofNullable(leases.all().get(id));
   }
 
   /// Returns whether no key was ever written, so that a backup can be restored.
@@ -108,7 +109,7 @@ public final class StoreStateMachine {
     return new StoreState(
         timeline.revisions(),
         timeline.compactedRevision(),
-        Collections.unmodifiableSortedMap(leases.ttls()),
+        Collections.unmodifiableSortedMap(leaseTtls()),
         leases.lastId(),
         storageQuota.limit(),
         registry,
@@ -136,8 +137,11 @@ public final class StoreStateMachine {
     try {
       return switch (operation) {
         case Operation.Write write -> write(write, newRevisions);
-        case Operation.GrantLease grant ->
-            new Outcome.LeaseGranted(leases.grant(grant.ttlMillis()));
+        case Operation.GrantLease grant -> {
+          long id = leases.nextId();
+          leases.put(id, grant.ttlMillis());
+          yield new Outcome.LeaseGranted(id);
+        }
         case Operation.RevokeLease revoke -> endLease(revoke.leaseId(), newRevisions);
         case Operation.ExpireLease expire -> {
           if (expire.term() != term) {
@@ -169,33 +173,18 @@ public final class StoreStateMachine {
 
   private Outcome write(Operation.Write write, List<StoreRevision> newRevisions)
       throws StorageException {
-    StoreRevision newest = newest(newRevisions);
-    List<Optional<Entry>> current = new ArrayList<>(write.conditions().size());
-    boolean conditionsHold = true;
-    for (Condition condition : write.conditions()) {
-      Optional<Entry> entry = newest.state().get(condition.key());
-      current.add(entry);
-      conditionsHold &= entry.map(Entry::modRevision).orElse(0L) == condition.expectedModRevision();
+    Optional<CommitResult.Conflict> conflict = newest(newRevisions).conflict(write.conditions());
+    if (conflict.isPresent()) {
+      return new Outcome.WriteResult(conflict.get());
     }
-    if (!conditionsHold) {
-      return new Outcome.WriteResult(new CommitResult.Conflict(newest.number(), current));
-    }
-    for (Change change : write.changes()) {
-      if (change instanceof Change.Put put && put.leaseId() != 0) {
-        leases.checkExists(put.leaseId());
-      }
-    }
+    leases.checkLeases(write.changes(), _ -> true);
     storageQuota.check(write.changes());
     return new Outcome.WriteResult(change(write.changes(), newRevisions));
   }
 
   private Outcome endLease(long leaseId, List<StoreRevision> newRevisions) throws StorageException {
-    leases.checkExists(leaseId);
-    List<Change> deletions = new ArrayList<>();
-    for (Bytes key : leases.keys(leaseId)) {
-      deletions.add(new Change.Delete(key));
-    }
-    change(deletions, newRevisions);
+    var _ = leases.find(leaseId);
+    change(leases.keys(leaseId).stream().<Change>map(Change.Delete::new).toList(), newRevisions);
     leases.remove(leaseId);
     return new Outcome.Done();
   }
@@ -220,15 +209,7 @@ public final class StoreStateMachine {
     }
     EntryTree state = part.first() ? EntryTree.empty() : restoredEntries;
     for (Entry entry : part.entries()) {
-      state =
-          state.with(
-              new Entry(
-                  entry.key(),
-                  largeValues.offload(entry.value()),
-                  entry.createRevision(),
-                  entry.modRevision(),
-                  entry.version(),
-                  entry.leaseId()));
+      state = state.with(StoreRevision.withValue(entry, largeValues.offload(entry.value())));
     }
     restoredEntries = state;
     if (part.end().isPresent()) {
@@ -245,48 +226,19 @@ public final class StoreStateMachine {
 
   /// Applies the changes as a new revision, and adds it to `newRevisions`.
   private CommitResult.Committed change(List<Change> changes, List<StoreRevision> newRevisions) {
-    StoreRevision newest = newest(newRevisions);
-    long number = newest.number() + 1;
-    EntryTree state = newest.state();
-    List<Optional<Entry>> previous = new ArrayList<>(changes.size());
-    List<Event> events = new ArrayList<>(changes.size());
-    for (Change change : changes) {
-      Optional<Entry> oldEntry = state.get(change.key());
-      previous.add(oldEntry);
-      switch (change) {
-        case Change.Put put -> {
-          Entry entry = entry(put, number, oldEntry);
-          state = state.with(entry);
-          events.add(new Event.Put(entry, oldEntry));
-        }
-        case Change.Delete delete when oldEntry.isPresent() -> {
-          state = state.without(delete.key());
-          events.add(new Event.Deleted(delete.key(), oldEntry));
-        }
-        case Change.Delete delete -> {}
-      }
+    StoreRevision.Applied applied =
+        newest(newRevisions)
+            .apply(changes, value -> largeValues.offloadNew(value, storageQuota.used()));
+    if (applied.revision().isPresent()) {
+      StoreRevision revision = applied.revision().get();
+      newRevisions.add(revision);
+      leases.updateAttachedKeys(revision);
+      storageQuota.addChanges(List.of(revision));
     }
-    if (events.isEmpty()) {
-      return new CommitResult.Committed(newest.number(), previous);
-    }
-    StoreRevision revision = new StoreRevision(number, state, List.copyOf(events));
-    newRevisions.add(revision);
-    leases.updateAttachedKeys(revision);
-    storageQuota.addChanges(List.of(revision));
-    return new CommitResult.Committed(number, previous);
+    return applied.result();
   }
 
   private StoreRevision newest(List<StoreRevision> newRevisions) {
     return newRevisions.isEmpty() ? timeline.newest() : newRevisions.getLast();
-  }
-
-  private Entry entry(Change.Put put, long number, Optional<Entry> oldEntry) {
-    return new Entry(
-        oldEntry.map(Entry::key).orElse(put.key()), // One copy for all versions of an entry.
-        largeValues.offloadNew(put.value(), storageQuota.used()),
-        oldEntry.map(Entry::createRevision).orElse(number),
-        number,
-        oldEntry.map(Entry::version).orElse(0L) + 1,
-        put.leaseId());
   }
 }

@@ -6,12 +6,9 @@ import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.CommitResult;
-import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.StorageException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// The revisions and the quota of a [MemoryBackend].
 ///
@@ -88,36 +85,12 @@ final class MemoryState {
 
   /// Publishes the changes as a new revision, unless they change nothing.
   synchronized CommitResult.Committed apply(List<? extends Change> changes) {
-    StoreRevision newest = timeline.newest();
-    long number = newest.number() + 1;
-    EntryTree entries = newest.state();
-    List<Optional<Entry>> previous = new ArrayList<>(changes.size());
-    List<Event> events = new ArrayList<>(changes.size());
-    for (Change change : changes) {
-      Optional<Entry> before = entries.get(change.key());
-      previous.add(before);
-      if (change instanceof Change.Put put) {
-        Entry entry =
-            new Entry(
-                before.map(Entry::key).orElse(put.key()), // One copy for all versions.
-                put.value(),
-                before.map(Entry::createRevision).orElse(number),
-                number,
-                before.map(Entry::version).orElse(0L) + 1,
-                put.leaseId());
-        entries = entries.with(entry);
-        events.add(new Event.Put(entry, before));
-      } else if (before.isPresent()) {
-        entries = entries.without(change.key());
-        events.add(new Event.Deleted(change.key(), before));
-      }
+    StoreRevision.Applied applied = timeline.newest().apply(changes, UnaryOperator.identity());
+    if (applied.revision().isPresent()) {
+      List<StoreRevision> revision = List.of(applied.revision().get());
+      quota.addChanges(revision);
+      timeline.publish(revision);
     }
-    if (events.isEmpty()) {
-      return new CommitResult.Committed(newest.number(), previous);
-    }
-    List<StoreRevision> revision = List.of(new StoreRevision(number, entries, List.copyOf(events)));
-    quota.addChanges(revision);
-    timeline.publish(revision);
-    return new CommitResult.Committed(number, previous);
+    return applied.result();
   }
 }

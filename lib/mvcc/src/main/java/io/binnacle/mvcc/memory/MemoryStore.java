@@ -1,31 +1,19 @@
 package io.binnacle.mvcc.memory;
 
 import io.binnacle.mvcc.RecentLatencies;
+import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
-import io.binnacle.spi.storage.ChangeListener;
+import io.binnacle.mvcc.TimelineStore;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
-import io.binnacle.spi.storage.Condition;
-import io.binnacle.spi.storage.Consistency;
-import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.KeyRange;
-import io.binnacle.spi.storage.ListOptions;
-import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.ReadOptions;
-import io.binnacle.spi.storage.ReadResult;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageLimits;
-import io.binnacle.spi.storage.Store;
-import io.binnacle.spi.storage.Subscription;
-import io.binnacle.spi.storage.WatchOptions;
-import io.binnacle.spi.value.Bytes;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /// The reads, commits and watches of a [MemoryBackend]. Thread-safe.
-final class MemoryStore implements Store {
+final class MemoryStore extends TimelineStore {
   private final MemoryState state;
   private final MemoryLeases leases;
   private final RecentLatencies commitLatencies;
@@ -37,32 +25,9 @@ final class MemoryStore implements Store {
   }
 
   @Override
-  public ReadResult read(Bytes key, ReadOptions options) throws StorageException {
-    StoreRevision revision = requestedRevision(options);
-    return new ReadResult(revision.number(), revision.state().get(key));
-  }
-
-  @Override
-  public Page list(KeyRange range, ListOptions options) throws StorageException {
-    return requestedRevision(options.read()).page(range, options);
-  }
-
-  @Override
-  public long count(KeyRange range, ReadOptions options) throws StorageException {
-    return requestedRevision(options).state().count(range);
-  }
-
-  @Override
-  public long revision(Consistency consistency) throws StorageException {
-    return state.newest().number();
-  }
-
-  @Override
-  public Subscription watch(
-      KeyRange range, long after, WatchOptions options, ChangeListener listener)
-      throws StorageException {
+  protected RevisionTimeline timeline() throws StorageException {
     state.checkOpen();
-    return state.timeline().subscribe(range, after, options, listener);
+    return state.timeline();
   }
 
   @Override
@@ -84,26 +49,21 @@ final class MemoryStore implements Store {
       throw new StorageException(
           StorageException.Code.TIMEOUT, "the deadline passed before the commit began");
     }
-    List<Optional<Entry>> current = new ArrayList<>(commit.conditions().size());
-    boolean conditionsHold = true;
-    for (Condition condition : commit.conditions()) {
-      Optional<Entry> entry = newest.state().get(condition.key());
-      current.add(entry);
-      conditionsHold &= entry.map(Entry::modRevision).orElse(0L) == condition.expectedModRevision();
+    Optional<CommitResult.Conflict> conflict = newest.conflict(commit.conditions());
+    if (conflict.isPresent()) {
+      return conflict.get();
     }
-    if (!conditionsHold) {
-      return new CommitResult.Conflict(newest.number(), current);
-    }
-    leases.checkLeasesExist(commit.changes());
+    leases.table().checkLeases(commit.changes(), _ -> true);
     state.quota().check(commit.changes());
     CommitResult.Committed result = state.apply(commit.changes());
     if (result.revision() > newest.number()) {
-      leases.updateAttachedKeys(state.timeline().newest().events());
+      leases.table().updateAttachedKeys(state.timeline().newest());
     }
     return result;
   }
 
-  private StoreRevision requestedRevision(ReadOptions options) throws StorageException {
+  @Override
+  protected StoreRevision requestedRevision(ReadOptions options) throws StorageException {
     OptionalLong requested = options.atRevision();
     return requested.isEmpty() ? state.newest() : state.at(requested.getAsLong());
   }
