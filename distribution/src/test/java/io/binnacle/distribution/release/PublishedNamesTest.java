@@ -101,7 +101,7 @@ class PublishedNamesTest {
   }
 
   private void settings() {
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Setting.values()) {
       names.add("configuration key " + setting.key());
       names.add("environment variable " + setting.variable());
     }

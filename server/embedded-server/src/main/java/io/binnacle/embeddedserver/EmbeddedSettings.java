@@ -72,7 +72,7 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
   }
 
   private static void checkKeepsNoData(Configuration configuration) throws StartException {
-    for (Setting setting : List.of(Setting.DATA_DIR, Setting.BACKUP_DIR)) {
+    for (Setting<?> setting : List.of(Setting.DATA_DIR, Setting.BACKUP_DIR)) {
       if (configuration.isSet(setting)) {
         throw refusal(configuration, setting);
       }
@@ -96,7 +96,7 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
     EtcdSettings.check(configuration);
   }
 
-  private static StartException refusal(Configuration configuration, Setting setting) {
+  private static StartException refusal(Configuration configuration, Setting<?> setting) {
     return new StartException(
         ErrorKind.CALLER,
         configuration.sourceOf(setting)

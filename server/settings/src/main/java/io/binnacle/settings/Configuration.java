@@ -1,32 +1,33 @@
 package io.binnacle.settings;
 
 import io.binnacle.files.PathParser;
-import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// The effective value of every setting, and the sections of extensions. Immutable.
 public final class Configuration {
   /// The defaults that `--real-nodes` replaces.
-  private static final Map<Setting, String> REAL_NODE_DEFAULTS =
+  private static final Map<Setting<?>, String> REAL_NODE_DEFAULTS =
       Map.of(
           Setting.BIND_ADDRESS, "0.0.0.0",
           Setting.AUTHORIZATION_MODE, "Node,RBAC",
           Setting.ENABLE_BOOTSTRAP_TOKEN_AUTH, "true",
           Setting.KUBELET_PREFERRED_ADDRESS_TYPES, "InternalIP,ExternalIP,Hostname");
 
-  private final EnumMap<Setting, SettingValue> values;
+  private final Map<Setting<?>, SettingValue> values;
   private final Optional<ConfigurationFile> file;
 
-  private Configuration(EnumMap<Setting, SettingValue> values, Optional<ConfigurationFile> file) {
+  private Configuration(Map<Setting<?>, SettingValue> values, Optional<ConfigurationFile> file) {
     this.values = values;
     this.file = file;
   }
@@ -39,12 +40,14 @@ public final class Configuration {
   /// @param file the configuration file, if there is one
   /// @throws ConfigurationException naming the flag, variable or key with an invalid value
   public static Configuration of(
-      Map<Setting, String> flags, Map<String, String> environment, Optional<ConfigurationFile> file)
+      Map<Setting<?>, String> flags,
+      Map<String, String> environment,
+      Optional<ConfigurationFile> file)
       throws ConfigurationException {
-    EnumMap<Setting, SettingValue> values = new EnumMap<>(Setting.class);
+    Map<Setting<?>, SettingValue> values = new TreeMap<>();
     boolean hasRealNodes =
         effectiveValue(Setting.REAL_NODES, flags, environment, file).text().equals("true");
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Setting.values()) {
       SettingValue value = effectiveValue(setting, flags, environment, file);
       if (hasRealNodes && value.isDefault()) {
         String text = REAL_NODE_DEFAULTS.getOrDefault(setting, value.text());
@@ -60,8 +63,8 @@ public final class Configuration {
   }
 
   private static SettingValue effectiveValue(
-      Setting setting,
-      Map<Setting, String> flags,
+      Setting<?> setting,
+      Map<Setting<?>, String> flags,
       Map<String, String> environment,
       Optional<ConfigurationFile> file)
       throws ConfigurationException {
@@ -83,7 +86,7 @@ public final class Configuration {
     return new SettingValue(setting.defaultValue(), SettingValue.DEFAULT);
   }
 
-  public SettingValue value(Setting setting) {
+  public SettingValue value(Setting<?> setting) {
     SettingValue value = values.get(setting);
     if (value == null) {
       throw new IllegalStateException(setting + " has no value");
@@ -93,56 +96,90 @@ public final class Configuration {
 
   /// Whether a flag, a variable or the file sets a value that is not empty. Empty text counts as
   /// unset, because a file made by `config print` has it for every setting without a value.
-  public boolean isSet(Setting setting) {
+  public boolean isSet(Setting<?> setting) {
     return !value(setting).isDefault() && !text(setting).isEmpty();
   }
 
   /// Whether the command line has the setting, even with an empty value.
-  public boolean isFlag(Setting setting) {
+  public boolean isFlag(Setting<?> setting) {
     return value(setting).origin().equals(setting.flag());
   }
 
   /// Whether a setting is set to something other than its usual default. A file made by `config
   /// print` sets every setting, so [#isSet] does not show that the user chose the value.
-  public boolean isChanged(Setting setting) {
+  public boolean isChanged(Setting<?> setting) {
     return isSet(setting) && !text(setting).equals(setting.defaultValue());
   }
 
-  public String text(Setting setting) {
+  public String text(Setting<?> setting) {
     return value(setting).text();
   }
 
-  public boolean isTrue(Setting setting) {
-    return Boolean.parseBoolean(text(setting));
+  /// Returns the value of a setting that has one. [#number], [#list] and the like skip these
+  /// checks, for settings that have none.
+  ///
+  /// @throws ConfigurationException if it is not among the setting's choices or in its range, or if
+  ///   a setting that it requires is missing
+  public <T> T get(Setting<T> setting) throws ConfigurationException {
+    T value = parse(setting);
+    for (SettingType.Rule<T> rule : setting.type().rules()) {
+      if (!rule.isValid().test(value, this)) {
+        throw error(setting, rule.message().apply(text(setting)));
+      }
+    }
+    return value;
   }
 
-  public int number(Setting setting) {
-    return Integer.parseInt(text(setting));
+  /// Like [#get], for a setting that may have no value.
+  public <T> Optional<T> find(Setting<T> setting) throws ConfigurationException {
+    return text(setting).isEmpty() ? Optional.empty() : Optional.of(get(setting));
   }
 
-  public Duration duration(Setting setting) {
-    return ConfigDuration.parse(text(setting)).orElseThrow();
+  private <T> T parse(Setting<T> setting) {
+    return setting.type().parser().apply(text(setting));
   }
 
-  /// Returns a size in bytes.
-  public long bytes(Setting setting) {
-    return ByteCount.parse(text(setting)).orElseThrow();
+  public boolean isTrue(Setting<Boolean> setting) {
+    return parse(setting);
+  }
+
+  public int number(Setting<Integer> setting) {
+    return parse(setting);
+  }
+
+  public Duration duration(Setting<Duration> setting) {
+    return parse(setting);
+  }
+
+  /// Returns the value for a key in the section of an extension.
+  public Value sectionValue(Setting<?> setting) {
+    return switch (parse(setting)) {
+      case List<?> items ->
+          new ListValue(items.stream().<Value>map(item -> Value.of(item.toString())).toList());
+      case Boolean flag -> Value.of(flag.booleanValue());
+      case Long number -> Value.of(number.longValue());
+      default -> Value.of(text(setting));
+    };
+  }
+
+  public Path dataDirectory() {
+    return parse(Setting.DATA_DIR);
   }
 
   /// The path, when one is set. A path from the file is relative to the working directory, like
   /// that of a flag; `~/` is expanded already.
-  public Optional<Path> path(Setting setting) {
-    return text(setting).isEmpty() ? Optional.empty() : Optional.of(Path.of(text(setting)));
+  public Optional<Path> path(Setting<Path> setting) {
+    return text(setting).isEmpty() ? Optional.empty() : Optional.of(parse(setting));
   }
 
-  public List<String> list(Setting setting) {
-    return setting.split(text(setting));
+  public List<String> list(Setting<List<String>> setting) {
+    return parse(setting);
   }
 
   /// Returns the files that a setting lists.
   ///
   /// @throws ConfigurationException when no file can have such a name
-  public List<Path> paths(Setting setting) throws ConfigurationException {
+  public List<Path> paths(Setting<List<String>> setting) throws ConfigurationException {
     List<Path> paths = new ArrayList<>();
     for (String path : list(setting)) {
       paths.add(parsePath(setting, path));
@@ -153,19 +190,33 @@ public final class Configuration {
   /// Returns a path that is a part of a setting's value.
   ///
   /// @throws ConfigurationException when no file can have that name
-  public Path parsePath(Setting setting, String path) throws ConfigurationException {
+  public Path parsePath(Setting<?> setting, String path) throws ConfigurationException {
     try {
       return PathParser.parse(path);
     } catch (IllegalArgumentException e) {
-      throw new ConfigurationException(sourceOf(setting), String.valueOf(e.getMessage()));
+      throw error(setting, String.valueOf(e.getMessage()));
     }
   }
 
   /// The source of a setting's value, for messages: a flag, a variable or a key of the file; for a
   /// default value, the flag.
-  public String sourceOf(Setting setting) {
+  public String sourceOf(Setting<?> setting) {
     SettingValue value = value(setting);
     return value.isDefault() ? setting.flag() : value.origin();
+  }
+
+  /// Returns an error that names the source of a setting.
+  public ConfigurationException error(Setting<?> setting, String why) {
+    return new ConfigurationException(sourceOf(setting), why);
+  }
+
+  /// Throws for the first of the settings that [#isChanged].
+  public void rejectChanged(List<Setting<?>> settings, String why) throws ConfigurationException {
+    for (Setting<?> setting : settings) {
+      if (isChanged(setting)) {
+        throw error(setting, why);
+      }
+    }
   }
 
   /// The section of an extension, if the file has one.

@@ -64,7 +64,7 @@ public record ConfigurationFile(String name, ObjectValue content) {
   public static ConfigurationFile of(String name, ObjectValue content)
       throws ConfigurationException {
     List<String> known = new ArrayList<>();
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Setting.values()) {
       known.add(setting.key());
     }
     for (ExtensionPoint<?> point : ExtensionPoint.WITH_SECTION) {
@@ -105,7 +105,7 @@ public record ConfigurationFile(String name, ObjectValue content) {
   }
 
   /// The value of a setting in the file.
-  Optional<SettingValue> value(Setting setting) throws ConfigurationException {
+  Optional<SettingValue> value(Setting<?> setting) throws ConfigurationException {
     Optional<Value> valueInFile =
         content.get(setting.key()).filter(value -> value != NullValue.NULL);
     if (valueInFile.isEmpty()) {
@@ -115,7 +115,7 @@ public record ConfigurationFile(String name, ObjectValue content) {
     return Optional.of(new SettingValue(textOf(setting, valueInFile.get(), origin), origin));
   }
 
-  private static String textOf(Setting setting, Value value, String origin)
+  private static String textOf(Setting<?> setting, Value value, String origin)
       throws ConfigurationException {
     if (setting.isRepeatable() && value instanceof ListValue list) {
       List<String> items = new ArrayList<>();

@@ -23,7 +23,7 @@ final class SettingValidator {
   ///
   /// @throws ConfigurationException naming the flag, variable or key with the value, when it is not
   ///   of the setting's kind
-  static SettingValue validate(Setting setting, SettingValue raw) throws ConfigurationException {
+  static SettingValue validate(Setting<?> setting, SettingValue raw) throws ConfigurationException {
     SettingValue value =
         switch (setting.kind()) {
           case PATH -> path(raw);
@@ -35,7 +35,7 @@ final class SettingValidator {
     return value;
   }
 
-  private static String hosts(Setting setting, String text) {
+  private static String hosts(Setting<?> setting, String text) {
     return setting.split(text).stream().map(HostName::normalized).collect(Collectors.joining(","));
   }
 
@@ -49,27 +49,29 @@ final class SettingValidator {
     }
   }
 
-  private static void check(Setting setting, SettingValue value) throws ConfigurationException {
+  private static void check(Setting<?> setting, SettingValue value) throws ConfigurationException {
     String text = value.text();
+    if (text.isEmpty() && setting.defaultValue().isEmpty()) {
+      return;
+    }
     boolean isValid =
         switch (setting.kind()) {
-          case TEXT -> !text.isBlank() || (text.isEmpty() && setting.defaultValue().isEmpty());
-          case HOST -> text.isEmpty() ? setting.defaultValue().isEmpty() : HostName.isValid(text);
+          case TEXT -> !text.isBlank();
+          case HOST -> !text.isEmpty() && HostName.isValid(text);
           case HOSTS -> setting.split(text).stream().allMatch(HostName::isValidInCertificate);
-          case PATH -> !text.isEmpty() || setting.defaultValue().isEmpty();
-          case PORT -> isPort(text) || isUnset(setting, text);
-          case BOOLEAN -> text.equals("true") || text.equals("false") || isUnset(setting, text);
+          case PATH -> !text.isEmpty();
+          case PORT -> isPort(text);
+          case BOOLEAN -> text.equals("true") || text.equals("false");
           case LIST, REPEATED -> true;
           case CIDR -> areServiceRanges(text);
           case LOG_FORMAT -> text.equals("text") || text.equals("json");
           case LEVEL -> LEVELS.contains(text.toLowerCase(Locale.ROOT));
           case DURATION -> ConfigDuration.parse(text).filter(Duration::isPositive).isPresent();
           case DURATION_FROM_ZERO ->
-              isUnset(setting, text)
-                  || ConfigDuration.parse(text).filter(time -> !time.isNegative()).isPresent();
-          case BYTES -> ByteCount.parse(text).isPresent() || isUnset(setting, text);
+              ConfigDuration.parse(text).filter(time -> !time.isNegative()).isPresent();
+          case BYTES -> ByteCount.parse(text).isPresent();
           case COUNT -> text.matches("[1-9]\\d{0,8}");
-          case NUMBER -> text.matches("\\d{1,6}") || isUnset(setting, text);
+          case NUMBER -> text.matches("\\d{1,6}");
           case SECONDS -> text.matches("\\d{1,18}");
           case RATE -> text.matches("\\d{1,9}(\\.\\d{1,9})?");
         };
@@ -77,10 +79,6 @@ final class SettingValidator {
       throw new ConfigurationException(
           value.origin(), "\"" + text + "\" is not " + expected(setting.kind()));
     }
-  }
-
-  private static boolean isUnset(Setting setting, String text) {
-    return text.isEmpty() && setting.defaultValue().isEmpty();
   }
 
   private static String expected(Setting.Kind kind) {

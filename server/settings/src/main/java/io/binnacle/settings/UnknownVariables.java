@@ -2,7 +2,6 @@ package io.binnacle.settings;
 
 import io.binnacle.kernel.plugin.Suggestion;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,7 +26,9 @@ public final class UnknownVariables {
   /// Returns a warning for each variable whose name resembles that of a setting.
   public static List<String> of(Map<String, String> environment) {
     List<String> known = new ArrayList<>();
-    Arrays.stream(Setting.values()).map(Setting::name).forEach(known::add);
+    Setting.values().stream()
+        .map(setting -> setting.variable().substring(PREFIX.length()))
+        .forEach(known::add);
     known.addAll(OTHERS);
     List<String> warnings = new ArrayList<>();
     new TreeMap<>(environment)

@@ -180,6 +180,6 @@ public final class TargetServer {
   }
 
   public static Path adminKubeconfig(Configuration configuration) {
-    return Path.of(configuration.text(Setting.DATA_DIR)).resolve(ADMIN_KUBECONFIG);
+    return configuration.dataDirectory().resolve(ADMIN_KUBECONFIG);
   }
 }

@@ -2,114 +2,108 @@ package io.binnacle.cli.commandline;
 
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EtcdStoreSettings;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
 
 /// The settings that a command's help lists. Every command accepts all settings, so that the same
 /// flags can be passed to each.
-record CommandSettings(Set<Setting> listed) {
+record CommandSettings(Set<Setting<?>> listed) {
   private static final int MAX_ON_ONE_SCREEN = 10;
 
   /// For commands that show or check the configuration.
-  static final CommandSettings ALL = new CommandSettings(EnumSet.allOf(Setting.class));
+  static final CommandSettings ALL = new CommandSettings(Set.copyOf(Setting.values()));
 
   /// For a server without a cluster.
   static final CommandSettings SINGLE_SERVER =
-      new CommandSettings(
-          EnumSet.complementOf(
-              EnumSet.of(
-                  Setting.NAME,
-                  Setting.PEER_PORT,
-                  Setting.INIT,
-                  Setting.JOIN,
-                  Setting.TOKEN,
-                  Setting.CA_HASH,
-                  Setting.LEARNER,
-                  Setting.KUBECONFIG,
-                  Setting.CONTEXT)));
+      allExcept(
+          Setting.NAME,
+          Setting.PEER_PORT,
+          Setting.INIT,
+          Setting.JOIN,
+          Setting.TOKEN,
+          Setting.CA_HASH,
+          Setting.LEARNER,
+          Setting.KUBECONFIG,
+          Setting.CONTEXT);
 
   /// For a server that is a node of a cluster.
   static final CommandSettings CLUSTER_NODE =
-      new CommandSettings(
-          EnumSet.complementOf(EnumSet.of(Setting.EPHEMERAL, Setting.KUBECONFIG, Setting.CONTEXT)));
+      allExcept(Setting.EPHEMERAL, Setting.KUBECONFIG, Setting.CONTEXT);
 
   /// For commands that send requests to a server.
-  static final CommandSettings CLIENT =
-      new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.CONTEXT));
+  static final CommandSettings CLIENT = of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.CONTEXT);
 
   /// For the command that checks a running server or a stopped one's files.
   static final CommandSettings DOCTOR =
-      new CommandSettings(
-          EnumSet.of(
-              Setting.DATA_DIR,
-              Setting.KUBECONFIG,
-              Setting.CONTEXT,
-              Setting.PLUGINS_DIR,
-              Setting.BACKUP_DIR));
+      of(
+          Setting.DATA_DIR,
+          Setting.KUBECONFIG,
+          Setting.CONTEXT,
+          Setting.PLUGINS_DIR,
+          Setting.BACKUP_DIR);
 
   /// For the command that creates tokens.
   static final CommandSettings TOKENS =
-      new CommandSettings(
-          EnumSet.of(
-              Setting.DATA_DIR, Setting.KUBECONFIG, Setting.CONTEXT, Setting.TOKEN_AUTH_FILE));
+      of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.CONTEXT, Setting.TOKEN_AUTH_FILE);
 
   /// For commands that read or write a store while no server uses it.
   static final CommandSettings OFFLINE_STORE =
-      new CommandSettings(
-          EnumSet.of(
-              Setting.DATA_DIR,
-              Setting.STORE,
-              Setting.PLUGINS_DIR,
-              Setting.ENCRYPTION_PROVIDER_CONFIG));
+      of(Setting.DATA_DIR, Setting.STORE, Setting.PLUGINS_DIR, Setting.ENCRYPTION_PROVIDER_CONFIG);
 
   /// For commands that replace the store which they find in the data directory.
-  static final CommandSettings STOPPED_STORE =
-      new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.PLUGINS_DIR));
+  static final CommandSettings STOPPED_STORE = of(Setting.DATA_DIR, Setting.PLUGINS_DIR);
 
   /// For the command that imports a snapshot of etcd.
   static final CommandSettings IMPORT =
-      new CommandSettings(
-          EnumSet.of(
-              Setting.DATA_DIR,
-              Setting.STORE,
-              Setting.PLUGINS_DIR,
-              Setting.STORE_ONLY,
-              Setting.ENCRYPTION_PROVIDER_CONFIG));
+      of(
+          Setting.DATA_DIR,
+          Setting.STORE,
+          Setting.PLUGINS_DIR,
+          Setting.STORE_ONLY,
+          Setting.ENCRYPTION_PROVIDER_CONFIG);
 
   /// For the command that builds the AOT cache, of which ephemeral servers have their own.
-  static final CommandSettings AOT_CACHE = new CommandSettings(EnumSet.of(Setting.EPHEMERAL));
+  static final CommandSettings AOT_CACHE = of(Setting.EPHEMERAL);
 
   /// For commands that need no setting.
-  static final CommandSettings NONE = new CommandSettings(EnumSet.noneOf(Setting.class));
+  static final CommandSettings NONE = of();
 
   /// For commands that read files of the data directory.
-  static final CommandSettings FILES = new CommandSettings(EnumSet.of(Setting.DATA_DIR));
+  static final CommandSettings FILES = of(Setting.DATA_DIR);
 
   /// For the command that lists plugins: the settings that enable extensions.
   static final CommandSettings PLUGINS =
-      new CommandSettings(
-          EnumSet.of(
-              Setting.PLUGINS_DIR,
-              Setting.STORE,
-              Setting.AUTHENTICATORS,
-              Setting.AUTHORIZATION_MODE,
-              Setting.ENABLE_ADMISSION_PLUGINS,
-              Setting.DISABLE_ADMISSION_PLUGINS,
-              Setting.AUDIT_SINKS));
+      of(
+          Setting.PLUGINS_DIR,
+          Setting.STORE,
+          Setting.AUTHENTICATORS,
+          Setting.AUTHORIZATION_MODE,
+          Setting.ENABLE_ADMISSION_PLUGINS,
+          Setting.DISABLE_ADMISSION_PLUGINS,
+          Setting.AUDIT_SINKS);
 
   CommandSettings {
     listed = Set.copyOf(listed);
   }
 
+  private static CommandSettings of(Setting<?>... listed) {
+    return new CommandSettings(Set.of(listed));
+  }
+
+  private static CommandSettings allExcept(Setting<?>... omitted) {
+    Set<Setting<?>> listed = new HashSet<>(Setting.values());
+    listed.removeAll(Set.of(omitted));
+    return new CommandSettings(listed);
+  }
+
   /// Adds the flags of the store `etcd`, for a command that can fill it.
   CommandSettings withEtcdStore() {
-    Set<Setting> all = new HashSet<>(listed);
+    Set<Setting<?>> all = new HashSet<>(listed);
     all.addAll(EtcdStoreSettings.ALL);
     return new CommandSettings(all);
   }
 
-  boolean lists(Setting setting) {
+  boolean lists(Setting<?> setting) {
     return listed.contains(setting);
   }
 

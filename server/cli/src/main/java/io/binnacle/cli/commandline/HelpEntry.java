@@ -21,7 +21,7 @@ record HelpEntry(String name, String value, String defaultValue, String descript
 
   private static final String REPEATABLE = " Can be repeated.";
 
-  static HelpEntry of(Setting setting) {
+  static HelpEntry of(Setting<?> setting) {
     return new HelpEntry(
         setting.flag(),
         setting.label(),

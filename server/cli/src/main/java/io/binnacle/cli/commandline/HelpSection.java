@@ -9,14 +9,14 @@ import java.util.function.Predicate;
 /// Rows of the help or the reference under one heading.
 record HelpSection(String title, List<HelpEntry> entries) {
   /// Returns `--config` and the selected settings, with a section for each topic that has any.
-  static List<HelpSection> byTopic(Predicate<Setting> selected) {
+  static List<HelpSection> byTopic(Predicate<Setting<?>> selected) {
     List<HelpSection> sections = new ArrayList<>();
     for (Topic topic : Topic.values()) {
       List<HelpEntry> entries = new ArrayList<>();
       if (topic == Topic.GENERAL) {
         entries.add(HelpEntry.CONFIG);
       }
-      for (Setting setting : Setting.values()) {
+      for (Setting<?> setting : Setting.values()) {
         if (setting.topic() == topic && selected.test(setting)) {
           entries.add(HelpEntry.of(setting));
         }

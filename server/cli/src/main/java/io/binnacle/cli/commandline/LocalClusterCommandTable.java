@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class LocalClusterCommandTable {
   private static final CommandSettings CREATE =
       new CommandSettings(
-          Stream.of(Setting.values())
+          Setting.values().stream()
               .filter(
                   setting -> CreateSettings.isPassedOn(setting) && setting != Setting.SECURE_PORT)
               .collect(Collectors.toSet()));

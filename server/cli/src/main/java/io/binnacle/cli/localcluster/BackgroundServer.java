@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Starts, finds and stops the server process of a cluster.
 ///
@@ -120,7 +119,7 @@ record BackgroundServer(LocalCluster cluster) {
             .redirectErrorStream(true);
     Map<String, String> variables = builder.environment();
     variables.remove("BINNACLE_CONFIG");
-    Stream.of(Setting.values()).map(Setting::variable).forEach(variables::remove);
+    Setting.values().stream().map(Setting::variable).forEach(variables::remove);
     return builder;
   }
 

@@ -56,8 +56,8 @@ public record ClusterCommandContext(
   }
 
   /// Rejects server flags, which every command accepts, where they would be silently ignored.
-  void rejectServerFlags(Setting... allowed) throws ConfigurationException {
-    for (Setting setting : Setting.values()) {
+  void rejectServerFlags(Setting<?>... allowed) throws ConfigurationException {
+    for (Setting<?> setting : Setting.values()) {
       if (configuration.isFlag(setting)
           && setting != Setting.NAME
           && !List.of(allowed).contains(setting)) {

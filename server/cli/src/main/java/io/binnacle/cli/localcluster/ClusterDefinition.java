@@ -19,13 +19,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// What a cluster was created with, so that each startup is the same in any shell and directory.
 ///
@@ -35,14 +34,14 @@ import java.util.stream.Stream;
 /// @param kubeconfig the user's file that has the context
 /// @param restoredRevision the revision at which the last restored snapshot began, or 0
 record ClusterDefinition(
-    Map<Setting, String> settings,
+    Map<Setting<?>, String> settings,
     Path workingDirectory,
     String configFile,
     List<String> jvmOptions,
     Optional<Path> kubeconfig,
     long restoredRevision) {
   private static final long FORMAT = 1;
-  private static final List<Setting> PORTS =
+  private static final List<Setting<?>> PORTS =
       List.of(
           Setting.SECURE_PORT, Setting.ETCD_PORT, Setting.ETCD_INSECURE_PORT, Setting.CONSUL_PORT);
 
@@ -51,8 +50,8 @@ record ClusterDefinition(
     jvmOptions = List.copyOf(jvmOptions);
   }
 
-  ClusterDefinition with(Setting setting, String value) {
-    Map<Setting, String> changed = new HashMap<>(settings);
+  ClusterDefinition with(Setting<?> setting, String value) {
+    Map<Setting<?>, String> changed = new HashMap<>(settings);
     changed.put(setting, value);
     return new ClusterDefinition(
         changed, workingDirectory, configFile, jvmOptions, kubeconfig, restoredRevision);
@@ -85,23 +84,22 @@ record ClusterDefinition(
 
   /// Returns the definition without JVM options and paths.
   ClusterDefinition withoutOutsideReferences(LocalCluster cluster) {
-    Map<Setting, String> kept = new HashMap<>(settings);
+    Map<Setting<?>, String> kept = new HashMap<>(settings);
     kept.keySet().removeIf(ClusterDefinition::namesFiles);
     return new ClusterDefinition(
         kept, cluster.directory(), "", List.of(), Optional.empty(), restoredRevision);
   }
 
-  private static boolean namesFiles(Setting setting) {
-    return switch (setting) {
-      case MANIFESTS, SERVICE_ACCOUNT_KEY_FILE, TLS_SNI_CERT_KEY -> true;
-      default -> setting.kind() == Setting.Kind.PATH;
-    };
+  private static boolean namesFiles(Setting<?> setting) {
+    return setting.kind() == Setting.Kind.PATH
+        || Set.of(Setting.MANIFESTS, Setting.SERVICE_ACCOUNT_KEY_FILE, Setting.TLS_SNI_CERT_KEY)
+            .contains(setting);
   }
 
   /// Returns the ports that the server listens on.
-  Map<Setting, Integer> ports() {
-    Map<Setting, Integer> ports = new EnumMap<>(Setting.class);
-    for (Setting setting : PORTS) {
+  Map<Setting<?>, Integer> ports() {
+    Map<Setting<?>, Integer> ports = new TreeMap<>();
+    for (Setting<?> setting : PORTS) {
       String port = settings.getOrDefault(setting, "");
       if (port.matches("\\d{1,5}")) {
         ports.put(setting, Integer.parseInt(port));
@@ -127,7 +125,7 @@ record ClusterDefinition(
         configFile.isEmpty()
             ? Optional.empty()
             : Optional.of(ConfigurationFile.read(workingDirectory.resolve(configFile)));
-    Map<Setting, String> flags = flags(cluster);
+    Map<Setting<?>, String> flags = flags(cluster);
     Configuration.of(flags, Map.of(), file)
         .path(Setting.PLUGINS_DIR)
         .ifPresent(
@@ -135,8 +133,8 @@ record ClusterDefinition(
     return Configuration.of(flags, Map.of(), file);
   }
 
-  private Map<Setting, String> flags(LocalCluster cluster) {
-    Map<Setting, String> flags = new HashMap<>(settings);
+  private Map<Setting<?>, String> flags(LocalCluster cluster) {
+    Map<Setting<?>, String> flags = new HashMap<>(settings);
     flags.put(Setting.DATA_DIR, cluster.data().toString());
     return flags;
   }
@@ -172,11 +170,11 @@ record ClusterDefinition(
     if (!content.integer("format").equals(Optional.of(FORMAT))) {
       throw unreadable(cluster, "its format is unknown");
     }
-    Map<Setting, String> settings = new HashMap<>();
+    Map<Setting<?>, String> settings = new HashMap<>();
     ObjectValue flags = content.object("settings").orElse(ObjectValue.empty());
     for (String key : flags.names()) {
-      Setting setting =
-          Stream.of(Setting.values())
+      Setting<?> setting =
+          Setting.values().stream()
               .filter(each -> each.key().equals(key))
               .findFirst()
               .orElseThrow(() -> unreadable(cluster, "the setting " + key + " is unknown"));

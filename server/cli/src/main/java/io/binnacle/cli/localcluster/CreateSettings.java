@@ -8,18 +8,17 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// Selects what `cluster create` passes on to the server.
 public final class CreateSettings {
   /// The settings that do not fit a single server whose data outlives a restart.
-  private static final Set<Setting> UNSUPPORTED =
-      EnumSet.of(
+  private static final List<Setting<?>> UNSUPPORTED =
+      List.of(
           Setting.EPHEMERAL,
           Setting.STORE_ONLY,
           Setting.ETCD_SERVERS,
@@ -35,12 +34,12 @@ public final class CreateSettings {
           Setting.LEARNER);
 
   /// The settings that the command itself uses or sets.
-  private static final Set<Setting> OWN =
-      EnumSet.of(Setting.NAME, Setting.KUBECONFIG, Setting.CONTEXT, Setting.DATA_DIR);
+  private static final Set<Setting<?>> OWN =
+      Set.of(Setting.NAME, Setting.KUBECONFIG, Setting.CONTEXT, Setting.DATA_DIR);
 
   private CreateSettings() {}
 
-  public static boolean isPassedOn(Setting setting) {
+  public static boolean isPassedOn(Setting<?> setting) {
     return !UNSUPPORTED.contains(setting) && !OWN.contains(setting);
   }
 
@@ -48,8 +47,8 @@ public final class CreateSettings {
   static ClusterDefinition definition(Configuration configuration, Optional<Path> kubeconfig)
       throws ConfigurationException {
     check(configuration);
-    Map<Setting, String> settings = new EnumMap<>(Setting.class);
-    for (Setting setting : Setting.values()) {
+    Map<Setting<?>, String> settings = new TreeMap<>();
+    for (Setting<?> setting : Setting.values()) {
       String origin = configuration.value(setting).origin();
       boolean isGiven = origin.equals(setting.flag()) || origin.equals(setting.variable());
       boolean isPort = setting.kind() == Setting.Kind.PORT && configuration.isSet(setting);
@@ -68,13 +67,9 @@ public final class CreateSettings {
   }
 
   private static void check(Configuration configuration) throws ConfigurationException {
-    for (Setting setting : UNSUPPORTED) {
-      if (configuration.isChanged(setting)) {
-        throw new ConfigurationException(
-            configuration.sourceOf(setting),
-            "is not supported for a named cluster; use \"binnacle dev\" or \"binnacle server\"");
-      }
-    }
+    configuration.rejectChanged(
+        UNSUPPORTED,
+        "is not supported for a named cluster; use \"binnacle dev\" or \"binnacle server\"");
     if (configuration.isFlag(Setting.DATA_DIR)) {
       throw new ConfigurationException(
           Setting.DATA_DIR.flag(),
@@ -83,13 +78,13 @@ public final class CreateSettings {
               + " to keep clusters in another directory");
     }
     if (configuration.list(Setting.MANIFESTS).contains(StartupManifests.STANDARD_INPUT)) {
-      throw new ConfigurationException(
-          configuration.sourceOf(Setting.MANIFESTS),
+      throw configuration.error(
+          Setting.MANIFESTS,
           "a named cluster cannot read standard input; save the manifests to a file");
     }
     if (configuration.text(Setting.STORE).equals("memory")) {
-      throw new ConfigurationException(
-          configuration.sourceOf(Setting.STORE),
+      throw configuration.error(
+          Setting.STORE,
           "memory would lose the cluster's objects at each restart; use raft-mapdb or h2");
     }
   }

@@ -26,7 +26,7 @@ record PortAllocator(Map<Integer, LocalCluster> reserved, RandomGenerator random
   /// @throws SpiException if another cluster has a port that the user specified
   ClusterDefinition assign(ClusterDefinition requested) throws SpiException {
     ClusterDefinition result = requested;
-    for (Map.Entry<Setting, Integer> port : requested.ports().entrySet()) {
+    for (Map.Entry<Setting<?>, Integer> port : requested.ports().entrySet()) {
       LocalCluster owner = reserved.get(port.getValue());
       if (owner != null) {
         throw SpiException.misconfigured(

@@ -7,16 +7,16 @@ import io.binnacle.settings.Setting;
 import io.binnacle.settings.flags.SettingFlags;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CommandParserTest {
-  private static void assertParsedAs(List<String> flags, Map<Setting, String> expected)
+  private static void assertParsedAs(List<String> flags, Map<Setting<?>, String> expected)
       throws Exception {
     CommandParser parser =
         new CommandParser(
@@ -37,25 +37,30 @@ class CommandParserTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--ephemeral | EPHEMERAL | true",
-        "--ephemeral=false | EPHEMERAL | false",
-        "--ephemeral=perhaps | EPHEMERAL | perhaps",
-        "--data-dir server | DATA_DIR | server",
-        "--data-dir=a=b | DATA_DIR | a=b",
-        "--data-dir a=b | DATA_DIR | a=b",
-        "--data-dir=\"quoted\" | DATA_DIR | \"quoted\"",
-        "--data-dir ${user.home} | DATA_DIR | ${user.home}",
-        "--controllers a,b --controllers=c --controllers d | CONTROLLERS | a,b,c,d"
+        "--ephemeral | --ephemeral | true",
+        "--ephemeral=false | --ephemeral | false",
+        "--ephemeral=perhaps | --ephemeral | perhaps",
+        "--data-dir server | --data-dir | server",
+        "--data-dir=a=b | --data-dir | a=b",
+        "--data-dir a=b | --data-dir | a=b",
+        "--data-dir=\"quoted\" | --data-dir | \"quoted\"",
+        "--data-dir ${user.home} | --data-dir | ${user.home}",
+        "--controllers a,b --controllers=c --controllers d | --controllers | a,b,c,d"
       })
-  void valuesAreTakenLiterally(String line, Setting setting, String value) throws Exception {
+  void takesValuesLiterally(String line, String flag, String value) throws Exception {
+    Setting<?> setting =
+        Setting.values().stream()
+            .filter(each -> each.flag().equals(flag))
+            .findFirst()
+            .orElseThrow();
     assertParsedAs(List.of(line.split(" ", -1)), Map.of(setting, value));
   }
 
   @Test
   void everySettingHasAFlag() throws Exception {
     List<String> flags = new ArrayList<>();
-    Map<Setting, String> expected = new EnumMap<>(Setting.class);
-    for (Setting setting : Setting.values()) {
+    Map<Setting<?>, String> expected = new TreeMap<>();
+    for (Setting<?> setting : Setting.values()) {
       boolean isSwitch = setting.kind() == Setting.Kind.BOOLEAN;
       String value = isSwitch ? "true" : "value of " + setting;
       flags.addAll(isSwitch ? List.of(setting.flag()) : List.of(setting.flag(), value));

@@ -3,7 +3,6 @@ package io.binnacle.cli.commandline;
 import io.binnacle.settings.Setting;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The reference of the server's flags.
 final class FlagsPage {
@@ -46,14 +45,14 @@ final class FlagsPage {
   }
 
   private static String irregularKeys() {
-    return Stream.of(Setting.values())
+    return Setting.values().stream()
         .filter(setting -> !setting.flag().equals("--" + setting.key()))
         .map(setting -> "- The key for `%s` is `%s`.".formatted(setting.flag(), setting.key()))
         .collect(Collectors.joining("\n"));
   }
 
   private static String semicolonSeparatedFlags() {
-    return Stream.of(Setting.values())
+    return Setting.values().stream()
         .filter(setting -> setting.kind() == Setting.Kind.REPEATED)
         .map(setting -> Markdown.code(setting.flag()))
         .collect(Collectors.joining(", "));

@@ -64,8 +64,7 @@ class HelpTest {
     CommandRun help = CommandRun.of(folder, "--help-all");
     assertThat(help.status()).isZero();
     assertThat(help.out())
-        .contains(
-            Stream.of(Setting.values()).map(each -> "  " + HelpEntry.of(each).term()).toList())
+        .contains(Setting.values().stream().map(each -> "  " + HelpEntry.of(each).term()).toList())
         .containsSubsequence(Stream.of(Topic.values()).map(each -> each.title() + ":").toList());
   }
 

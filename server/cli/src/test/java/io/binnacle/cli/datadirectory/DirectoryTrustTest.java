@@ -108,7 +108,7 @@ class DirectoryTrustTest {
     assertThat(backedUp(Map.of())).containsExactly(key, name);
   }
 
-  private Set<String> backedUp(Map<Setting, String> flags) throws Exception {
+  private Set<String> backedUp(Map<Setting<?>, String> flags) throws Exception {
     Configuration configuration = Configuration.of(flags, Map.of(), Optional.empty());
     return RecoveryFileCollector.collect(SettingsRecorder.recoveryFiles(configuration, data))
         .files()

@@ -45,7 +45,7 @@ class ClusterCommandsTest {
     return CommandRun.of(folder, variables, ("cluster " + words).split(" ", -1));
   }
 
-  private ClusterDefinition definition(Map<Setting, String> settings) {
+  private ClusterDefinition definition(Map<Setting<?>, String> settings) {
     return new ClusterDefinition(settings, folder, "", List.of(), Optional.empty(), 0);
   }
 
@@ -149,7 +149,7 @@ class ClusterCommandsTest {
     Map<Integer, LocalCluster> reserved = new HashMap<>();
     for (int i = 0; i < 3; i++) {
       // The same seed makes each search start at the same port.
-      Map<Setting, Integer> ports =
+      Map<Setting<?>, Integer> ports =
           new PortAllocator(reserved, new Random(1)).assign(requested).ports();
       ports.values().forEach(port -> reserved.put(port, new LocalCluster("other", folder)));
     }

@@ -7,11 +7,11 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.ConfigurationFile;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,7 +23,7 @@ import picocli.CommandLine.ParseResult;
 ///
 /// @param values the text of each setting that is given
 /// @param configFile the value of `--config`, if it is given
-public record SettingFlags(Map<Setting, String> values, Optional<String> configFile) {
+public record SettingFlags(Map<Setting<?>, String> values, Optional<String> configFile) {
   public static final String CONFIG = "--config";
   public static final String CONFIG_VARIABLE = "BINNACLE_CONFIG";
   public static final String HELP_ALL = "--help-all";
@@ -43,8 +43,8 @@ public record SettingFlags(Map<Setting, String> values, Optional<String> configF
 
   /// Returns the flags that [#addTo] has added to the parsed command.
   public static SettingFlags of(ParseResult parsed) {
-    EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
-    for (Setting setting : Setting.values()) {
+    Map<Setting<?>, String> flags = new TreeMap<>();
+    for (Setting<?> setting : Setting.values()) {
       if (parsed.hasMatchedOption(setting.flag())) {
         flags.put(
             setting,
@@ -63,10 +63,10 @@ public record SettingFlags(Map<Setting, String> values, Optional<String> configF
   /// Adds the flags to a command.
   ///
   /// @param listed whether the shell completes the flag of a setting
-  public static void addTo(CommandSpec spec, Predicate<Setting> listed) {
+  public static void addTo(CommandSpec spec, Predicate<Setting<?>> listed) {
     spec.addOption(OptionSpec.builder(CONFIG).paramLabel("FILE").type(String.class).build());
     Set<String> ownFlags = Set.copyOf(spec.optionsMap().keySet());
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Setting.values()) {
       // A command can declare the flag itself, to give it another description and default.
       if (!ownFlags.contains(setting.flag())) {
         spec.addOption(option(setting, !listed.test(setting)));
@@ -83,7 +83,7 @@ public record SettingFlags(Map<Setting, String> values, Optional<String> configF
         OptionSpec.builder("-V", "--version").versionHelp(true).type(boolean.class).build());
   }
 
-  private static OptionSpec option(Setting setting, boolean hidden) {
+  private static OptionSpec option(Setting<?> setting, boolean hidden) {
     OptionSpec.Builder option =
         OptionSpec.builder(setting.flag()).hidden(hidden).type(String.class);
     if (setting.kind() == Setting.Kind.BOOLEAN) {

@@ -102,7 +102,7 @@ public final class UsageErrors {
         .map(name -> name.substring(2))
         .filter(name -> !isSetting(name))
         .forEach(knownFlags::add);
-    Arrays.stream(Setting.values()).map(Setting::key).forEach(knownFlags::add);
+    Setting.values().stream().map(Setting::key).forEach(knownFlags::add);
     // The flag may be a setting that only other commands take.
     Optional<String> suggestion =
         Suggestion.nearest(flag.replaceFirst("^-+", ""), knownFlags)
@@ -115,6 +115,6 @@ public final class UsageErrors {
   }
 
   private static boolean isSetting(String key) {
-    return Arrays.stream(Setting.values()).anyMatch(setting -> setting.key().equals(key));
+    return Setting.values().stream().anyMatch(setting -> setting.key().equals(key));
   }
 }

@@ -5,7 +5,6 @@ import io.binnacle.files.FileErrors;
 import io.binnacle.launcher.FileOwnershipCheck;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
-import io.binnacle.settings.Setting;
 import io.binnacle.spi.ErrorKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +22,7 @@ public final class DirectoryTrust {
 
   /// Returns the data directory, which need not exist, after [#requireNoForeignLinks].
   public static Path dataDirectory(Configuration configuration) throws StartException {
-    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    Path data = configuration.dataDirectory();
     requireNoForeignLinks(data);
     return data;
   }

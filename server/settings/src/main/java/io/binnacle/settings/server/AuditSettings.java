@@ -19,10 +19,6 @@ import java.util.Optional;
 /// Reads from the configuration the options of the audit log, which are the flags of kube-apiserver
 /// and the sinks of plugins.
 final class AuditSettings {
-  private static final List<String> FORMATS = List.of("json", "legacy");
-  private static final List<String> MODES = List.of("batch", "blocking", "blocking-strict");
-  private static final List<String> VERSIONS = List.of("audit.k8s.io/v1");
-
   private final Configuration configuration;
 
   private AuditSettings(Configuration configuration) {
@@ -54,20 +50,20 @@ final class AuditSettings {
   }
 
   private LogOptions log() throws ConfigurationException {
-    oneOf(Setting.AUDIT_LOG_VERSION, VERSIONS);
+    var _ = configuration.get(Setting.AUDIT_LOG_VERSION);
     return new LogOptions(
         configuration.text(Setting.AUDIT_LOG_PATH),
         new Rotation(
-            configuration.number(Setting.AUDIT_LOG_MAXSIZE),
-            configuration.number(Setting.AUDIT_LOG_MAXBACKUP),
-            configuration.number(Setting.AUDIT_LOG_MAXAGE),
+            configuration.get(Setting.AUDIT_LOG_MAXSIZE),
+            configuration.get(Setting.AUDIT_LOG_MAXBACKUP),
+            configuration.get(Setting.AUDIT_LOG_MAXAGE),
             configuration.isTrue(Setting.AUDIT_LOG_COMPRESS)),
-        oneOf(Setting.AUDIT_LOG_FORMAT, FORMATS).equals("legacy"),
+        configuration.get(Setting.AUDIT_LOG_FORMAT).equals("legacy"),
         new BatchOptions(
             mode(Setting.AUDIT_LOG_MODE),
-            configuration.number(Setting.AUDIT_LOG_BATCH_BUFFER_SIZE),
-            configuration.number(Setting.AUDIT_LOG_BATCH_MAX_SIZE),
-            configuration.duration(Setting.AUDIT_LOG_BATCH_MAX_WAIT),
+            configuration.get(Setting.AUDIT_LOG_BATCH_BUFFER_SIZE),
+            configuration.get(Setting.AUDIT_LOG_BATCH_MAX_SIZE),
+            configuration.get(Setting.AUDIT_LOG_BATCH_MAX_WAIT),
             throttle(
                 Setting.AUDIT_LOG_BATCH_THROTTLE_ENABLE,
                 Setting.AUDIT_LOG_BATCH_THROTTLE_QPS,
@@ -79,15 +75,15 @@ final class AuditSettings {
   }
 
   private WebhookOptions webhook() throws ConfigurationException {
-    oneOf(Setting.AUDIT_WEBHOOK_VERSION, VERSIONS);
+    var _ = configuration.get(Setting.AUDIT_WEBHOOK_VERSION);
     return new WebhookOptions(
-        configuration.path(Setting.AUDIT_WEBHOOK_CONFIG_FILE).orElseThrow(),
-        configuration.duration(Setting.AUDIT_WEBHOOK_INITIAL_BACKOFF),
+        configuration.get(Setting.AUDIT_WEBHOOK_CONFIG_FILE),
+        configuration.get(Setting.AUDIT_WEBHOOK_INITIAL_BACKOFF),
         new BatchOptions(
             mode(Setting.AUDIT_WEBHOOK_MODE),
-            configuration.number(Setting.AUDIT_WEBHOOK_BATCH_BUFFER_SIZE),
-            configuration.number(Setting.AUDIT_WEBHOOK_BATCH_MAX_SIZE),
-            configuration.duration(Setting.AUDIT_WEBHOOK_BATCH_MAX_WAIT),
+            configuration.get(Setting.AUDIT_WEBHOOK_BATCH_BUFFER_SIZE),
+            configuration.get(Setting.AUDIT_WEBHOOK_BATCH_MAX_SIZE),
+            configuration.get(Setting.AUDIT_WEBHOOK_BATCH_MAX_WAIT),
             throttle(
                 Setting.AUDIT_WEBHOOK_BATCH_THROTTLE_ENABLE,
                 Setting.AUDIT_WEBHOOK_BATCH_THROTTLE_QPS,
@@ -98,53 +94,41 @@ final class AuditSettings {
             Setting.AUDIT_WEBHOOK_TRUNCATE_MAX_EVENT_SIZE));
   }
 
-  private Mode mode(Setting setting) throws ConfigurationException {
-    return switch (oneOf(setting, MODES)) {
+  private Mode mode(Setting<String> setting) throws ConfigurationException {
+    return switch (configuration.get(setting)) {
       case "batch" -> Mode.BATCH;
       case "blocking" -> Mode.BLOCKING;
       default -> Mode.BLOCKING_STRICT;
     };
   }
 
-  private Throttle throttle(Setting enabled, Setting perSecond, Setting burst)
+  private Throttle throttle(
+      Setting<Boolean> enabled, Setting<Double> perSecond, Setting<Integer> burst)
       throws ConfigurationException {
     if (!configuration.isTrue(enabled)) {
       return Throttle.NONE;
     }
-    Throttle throttle =
-        new Throttle(
-            Double.parseDouble(configuration.text(perSecond)), configuration.number(burst));
+    Throttle throttle = new Throttle(configuration.get(perSecond), configuration.get(burst));
     if (throttle.perSecond() <= 0) {
-      throw error(perSecond, "must be greater than 0 if throttling is enabled");
+      throw configuration.error(perSecond, "must be greater than 0 if throttling is enabled");
     }
     if (throttle.burst() <= 0) {
-      throw error(burst, "must be greater than 0 if throttling is enabled");
+      throw configuration.error(burst, "must be greater than 0 if throttling is enabled");
     }
     return throttle;
   }
 
-  private TruncateOptions truncate(Setting enabled, Setting maxBatchSize, Setting maxEventSize)
+  private TruncateOptions truncate(
+      Setting<Boolean> enabled, Setting<Integer> maxBatchSize, Setting<Integer> maxEventSize)
       throws ConfigurationException {
     TruncateOptions options =
         new TruncateOptions(
             configuration.isTrue(enabled),
-            configuration.number(maxBatchSize),
-            configuration.number(maxEventSize));
+            configuration.get(maxBatchSize),
+            configuration.get(maxEventSize));
     if (options.maxBatchSize() < options.maxEventSize()) {
-      throw error(maxBatchSize, "must not be less than " + maxEventSize.flag());
+      throw configuration.error(maxBatchSize, "must not be less than " + maxEventSize.flag());
     }
     return options;
-  }
-
-  private String oneOf(Setting setting, List<String> values) throws ConfigurationException {
-    String value = configuration.text(setting);
-    if (!values.contains(value)) {
-      throw error(setting, "\"" + value + "\" is not one of " + String.join(", ", values));
-    }
-    return value;
-  }
-
-  private ConfigurationException error(Setting setting, String why) {
-    return new ConfigurationException(configuration.sourceOf(setting), why);
   }
 }

@@ -5,7 +5,6 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -39,34 +38,29 @@ public final class AuthenticatorSettings {
   /// A flag that stands for a key in the section of an authenticator.
   ///
   /// @param enables whether the flag alone enables the authenticator
-  private record Flag(Setting setting, String authenticator, String key, boolean enables) {
-    static Flag enabling(Setting setting, String authenticator, String key) {
+  private record Flag(Setting<?> setting, String authenticator, String key, boolean enables) {
+    static Flag enabling(Setting<?> setting, String authenticator, String key) {
       return new Flag(setting, authenticator, key, /* enables= */ true);
     }
 
-    static Flag detail(Setting setting, String authenticator, String key) {
+    static Flag detail(Setting<?> setting, String authenticator, String key) {
       return new Flag(setting, authenticator, key, /* enables= */ false);
     }
 
     /// Returns the value for the section.
     Value value(Configuration configuration) throws ConfigurationException {
-      return switch (setting.kind()) {
-        case LIST ->
-            new ListValue(configuration.list(setting).stream().<Value>map(Value::of).toList());
-        case REPEATED -> claims(configuration);
-        case BOOLEAN -> Value.of(configuration.isTrue(setting));
-        default -> Value.of(configuration.text(setting));
-      };
+      return setting == Setting.OIDC_REQUIRED_CLAIM
+          ? claims(configuration)
+          : configuration.sectionValue(setting);
     }
 
     /// Returns the members that a flag lists as `CLAIM=VALUE`.
     private ObjectValue claims(Configuration configuration) throws ConfigurationException {
       ObjectValue claims = ObjectValue.empty();
-      for (String claim : configuration.list(setting)) {
+      for (String claim : configuration.list(Setting.OIDC_REQUIRED_CLAIM)) {
         int end = claim.indexOf('=');
         if (end <= 0) {
-          throw new ConfigurationException(
-              configuration.sourceOf(setting), "\"" + claim + "\" is not CLAIM=VALUE");
+          throw configuration.error(setting, "\"" + claim + "\" is not CLAIM=VALUE");
         }
         claims = claims.with(claim.substring(0, end), Value.of(claim.substring(end + 1)));
       }
@@ -112,8 +106,8 @@ public final class AuthenticatorSettings {
     checkOidc(configuration);
     List<String> named = configuration.list(Setting.AUTHENTICATORS);
     if (named.contains(ANONYMOUS) && !configuration.isTrue(Setting.ANONYMOUS_AUTH)) {
-      throw new ConfigurationException(
-          configuration.sourceOf(Setting.ANONYMOUS_AUTH),
+      throw configuration.error(
+          Setting.ANONYMOUS_AUTH,
           "cannot be false while "
               + configuration.sourceOf(Setting.AUTHENTICATORS)
               + " includes anonymous");
@@ -166,10 +160,10 @@ public final class AuthenticatorSettings {
   }
 
   private static void checkOidc(Configuration configuration) throws ConfigurationException {
-    Optional<Setting> first =
+    Optional<Setting<?>> first =
         FLAGS.stream()
             .filter(flag -> flag.authenticator().equals(OIDC))
-            .map(Flag::setting)
+            .<Setting<?>>map(Flag::setting)
             .filter(setting -> setting != Setting.AUTHENTICATION_CONFIG)
             .filter(configuration::isSet)
             .findFirst();
@@ -212,9 +206,7 @@ public final class AuthenticatorSettings {
     boolean isAnonymousExplicit =
         configuration.isSet(Setting.ANONYMOUS_AUTH)
             && (!configuration.isTrue(Setting.ANONYMOUS_AUTH)
-                || configuration
-                    .sourceOf(Setting.ANONYMOUS_AUTH)
-                    .equals(Setting.ANONYMOUS_AUTH.flag()));
+                || configuration.isFlag(Setting.ANONYMOUS_AUTH));
     if (name.equals(ANONYMOUS)
         && isAnonymousExplicit
         && configuration.isSet(Setting.AUTHENTICATION_CONFIG)) {

@@ -9,7 +9,6 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,7 +27,7 @@ final class AuthorizerSettings {
   private static final String WEBHOOK = "webhook";
 
   /// The flags of a webhook, with the keys of the plugin's section.
-  private static final Map<Setting, String> WEBHOOK_KEYS =
+  private static final Map<Setting<?>, String> WEBHOOK_KEYS =
       Map.of(
           Setting.AUTHORIZATION_WEBHOOK_CONFIG_FILE, "kubeconfig",
           Setting.AUTHORIZATION_WEBHOOK_VERSION, "version",
@@ -54,7 +53,7 @@ final class AuthorizerSettings {
   }
 
   private static ExtensionChoice choice(
-      Configuration configuration, String name, Setting chosenBy) {
+      Configuration configuration, String name, Setting<?> chosenBy) {
     ExtensionChoice choice =
         EnabledExtensions.choice(configuration, ExtensionPoint.AUTHORIZATION, name, chosenBy);
     ObjectValue section = choice.section();
@@ -62,7 +61,7 @@ final class AuthorizerSettings {
       section = with(configuration, section, Setting.AUTHORIZATION_POLICY_FILE, "policy-file");
     }
     if (name.equals(WEBHOOK)) {
-      for (Map.Entry<Setting, String> key : WEBHOOK_KEYS.entrySet()) {
+      for (Map.Entry<Setting<?>, String> key : WEBHOOK_KEYS.entrySet()) {
         section = with(configuration, section, key.getKey(), key.getValue());
       }
     }
@@ -70,9 +69,9 @@ final class AuthorizerSettings {
   }
 
   private static ObjectValue with(
-      Configuration configuration, ObjectValue section, Setting setting, String key) {
+      Configuration configuration, ObjectValue section, Setting<?> setting, String key) {
     return configuration.isSet(setting)
-        ? section.with(key, Value.of(configuration.text(setting)))
+        ? section.with(key, configuration.sectionValue(setting))
         : section;
   }
 
@@ -82,12 +81,12 @@ final class AuthorizerSettings {
   static Optional<Path> file(Configuration configuration) throws ConfigurationException {
     Optional<Path> file = configuration.path(Setting.AUTHORIZATION_CONFIG);
     if (file.isPresent()) {
-      List<Setting> others = new ArrayList<>(List.of(Setting.AUTHORIZATION_MODE));
+      List<Setting<?>> others = new ArrayList<>(List.of(Setting.AUTHORIZATION_MODE));
       others.addAll(WEBHOOK_KEYS.keySet());
-      for (Setting other : others) {
+      for (Setting<?> other : others) {
         if (configuration.isSet(other)) {
-          throw new ConfigurationException(
-              configuration.sourceOf(Setting.AUTHORIZATION_CONFIG),
+          throw configuration.error(
+              Setting.AUTHORIZATION_CONFIG,
               "can not be specified when "
                   + configuration.sourceOf(other)
                   + " is set: the file defines all authorizers");
@@ -104,24 +103,22 @@ final class AuthorizerSettings {
     Set<String> seen = new HashSet<>();
     for (String mode : modes) {
       if (!seen.add(mode)) {
-        throw new ConfigurationException(
-            configuration.sourceOf(Setting.AUTHORIZATION_MODE),
-            "has mode \"" + mode + "\" more than once");
+        throw configuration.error(
+            Setting.AUTHORIZATION_MODE, "has mode \"" + mode + "\" more than once");
       }
     }
     requireMode(configuration, seen, Setting.AUTHORIZATION_POLICY_FILE, ABAC, "ABAC");
-    for (Setting setting : WEBHOOK_KEYS.keySet()) {
+    for (Setting<?> setting : WEBHOOK_KEYS.keySet()) {
       requireMode(configuration, seen, setting, WEBHOOK, "Webhook");
     }
   }
 
   private static void requireMode(
-      Configuration configuration, Set<String> modes, Setting setting, String name, String mode)
+      Configuration configuration, Set<String> modes, Setting<?> setting, String name, String mode)
       throws ConfigurationException {
     if (configuration.isSet(setting) && !modes.contains(name)) {
-      throw new ConfigurationException(
-          configuration.sourceOf(setting),
-          "cannot be specified without mode " + mode + " in --authorization-mode");
+      throw configuration.error(
+          setting, "cannot be specified without mode " + mode + " in --authorization-mode");
     }
   }
 
@@ -144,18 +141,17 @@ final class AuthorizerSettings {
 
   /// Returns what depends on the cluster's default, which applies only if the configuration does
   /// not specify the authorizers. A cluster that is created without the Node authorizer does not
-  /// get that default, so that nodes that join do not differ from the first one.
-  static NodeAuthorizationOptions nodeAuthorization(
-      Configuration configuration, boolean isClusterNode) {
-    Setting mode = Setting.AUTHORIZATION_MODE;
+  /// get that default, so that members that join do not differ from the first one.
+  static NodeAuthorizationOptions nodeAuthorization(Configuration configuration, boolean isMember) {
+    Setting<?> mode = Setting.AUTHORIZATION_MODE;
     if (configuration.isSet(mode)
         || configuration.isSet(Setting.AUTHORIZATION_CONFIG)
         || configuration.isTrue(Setting.REAL_NODES)) {
       return new NodeAuthorizationOptions(
-          isClusterNode && usesNodeAuthorizer(configuration), Optional.empty(), List.of());
+          isMember && usesNodeAuthorizer(configuration), Optional.empty(), List.of());
     }
     return new NodeAuthorizationOptions(
-        isClusterNode,
+        isMember,
         Optional.of(choice(configuration, NODE, mode)),
         EnabledExtensions.unlessSpecified(configuration, NODE_RESTRICTION, mode));
   }

@@ -26,7 +26,7 @@ public final class BindAddressCheck {
     }
   }
 
-  private static void check(Configuration configuration, Setting setting) throws StartException {
+  private static void check(Configuration configuration, Setting<?> setting) throws StartException {
     String host = configuration.text(setting);
     String source = configuration.sourceOf(setting);
     try (Socket socket = new Socket()) {

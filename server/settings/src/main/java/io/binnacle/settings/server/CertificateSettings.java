@@ -27,7 +27,7 @@ final class CertificateSettings {
 
   /// Returns the files of a certificate and its key, which must be configured together.
   static Optional<KeyPairPaths> pair(
-      Configuration configuration, Setting certificateSetting, Setting keySetting)
+      Configuration configuration, Setting<Path> certificateSetting, Setting<Path> keySetting)
       throws ConfigurationException {
     Optional<Path> certificate = configuration.path(certificateSetting);
     Optional<Path> key = configuration.path(keySetting);
@@ -46,11 +46,10 @@ final class CertificateSettings {
       int colon = value.indexOf(':');
       String[] files = (colon < 0 ? value : value.substring(0, colon)).split(",", -1);
       List<String> names =
-          colon < 0 ? List.of() : Setting.API_AUDIENCES.split(value.substring(colon + 1));
+          colon < 0 ? List.of() : Setting.Kind.LIST.split(value.substring(colon + 1));
       if (files.length != 2 || (colon >= 0 && names.isEmpty())) {
-        throw new ConfigurationException(
-            configuration.sourceOf(Setting.TLS_SNI_CERT_KEY),
-            "\"" + value + "\" is not CERT,KEY or CERT,KEY:NAME,NAME");
+        throw configuration.error(
+            Setting.TLS_SNI_CERT_KEY, "\"" + value + "\" is not CERT,KEY or CERT,KEY:NAME,NAME");
       }
       certificates.add(
           new NamedCertificate(

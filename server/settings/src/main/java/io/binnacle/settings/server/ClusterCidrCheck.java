@@ -35,15 +35,14 @@ final class ClusterCidrCheck {
     }
   }
 
-  private static List<Cidr> ranges(Configuration configuration, Setting setting)
+  private static List<Cidr> ranges(Configuration configuration, Setting<?> setting)
       throws ConfigurationException {
     List<Cidr> ranges = new ArrayList<>();
     for (String text : configuration.text(setting).split(",", -1)) {
       Optional<Cidr> range = Cidr.parse(text).filter(ClusterCidrCheck::isNetwork);
       if (range.isEmpty()) {
-        throw new ConfigurationException(
-            configuration.sourceOf(setting),
-            "\"" + text + "\" is not a network in CIDR notation, such as 10.244.0.0/16");
+        throw configuration.error(
+            setting, "\"" + text + "\" is not a network in CIDR notation, such as 10.244.0.0/16");
       }
       ranges.add(range.get());
     }

@@ -119,7 +119,7 @@ final class ControllerSettings {
   }
 
   /// @param derivedSettings apply unless the controller's section has the same keys
-  private ExtensionChoice choice(Setting setting, String name, ObjectValue derivedSettings) {
+  private ExtensionChoice choice(Setting<?> setting, String name, ObjectValue derivedSettings) {
     ObjectValue section =
         configuration.section(ExtensionPoint.CONTROLLERS, name).orElse(ObjectValue.empty());
     return new ExtensionChoice(
@@ -129,7 +129,7 @@ final class ControllerSettings {
         configuration.sourceOf(setting));
   }
 
-  private void add(Setting setting, String name, ObjectValue derivedSettings) {
+  private void add(Setting<?> setting, String name, ObjectValue derivedSettings) {
     ExtensionChoice choice = choice(setting, name, derivedSettings);
     if (configuration.isSet(setting) || hasRealNodes()) {
       enabled.add(choice);
@@ -234,8 +234,8 @@ final class ControllerSettings {
       }
       String name = names.get(given);
       if (name == null) {
-        throw new ConfigurationException(
-            configuration.sourceOf(Setting.CONTROLLERS),
+        throw configuration.error(
+            Setting.CONTROLLERS,
             "\""
                 + item
                 + "\" is not in the list of known controllers"

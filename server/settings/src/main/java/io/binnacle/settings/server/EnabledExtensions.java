@@ -166,7 +166,7 @@ public record EnabledExtensions(
   /// Returns an admission plugin that a setting implies; none if the configuration already enables
   /// or disables it.
   static List<ExtensionChoice> unlessSpecified(
-      Configuration configuration, String plugin, Setting impliedBy) {
+      Configuration configuration, String plugin, Setting<?> impliedBy) {
     return names(configuration, Setting.ENABLE_ADMISSION_PLUGINS).contains(plugin)
             || names(configuration, Setting.DISABLE_ADMISSION_PLUGINS).contains(plugin)
         ? List.of()
@@ -174,7 +174,7 @@ public record EnabledExtensions(
   }
 
   /// Returns the plugins' names in a list that may have Kubernetes' names.
-  static List<String> names(Configuration configuration, Setting setting) {
+  static List<String> names(Configuration configuration, Setting<List<String>> setting) {
     return configuration.list(setting).stream().map(EnabledExtensions::kebabCase).toList();
   }
 
@@ -187,7 +187,7 @@ public record EnabledExtensions(
   }
 
   public static ExtensionChoice choice(
-      Configuration configuration, ExtensionPoint<?> point, String name, Setting setting) {
+      Configuration configuration, ExtensionPoint<?> point, String name, Setting<?> setting) {
     String section = point.key() + "." + name;
     String path =
         configuration.section(point, name).isPresent()

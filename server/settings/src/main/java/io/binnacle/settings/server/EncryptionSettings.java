@@ -19,18 +19,13 @@ public final class EncryptionSettings {
     Optional<Path> file = configuration.path(Setting.ENCRYPTION_PROVIDER_CONFIG);
     boolean encryptsSecrets = configuration.isTrue(Setting.ENCRYPT_SECRETS);
     if (file.isPresent() && encryptsSecrets) {
-      throw new ConfigurationException(
-          configuration.sourceOf(Setting.ENCRYPT_SECRETS),
+      throw configuration.error(
+          Setting.ENCRYPT_SECRETS,
           "cannot be used together with --encryption-provider-config, which defines how Secrets are"
               + " encrypted");
     }
     boolean automaticReload =
-        configuration.isTrue(Setting.ENCRYPTION_PROVIDER_CONFIG_AUTOMATIC_RELOAD);
-    if (automaticReload && file.isEmpty()) {
-      throw new ConfigurationException(
-          configuration.sourceOf(Setting.ENCRYPTION_PROVIDER_CONFIG_AUTOMATIC_RELOAD),
-          "must be set with --encryption-provider-config");
-    }
+        configuration.get(Setting.ENCRYPTION_PROVIDER_CONFIG_AUTOMATIC_RELOAD);
     Optional<ExtensionChoice> keyProvider = keyProvider(configuration);
     if (keyProvider.isPresent() && encryptsSecrets) {
       throw new ConfigurationException(

@@ -10,13 +10,12 @@ import io.binnacle.spi.ErrorKind;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// Reads from the configuration the options of the etcd endpoint and of store-only nodes.
 public final class EtcdSettings {
@@ -27,8 +26,8 @@ public final class EtcdSettings {
   private static final double SHARE_BESIDE_API = 0.25;
 
   /// The settings that need the endpoint.
-  private static final Set<Setting> OF_ENDPOINT =
-      EnumSet.of(
+  private static final List<Setting<?>> OF_ENDPOINT =
+      List.of(
           Setting.ETCD_BIND_ADDRESS,
           Setting.ETCD_INSECURE_PORT,
           Setting.ETCD_QUOTA,
@@ -37,8 +36,8 @@ public final class EtcdSettings {
 
   /// The other settings that a store-only node may have. All others are refused, so that nobody
   /// relies on encryption or an audit log that is not there.
-  private static final Set<Setting> OF_STORE_ONLY =
-      EnumSet.of(
+  private static final Set<Setting<?>> OF_STORE_ONLY =
+      Set.of(
           Setting.STORE_ONLY,
           Setting.ETCD_PORT,
           Setting.DATA_DIR,
@@ -83,7 +82,8 @@ public final class EtcdSettings {
   }
 
   /// Returns the options of the endpoint; empty if it is off.
-  static Optional<EtcdEndpointOptions> of(Configuration configuration) {
+  static Optional<EtcdEndpointOptions> of(Configuration configuration)
+      throws ConfigurationException {
     if (!isOn(configuration)) {
       return Optional.empty();
     }
@@ -102,28 +102,29 @@ public final class EtcdSettings {
                 insecurePort,
                 optionalPort(configuration, Setting.CONSUL_PORT),
                 quota,
-                configuration.duration(Setting.ETCD_PROGRESS_INTERVAL))));
+                configuration.get(Setting.ETCD_PROGRESS_INTERVAL))));
   }
 
   private static int port(Configuration configuration) {
     return optionalPort(configuration, Setting.ETCD_PORT).orElse(STORE_ONLY_PORT);
   }
 
-  private static Optional<Integer> optionalPort(Configuration configuration, Setting port) {
+  private static Optional<Integer> optionalPort(
+      Configuration configuration, Setting<Integer> port) {
     return configuration.isSet(port) ? Optional.of(configuration.number(port)) : Optional.empty();
   }
 
   /// Returns the address on which one of the endpoint's ports listens.
-  private static String host(Configuration configuration, Setting port) {
+  private static String host(Configuration configuration, Setting<?> port) {
     return port == Setting.ETCD_INSECURE_PORT
         ? LOOPBACK
         : configuration.text(Setting.ETCD_BIND_ADDRESS);
   }
 
   /// Returns the quota of the endpoint's clients in bytes; 0 for none.
-  static long quota(Configuration configuration) {
+  static long quota(Configuration configuration) throws ConfigurationException {
     return configuration.isSet(Setting.ETCD_QUOTA)
-        ? configuration.bytes(Setting.ETCD_QUOTA)
+        ? configuration.get(Setting.ETCD_QUOTA)
         : new QuotaSetting.FitsHeap(Runtime.getRuntime().maxMemory(), heapShare(configuration))
             .bytes(/* dataBytes= */ 0);
   }
@@ -140,40 +141,29 @@ public final class EtcdSettings {
   /// Checks that the settings do not contradict each other.
   public static void check(Configuration configuration) throws ConfigurationException {
     if (!isOn(configuration)) {
-      refuse(configuration, OF_ENDPOINT, "requires --etcd-port or --store-only");
+      configuration.rejectChanged(OF_ENDPOINT, "requires --etcd-port or --store-only");
       return;
     }
     if (configuration.isTrue(Setting.STORE_ONLY)) {
-      refuse(
-          configuration,
-          Set.of(Setting.STORAGE_QUOTA),
+      configuration.rejectChanged(
+          List.of(Setting.STORAGE_QUOTA),
           "cannot be used with --store-only: --etcd-quota limits the store");
-      refuse(
-          configuration,
-          Set.of(Setting.ETCD_INSECURE_PORT),
+      configuration.rejectChanged(
+          List.of(Setting.ETCD_INSECURE_PORT),
           "cannot be used with --store-only, where a kube-apiserver's objects would be open to every"
               + " local user; use --etcd-port instead of --store-only");
-      Set<Setting> ofApi = EnumSet.allOf(Setting.class);
-      ofApi.removeAll(OF_ENDPOINT);
-      ofApi.removeAll(OF_STORE_ONLY);
-      refuse(
-          configuration, ofApi, "cannot be used with --store-only, which serves no Kubernetes API");
+      List<Setting<?>> ofApi =
+          Setting.values().stream()
+              .filter(setting -> !OF_ENDPOINT.contains(setting) && !OF_STORE_ONLY.contains(setting))
+              .toList();
+      configuration.rejectChanged(
+          ofApi, "cannot be used with --store-only, which serves no Kubernetes API");
     }
     checkPortsDiffer(configuration);
   }
 
-  /// Refuses settings whose values are not their defaults.
-  private static void refuse(Configuration configuration, Set<Setting> settings, String why)
-      throws ConfigurationException {
-    for (Setting setting : settings) {
-      if (configuration.isChanged(setting)) {
-        throw new ConfigurationException(configuration.sourceOf(setting), why);
-      }
-    }
-  }
-
   private static void checkPortsDiffer(Configuration configuration) throws ConfigurationException {
-    Map<Integer, Setting> taken = new HashMap<>();
+    Map<Integer, Setting<?>> taken = new HashMap<>();
     if (configuration
         .text(Setting.BIND_ADDRESS)
         .equals(configuration.text(Setting.ETCD_BIND_ADDRESS))) {
@@ -182,22 +172,22 @@ public final class EtcdSettings {
         taken.put(configuration.number(Setting.PEER_PORT), Setting.PEER_PORT);
       }
     }
-    for (Map.Entry<Setting, Integer> port : fixedPorts(configuration).entrySet()) {
-      Setting other = taken.put(port.getValue(), port.getKey());
+    for (Map.Entry<Setting<?>, Integer> port : fixedPorts(configuration).entrySet()) {
+      Setting<?> other = taken.put(port.getValue(), port.getKey());
       if (other != null) {
-        throw new ConfigurationException(
-            configuration.sourceOf(port.getKey()),
+        throw configuration.error(
+            port.getKey(),
             port.getValue() + " is already used by " + other.flag() + "; choose another port");
       }
     }
   }
 
   /// Returns the ports of the endpoint, except those that the system chooses.
-  private static Map<Setting, Integer> fixedPorts(Configuration configuration) {
-    Map<Setting, Integer> ports = new EnumMap<>(Setting.class);
+  private static Map<Setting<?>, Integer> fixedPorts(Configuration configuration) {
+    Map<Setting<?>, Integer> ports = new TreeMap<>();
     if (isOn(configuration)) {
       ports.put(Setting.ETCD_PORT, port(configuration));
-      for (Setting setting : List.of(Setting.ETCD_INSECURE_PORT, Setting.CONSUL_PORT)) {
+      for (Setting<Integer> setting : List.of(Setting.ETCD_INSECURE_PORT, Setting.CONSUL_PORT)) {
         optionalPort(configuration, setting).ifPresent(port -> ports.put(setting, port));
       }
     }
@@ -208,7 +198,7 @@ public final class EtcdSettings {
   /// Checks that the endpoint could listen. It does so only after the store has started, and a node
   /// that fails then is a member already, whose vote the others miss.
   public static void requireFreePorts(Configuration configuration) throws StartException {
-    for (Map.Entry<Setting, Integer> port : fixedPorts(configuration).entrySet()) {
+    for (Map.Entry<Setting<?>, Integer> port : fixedPorts(configuration).entrySet()) {
       String host = host(configuration, port.getKey());
       try (ServerSocket socket = new ServerSocket()) {
         socket.bind(new InetSocketAddress(host, port.getValue()));

@@ -30,7 +30,8 @@ public final class FreePortCheck {
     EtcdSettings.requireFreePorts(configuration);
   }
 
-  private static void check(Configuration configuration, Setting port) throws StartException {
+  private static void check(Configuration configuration, Setting<Integer> port)
+      throws StartException {
     String host = configuration.text(Setting.BIND_ADDRESS);
     int number = configuration.number(port);
     try (ServerSocket socket = new ServerSocket()) {

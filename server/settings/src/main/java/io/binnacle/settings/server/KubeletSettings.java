@@ -4,7 +4,6 @@ import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.options.KubeletOptions;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import java.util.List;
 import java.util.Optional;
 
 /// Reads from the configuration the options for connections to kubelets.
@@ -13,14 +12,8 @@ final class KubeletSettings {
 
   /// @throws ConfigurationException naming the setting that is missing
   static KubeletOptions of(Configuration configuration) throws ConfigurationException {
-    List<String> types = configuration.list(Setting.KUBELET_PREFERRED_ADDRESS_TYPES);
-    if (types.isEmpty()) {
-      throw new ConfigurationException(
-          configuration.sourceOf(Setting.KUBELET_PREFERRED_ADDRESS_TYPES),
-          "must specify at least one address type");
-    }
     return new KubeletOptions(
-        types,
+        configuration.get(Setting.KUBELET_PREFERRED_ADDRESS_TYPES),
         configuration.path(Setting.KUBELET_CERTIFICATE_AUTHORITY),
         RealNodeSettings.kubeletsHaveClusterCertificates(configuration),
         clientCertificate(configuration));

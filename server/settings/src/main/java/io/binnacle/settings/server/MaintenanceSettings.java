@@ -31,7 +31,7 @@ final class MaintenanceSettings {
         Optional.of(
             new BackupSchedule(
                 directory.get(),
-                configuration.duration(Setting.BACKUP_INTERVAL),
+                configuration.get(Setting.BACKUP_INTERVAL),
                 configuration.number(Setting.BACKUP_KEEP),
                 key(configuration),
                 includesKeys(configuration)
@@ -42,44 +42,36 @@ final class MaintenanceSettings {
   }
 
   private static boolean includesKeys(Configuration configuration) throws ConfigurationException {
-    boolean isEncrypted = configuration.isSet(Setting.BACKUP_KEY_FILE);
-    if (configuration.isTrue(Setting.BACKUP_INCLUDE_KEYS) && !isEncrypted) {
-      throw new ConfigurationException(
-          configuration.sourceOf(Setting.BACKUP_INCLUDE_KEYS),
-          "must be set with --backup-key-file, because unencrypted backups never contain keys");
-    }
-    return isEncrypted && !configuration.text(Setting.BACKUP_INCLUDE_KEYS).equals("false");
+    return configuration
+        .find(Setting.BACKUP_INCLUDE_KEYS)
+        .orElse(configuration.isSet(Setting.BACKUP_KEY_FILE));
   }
 
   private static Optional<BackupHook> hook(Configuration configuration)
       throws ConfigurationException {
-    Optional<Path> program = configuration.path(Setting.BACKUP_HOOK);
+    Optional<Path> program = configuration.find(Setting.BACKUP_HOOK);
     if (program.isEmpty()) {
       return Optional.empty();
     }
-    String source = configuration.sourceOf(Setting.BACKUP_HOOK);
-    if (!configuration.isSet(Setting.BACKUP_DIR)) {
-      throw new ConfigurationException(source, "must be set with --backup-dir");
-    }
     if (!Files.isRegularFile(program.get()) || !Files.isExecutable(program.get())) {
-      throw new ConfigurationException(
-          source,
+      throw configuration.error(
+          Setting.BACKUP_HOOK,
           program.get()
               + " is not an executable file; specify the path of a program or script, without"
               + " arguments");
     }
     return Optional.of(
-        new BackupHook(program.get(), configuration.duration(Setting.BACKUP_HOOK_TIMEOUT)));
+        new BackupHook(program.get(), configuration.get(Setting.BACKUP_HOOK_TIMEOUT)));
   }
 
-  private static QuotaSetting quota(Configuration configuration) {
+  private static QuotaSetting quota(Configuration configuration) throws ConfigurationException {
     if (configuration.isTrue(Setting.STORE_ONLY)) {
       return new QuotaSetting.OfEtcd(EtcdSettings.quota(configuration));
     }
     return configuration.text(Setting.STORAGE_QUOTA).isEmpty()
         ? new QuotaSetting.FitsHeap(
             Runtime.getRuntime().maxMemory(), 1 - EtcdSettings.heapShare(configuration))
-        : new QuotaSetting.Fixed(configuration.bytes(Setting.STORAGE_QUOTA));
+        : new QuotaSetting.Fixed(configuration.get(Setting.STORAGE_QUOTA));
   }
 
   private static Optional<BackupKey> key(Configuration configuration) throws BackupException {

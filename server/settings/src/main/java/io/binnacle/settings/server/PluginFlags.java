@@ -3,9 +3,7 @@ package io.binnacle.settings.server;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Map;
 
@@ -13,7 +11,7 @@ import java.util.Map;
 ///
 /// @param extension the extension's name
 /// @param keys the key of each flag
-record PluginFlags(String extension, List<Map.Entry<Setting, String>> keys) {
+record PluginFlags(String extension, List<Map.Entry<Setting<?>, String>> keys) {
   static final PluginFlags TOLERATIONS =
       new PluginFlags(
           "default-toleration-seconds",
@@ -25,7 +23,8 @@ record PluginFlags(String extension, List<Map.Entry<Setting, String>> keys) {
       new PluginFlags(
           EtcdStoreSettings.STORE,
           EtcdStoreSettings.ALL.stream()
-              .map(setting -> Map.entry(setting, setting.flag().substring("--etcd-".length())))
+              .<Map.Entry<Setting<?>, String>>map(
+                  setting -> Map.entry(setting, setting.flag().substring("--etcd-".length())))
               .toList());
 
   /// Returns the choice with the flags that are set. Other extensions stay as they are.
@@ -34,20 +33,11 @@ record PluginFlags(String extension, List<Map.Entry<Setting, String>> keys) {
       return choice;
     }
     ObjectValue.Builder section = ObjectValue.builder().putAll(choice.section());
-    for (Map.Entry<Setting, String> key : keys) {
+    for (Map.Entry<Setting<?>, String> key : keys) {
       if (configuration.isChanged(key.getKey())) {
-        section.put(key.getValue(), value(configuration, key.getKey()));
+        section.put(key.getValue(), configuration.sectionValue(key.getKey()));
       }
     }
     return new ExtensionChoice(choice.name(), section.build(), choice.path(), choice.chosenBy());
-  }
-
-  private static Value value(Configuration configuration, Setting setting) {
-    return switch (setting.kind()) {
-      case LIST ->
-          ListValue.of(configuration.list(setting).stream().map(Value::of).toArray(Value[]::new));
-      case SECONDS -> Value.of(Long.parseLong(configuration.text(setting)));
-      default -> Value.of(configuration.text(setting));
-    };
   }
 }

@@ -1,11 +1,11 @@
 package io.binnacle.settings.server;
 
 import io.binnacle.apimachinery.address.HostAndPort;
-import io.binnacle.apimachinery.name.ImageRepository;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
+import io.binnacle.settings.Topic;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -33,14 +33,6 @@ public final class RealNodeSettings {
   /// The default controller that `--real-nodes` removes.
   static final String SIMULATED_LOAD_BALANCER = "service-lb-controller";
 
-  private static final List<Setting> DEPENDENT_SETTINGS =
-      List.of(
-          Setting.CLUSTER_CIDR,
-          Setting.CONTROL_PLANE_ENDPOINT,
-          Setting.ADDONS,
-          Setting.IMAGE_REPOSITORY);
-  private static final List<String> KNOWN_ADDONS = List.of("kube-proxy", "coredns");
-
   private RealNodeSettings() {}
 
   /// Checks that the settings do not contradict each other.
@@ -48,16 +40,11 @@ public final class RealNodeSettings {
   /// @return warnings about settings that may keep nodes from working
   public static List<String> check(Configuration configuration) throws ConfigurationException {
     if (!configuration.isTrue(Setting.REAL_NODES)) {
-      for (Setting setting : DEPENDENT_SETTINGS) {
-        if (configuration.isChanged(setting)) {
-          throw error(configuration, setting, "requires --real-nodes");
-        }
-      }
+      configuration.rejectChanged(Setting.of(Topic.REAL_NODES), "requires --real-nodes");
       return List.of();
     }
     if (!AuthorizerSettings.usesNodeAuthorizer(configuration)) {
-      throw error(
-          configuration,
+      throw configuration.error(
           configuration.isSet(Setting.AUTHORIZATION_CONFIG)
               ? Setting.AUTHORIZATION_CONFIG
               : Setting.AUTHORIZATION_MODE,
@@ -65,22 +52,17 @@ public final class RealNodeSettings {
               + " permissions from it");
     }
     ClusterCidrCheck.run(configuration);
-    // Both throw if their setting is invalid.
+    // These throw if their setting is invalid.
     var _ = endpoint(configuration);
     var _ = addons(configuration);
-    String repository = configuration.text(Setting.IMAGE_REPOSITORY);
-    if (!ImageRepository.isValid(repository)) {
-      throw error(
-          configuration,
-          Setting.IMAGE_REPOSITORY,
-          "\"" + repository + "\" is not a repository such as registry.example.com:5000/k8s");
-    }
+    var _ = configuration.get(Setting.IMAGE_REPOSITORY);
     return warnings(configuration);
   }
 
   private static List<String> warnings(Configuration configuration) {
     List<String> warnings = new ArrayList<>();
-    for (Setting needed : List.of(Setting.ANONYMOUS_AUTH, Setting.ENABLE_BOOTSTRAP_TOKEN_AUTH)) {
+    for (Setting<Boolean> needed :
+        List.of(Setting.ANONYMOUS_AUTH, Setting.ENABLE_BOOTSTRAP_TOKEN_AUTH)) {
       if (!configuration.isTrue(needed)) {
         warnings.add(
             configuration.sourceOf(needed)
@@ -159,10 +141,8 @@ public final class RealNodeSettings {
   private static HostAndPort endpoint(Configuration configuration) throws ConfigurationException {
     int port = configuration.number(Setting.SECURE_PORT);
     if (port == 0) {
-      throw error(
-          configuration,
-          Setting.SECURE_PORT,
-          "must not be 0 with --real-nodes: nodes need a known port");
+      throw configuration.error(
+          Setting.SECURE_PORT, "must not be 0 with --real-nodes: nodes need a known port");
     }
     if (!configuration.isSet(Setting.CONTROL_PLANE_ENDPOINT)) {
       return new HostAndPort(ServerSettings.advertisedAddress(configuration).host(), port);
@@ -171,28 +151,13 @@ public final class RealNodeSettings {
     return HostAndPort.parse(text, port)
         .orElseThrow(
             () ->
-                error(
-                    configuration,
+                configuration.error(
                     Setting.CONTROL_PLANE_ENDPOINT,
                     "\"" + text + "\" is not HOST or HOST:PORT, such as api.example.com:6443"));
   }
 
   private static List<String> addons(Configuration configuration) throws ConfigurationException {
-    List<String> names = configuration.list(Setting.ADDONS);
-    if (names.equals(List.of("none"))) {
-      return List.of();
-    }
-    if (!KNOWN_ADDONS.containsAll(names)) {
-      throw error(
-          configuration,
-          Setting.ADDONS,
-          "\"" + String.join(",", names) + "\" is not kube-proxy, coredns, both, or none");
-    }
-    return names.stream().distinct().toList();
-  }
-
-  private static ConfigurationException error(
-      Configuration configuration, Setting setting, String why) {
-    return new ConfigurationException(configuration.sourceOf(setting), why);
+    List<String> names = configuration.get(Setting.ADDONS);
+    return names.equals(List.of("none")) ? List.of() : names.stream().distinct().toList();
   }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 /// Reads all options of a server from the configuration.
 public final class ServerSettings {
   /// The settings that show that a configuration is for a node of a cluster.
-  private static final List<Setting> CLUSTER_SETTINGS =
+  private static final List<Setting<?>> CLUSTER_SETTINGS =
       List.of(Setting.NAME, Setting.INIT, Setting.JOIN, Setting.TOKEN, Setting.CA_HASH);
 
   private ServerSettings() {}

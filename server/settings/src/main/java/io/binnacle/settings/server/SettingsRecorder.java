@@ -28,8 +28,8 @@ public final class SettingsRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(SettingsRecorder.class);
 
   /// The settings that a restored server must not inherit.
-  private static final Set<Setting> OMITTED =
-      EnumSet.of(
+  private static final Set<Setting<?>> OMITTED =
+      Set.of(
           Setting.DATA_DIR,
           Setting.EPHEMERAL,
           Setting.KUBECONFIG,
@@ -82,14 +82,14 @@ public final class SettingsRecorder {
   }
 
   /// Whether a restored server inherits a setting.
-  public static boolean isRecorded(Setting setting) {
+  public static boolean isRecorded(Setting<?> setting) {
     return !setting.isSecret()
         && !OMITTED.contains(setting)
         && !EtcdStoreSettings.ALL.contains(setting);
   }
 
   /// Returns the paths in the value of a setting; none if it is not a path or a list of paths.
-  public static List<String> paths(Setting setting, String value) {
+  public static List<String> paths(Setting<?> setting, String value) {
     if (setting == Setting.SERVICE_ACCOUNT_KEY_FILE || setting == Setting.MANIFESTS) {
       return setting.split(value);
     }
@@ -100,7 +100,7 @@ public final class SettingsRecorder {
   }
 
   /// Whether the server creates the file or directory of a setting.
-  public static boolean isOutput(Setting setting) {
+  public static boolean isOutput(Setting<?> setting) {
     return setting == Setting.AUDIT_LOG_PATH || setting == Setting.BACKUP_DIR;
   }
 
@@ -108,7 +108,7 @@ public final class SettingsRecorder {
   public static Map<String, String> settings(Configuration configuration)
       throws ConfigurationException {
     Map<String, String> settings = new HashMap<>();
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Setting.values()) {
       if (configuration.value(setting).isDefault()
           || setting.isSecret()
           || OMITTED.contains(setting)) {
@@ -126,7 +126,7 @@ public final class SettingsRecorder {
 
   private static Map<String, String> files(Map<String, String> settings) {
     Map<String, String> files = new HashMap<>();
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Setting.values()) {
       if (INCLUDED_FILES.contains(setting.topic()) && !isOutput(setting)) {
         List<String> paths = paths(setting, settings.getOrDefault(setting.key(), ""));
         for (int i = 0; i < paths.size(); i++) {

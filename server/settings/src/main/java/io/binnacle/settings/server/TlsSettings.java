@@ -10,8 +10,6 @@ import java.util.regex.Pattern;
 
 /// Reads the TLS versions and cipher suites of the API port from the configuration.
 final class TlsSettings {
-  private static final Pattern VERSION = Pattern.compile("VersionTLS1[0-3]");
-
   /// The suites that kube-apiserver knows. Hardening guides list some that are never offered here.
   private static final Pattern SUITE =
       Pattern.compile(
@@ -28,17 +26,12 @@ final class TlsSettings {
   private TlsSettings() {}
 
   static TlsPolicy of(Configuration configuration) throws ConfigurationException {
-    String version = configuration.text(Setting.TLS_MIN_VERSION);
-    if (!VERSION.matcher(version).matches()) {
-      throw new ConfigurationException(
-          configuration.sourceOf(Setting.TLS_MIN_VERSION),
-          "\"" + version + "\" is not VersionTLS12 or VersionTLS13");
-    }
+    String version = configuration.get(Setting.TLS_MIN_VERSION);
     Set<String> suites = new HashSet<>();
     for (String suite : configuration.list(Setting.TLS_CIPHER_SUITES)) {
       if (!SUITE.matcher(suite).matches()) {
-        throw new ConfigurationException(
-            configuration.sourceOf(Setting.TLS_CIPHER_SUITES),
+        throw configuration.error(
+            Setting.TLS_CIPHER_SUITES,
             "\""
                 + suite
                 + "\" is not a cipher suite such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");

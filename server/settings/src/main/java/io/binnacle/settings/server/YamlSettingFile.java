@@ -16,7 +16,7 @@ final class YamlSettingFile {
 
   /// Returns its content; empty if none is named, or if it is broken, which the server reports when
   /// it reads the file.
-  static Optional<ObjectValue> contentOf(Configuration configuration, Setting setting) {
+  static Optional<ObjectValue> contentOf(Configuration configuration, Setting<Path> setting) {
     Optional<Path> file = configuration.path(setting);
     try {
       return file.isPresent()

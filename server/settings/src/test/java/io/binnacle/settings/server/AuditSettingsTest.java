@@ -1,12 +1,17 @@
 package io.binnacle.settings.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import io.binnacle.settings.flags.SettingFlags;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,5 +40,13 @@ class AuditSettingsTest {
                         .configuration(Map.of())))
         .isInstanceOf(SpiException.class)
         .hasMessageContaining(error);
+  }
+
+  @Test
+  void ignoresInvalidChoiceOfDisabledLog() throws Exception {
+    Configuration configuration =
+        Configuration.of(Map.of(Setting.AUDIT_LOG_MODE, "soon"), Map.of(), Optional.empty());
+
+    assertThat(AuditSettings.of(configuration).log()).isEmpty();
   }
 }

@@ -10,9 +10,9 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AuthenticatorSettingsTest {
   /// @param flags such as `--anonymous-auth=false --token-auth-file=t`
   private static Configuration configuration(String flags) throws Exception {
-    Map<Setting, String> values = new EnumMap<>(Setting.class);
+    Map<Setting<?>, String> values = new TreeMap<>();
     for (String flag : flags.split(" +", -1)) {
-      for (Setting setting : Setting.values()) {
+      for (Setting<?> setting : Setting.values()) {
         if (flag.startsWith(setting.flag() + "=")) {
           values.put(setting, flag.substring(setting.flag().length() + 1));
         }

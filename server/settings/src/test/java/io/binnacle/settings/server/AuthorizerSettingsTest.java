@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AuthorizerSettingsTest {
   /// @param flags `--flag=value`, separated by spaces
   private static Configuration configuration(String flags) throws Exception {
-    Map<Setting, String> values = new LinkedHashMap<>();
+    Map<Setting<?>, String> values = new LinkedHashMap<>();
     for (String flag : flags.split(" ", -1)) {
       String[] nameAndValue = flag.split("=", 2);
-      for (Setting setting : Setting.values()) {
+      for (Setting<?> setting : Setting.values()) {
         if (setting.flag().equals(nameAndValue[0])) {
           values.put(setting, nameAndValue[1]);
         }

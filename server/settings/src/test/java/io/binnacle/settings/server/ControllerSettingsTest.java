@@ -34,7 +34,7 @@ class ControllerSettingsTest {
     PLUGINS.close();
   }
 
-  private static ControllerOptions select(Map<Setting, String> flags) throws SpiException {
+  private static ControllerOptions select(Map<Setting<?>, String> flags) throws SpiException {
     return ControllerSettings.of(Configuration.of(flags, Map.of(), Optional.empty()), PLUGINS);
   }
 
@@ -61,7 +61,7 @@ class ControllerSettingsTest {
     assertThat(requested.section().flag("yield-to-real-nodes")).isFalse();
   }
 
-  private static List<ExtensionChoice> inNewCluster(Map<Setting, String> flags)
+  private static List<ExtensionChoice> inNewCluster(Map<Setting<?>, String> flags)
       throws SpiException {
     return select(flags).inCluster(Set.of(ClusterDefault.values()));
   }
@@ -107,7 +107,7 @@ class ControllerSettingsTest {
         .matches(it -> !it.flag(disabled) && it.flag(other));
   }
 
-  private static List<String> inClusterWithoutIngress(Map<Setting, String> flags)
+  private static List<String> inClusterWithoutIngress(Map<Setting<?>, String> flags)
       throws SpiException {
     return names(
         select(flags).inCluster(Set.of(ClusterDefault.CONTROLLERS, ClusterDefault.SIMULATION)));

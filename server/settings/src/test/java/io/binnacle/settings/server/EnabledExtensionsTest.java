@@ -23,13 +23,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class EnabledExtensionsTest {
   private static final List<String> CERTIFICATES =
       List.of("certificate-approval", "certificate-signing", "certificate-subject-restriction");
 
-  private static EnabledExtensions choices(Map<Setting, String> flags) throws Exception {
+  private static EnabledExtensions choices(Map<Setting<?>, String> flags) throws Exception {
     return EnabledExtensions.of(Configuration.of(flags, Map.of(), Optional.empty()));
   }
 
@@ -102,9 +102,13 @@ class EnabledExtensionsTest {
     }
   }
 
+  static List<Setting<?>> admissionSettings() {
+    return List.of(Setting.ENABLE_ADMISSION_PLUGINS, Setting.DISABLE_ADMISSION_PLUGINS);
+  }
+
   @ParameterizedTest
-  @EnumSource(names = {"ENABLE_ADMISSION_PLUGINS", "DISABLE_ADMISSION_PLUGINS"})
-  void anAdmissionPluginThatDoesNotExistIsRefused(Setting setting) throws Exception {
+  @MethodSource("admissionSettings")
+  void rejectsUnknownAdmissionPlugin(Setting<?> setting) throws Exception {
     try (PluginRegistry plugins =
         PluginRegistry.load(EnabledExtensionsTest.class.getClassLoader(), Optional.empty())) {
       assertThatThrownBy(() -> choices(Map.of(setting, "LimitRangr")).check(plugins))

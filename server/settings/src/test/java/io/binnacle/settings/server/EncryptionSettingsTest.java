@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EncryptionSettingsTest {
-  private static EncryptionOptions options(Map<Setting, String> flags) throws Exception {
+  private static EncryptionOptions options(Map<Setting<?>, String> flags) throws Exception {
     return EncryptionSettings.of(Configuration.of(flags, Map.of(), Optional.empty()));
   }
 

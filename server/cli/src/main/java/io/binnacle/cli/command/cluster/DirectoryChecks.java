@@ -43,7 +43,7 @@ final class DirectoryChecks {
     this.configuration = configuration;
     this.environment = environment;
     this.now = now;
-    this.data = Path.of(configuration.text(Setting.DATA_DIR));
+    this.data = configuration.dataDirectory();
   }
 
   static boolean hasData(Path data) throws StartException {

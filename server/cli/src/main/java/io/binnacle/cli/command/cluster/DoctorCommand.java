@@ -15,7 +15,6 @@ import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
-import io.binnacle.settings.Setting;
 import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
@@ -44,7 +43,7 @@ public final class DoctorCommand {
     boolean isJson = FormatFlag.isJson(arguments);
     Path data =
         TargetServer.isExplicit(configuration)
-            ? Path.of(configuration.text(Setting.DATA_DIR))
+            ? configuration.dataDirectory()
             : DirectoryTrust.dataDirectory(configuration);
     boolean isLocal = !TargetServer.isExplicit(configuration) && DirectoryChecks.hasData(data);
     boolean isStopped = isLocal && !DataDirectory.isLocked(data);

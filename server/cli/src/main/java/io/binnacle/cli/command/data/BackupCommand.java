@@ -110,7 +110,7 @@ public final class BackupCommand {
   private static Optional<RecoveryFileCollector.Result> collectLocalFiles(
       Configuration configuration) throws SpiException {
     Path own = TargetServer.adminKubeconfig(configuration);
-    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    Path data = configuration.dataDirectory();
     try {
       Path used = configuration.path(Setting.KUBECONFIG).orElse(own);
       return !configuration.isSet(Setting.CONTEXT)

@@ -95,7 +95,7 @@ final class ImportReport {
     out.println("  " + Setting.ENABLE_BOOTSTRAP_TOKEN_AUTH.flag());
   }
 
-  private void printRequiredFlag(Setting setting, List<String> values) {
+  private void printRequiredFlag(Setting<?> setting, List<String> values) {
     printFlag(
         setting,
         values.isEmpty()
@@ -103,7 +103,7 @@ final class ImportReport {
             : values);
   }
 
-  private void printFlag(Setting setting, List<String> values) {
+  private void printFlag(Setting<?> setting, List<String> values) {
     if (!values.isEmpty()) {
       out.println("  " + setting.flag() + " " + String.join(",", values));
     }

@@ -38,7 +38,7 @@ final class ImportTarget {
 
   ImportTarget(Configuration configuration, ExtensionChoice store, Optional<ImportedPki> pki) {
     this.configuration = configuration;
-    this.path = Path.of(configuration.text(Setting.DATA_DIR));
+    this.path = configuration.dataDirectory();
     this.store = store;
     this.pki = pki;
   }

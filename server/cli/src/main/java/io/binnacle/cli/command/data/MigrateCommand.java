@@ -34,7 +34,7 @@ public final class MigrateCommand {
       throws SpiException {
     ExtensionChoice target = target(configuration, arguments);
     try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
-      requireDurable(Path.of(configuration.text(Setting.DATA_DIR)), target, plugins);
+      requireDurable(configuration.dataDirectory(), target, plugins);
       try (StoppedStore source = StoppedStore.open(configuration, plugins)) {
         migrate(source, target, environment.out());
       }

@@ -117,7 +117,7 @@ final class RestoreCheck {
   }
 
   private void checkSettings(RecordedSettings settings) {
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Setting.values()) {
       String value = settings.settings().getOrDefault(setting.key(), "");
       if (setting == Setting.TLS_SNI_CERT_KEY && !value.isEmpty()) {
         reportExternal(
@@ -167,7 +167,7 @@ final class RestoreCheck {
   }
 
   private Optional<Bytes> encryptionConfiguration() throws SpiException {
-    Setting setting = Setting.ENCRYPTION_PROVIDER_CONFIG;
+    Setting<Path> setting = Setting.ENCRYPTION_PROVIDER_CONFIG;
     Optional<Path> specified = configuration.path(setting);
     if (specified.isPresent()) {
       return Optional.of(Bytes.wrap(ObjectFile.readBytes(specified.get())));
@@ -186,7 +186,7 @@ final class RestoreCheck {
         .findFirst();
   }
 
-  private Optional<Bytes> savedFile(Setting setting, String path) {
+  private Optional<Bytes> savedFile(Setting<?> setting, String path) {
     return backup
         .recoveryFiles()
         .flatMap(saved -> RestoredFiles.nameOf(saved, setting, path).map(saved.files()::get));

@@ -57,7 +57,7 @@ public final class RestoreCommand {
         VerifiedBackup.read(arguments.path(BackupCommand.FILE), BackupKeyFlag.readKey(arguments));
     VerifiedBackup backup = includesKeys ? whole : whole.withoutRecoveryFiles();
     ExtensionChoice store = store(configuration, backup);
-    Path path = Path.of(configuration.text(Setting.DATA_DIR));
+    Path path = configuration.dataDirectory();
     List<String> warnings = new ArrayList<>();
     try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
       // Checked before anything is written, and again once the directory is locked.
@@ -110,7 +110,7 @@ public final class RestoreCommand {
     if (backup.recoveryFiles().isEmpty()) {
       return List.of();
     }
-    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    Path data = configuration.dataDirectory();
     Map<String, String> overrides = new HashMap<>(SettingsRecorder.settings(configuration));
     overrides.put(Setting.STORE.key(), store.name());
     overrides.put(Setting.DATA_DIR.key(), data.toAbsolutePath().toString());

@@ -100,14 +100,14 @@ final class RestoredFiles {
     }
   }
 
-  private String restoredPath(Setting setting, String path) {
+  private String restoredPath(Setting<?> setting, String path) {
     return nameOf(backup, setting, path)
         .map(name -> data.toAbsolutePath().resolve(name).toString())
         .orElse(path);
   }
 
   /// Returns the name in the backup of a file that a setting refers to; empty if it is not there.
-  static Optional<String> nameOf(RecoveryFiles backup, Setting setting, String path) {
+  static Optional<String> nameOf(RecoveryFiles backup, Setting<?> setting, String path) {
     String prefix = RecoveryFiles.CONFIGURATION + "/" + setting.key();
     return backup.settings().stream()
         .flatMap(recorded -> recorded.files().entrySet().stream())

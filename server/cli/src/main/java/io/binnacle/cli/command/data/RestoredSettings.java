@@ -23,10 +23,10 @@ record RestoredSettings(Map<String, String> active, Map<String, String> disabled
   static RestoredSettings of(
       Map<String, String> recorded,
       Map<String, String> overrides,
-      BiFunction<Setting, String, String> restoredPath) {
+      BiFunction<Setting<?>, String, String> restoredPath) {
     Map<String, String> active = new TreeMap<>();
     Map<String, String> disabled = new TreeMap<>(recorded);
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Setting.values()) {
       String key = setting.key();
       String saved = recorded.getOrDefault(key, "");
       String chosen = overrides.getOrDefault(key, "");
@@ -46,14 +46,16 @@ record RestoredSettings(Map<String, String> active, Map<String, String> disabled
     return new RestoredSettings(active, disabled);
   }
 
-  private static boolean isSafe(Setting setting, String value) {
-    return switch (setting) {
-      case BACKUP_HOOK, PLUGINS_DIR -> value.isEmpty();
+  private static boolean isSafe(Setting<?> setting, String value) {
+    if (setting == Setting.BACKUP_HOOK || setting == Setting.PLUGINS_DIR) {
+      return value.isEmpty();
+    }
+    if (setting == Setting.AUDIT_LOG_PATH) {
       // Requests would append their text to a file such as ~/.profile, which a shell runs.
-      case AUDIT_LOG_PATH -> value.matches("|-|/dev/std(out|err)|.*\\.(log|jsonl?)");
-      // Among the others is `kubeconfig`, whose exec plugin the commands would run.
-      default -> SettingsRecorder.isRecorded(setting);
-    };
+      return value.matches("|-|/dev/std(out|err)|.*\\.(log|jsonl?)");
+    }
+    // Among the others is `kubeconfig`, whose exec plugin the commands would run.
+    return SettingsRecorder.isRecorded(setting);
   }
 
   String text() {

@@ -21,7 +21,6 @@ import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /// Prints and checks the configuration.
@@ -30,7 +29,7 @@ public final class ConfigCommands {
 
   /// Prints YAML that is a valid configuration file; comments name the source of each value.
   public static int print(Configuration configuration, CommandEnvironment environment) {
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Setting.values()) {
       SettingValue value = configuration.value(setting);
       environment
           .out()
@@ -49,7 +48,7 @@ public final class ConfigCommands {
     return ExitStatus.CLEAN;
   }
 
-  private static String toYaml(Setting setting, SettingValue value) {
+  private static String toYaml(Setting<?> setting, SettingValue value) {
     if (setting.isSecret() && !value.text().isEmpty()) {
       return HiddenPasswords.HIDDEN;
     }
@@ -95,7 +94,7 @@ public final class ConfigCommands {
       ServerOptions options =
           ServerSettings.of(
               configuration,
-              Path.of(configuration.text(Setting.DATA_DIR)),
+              configuration.dataDirectory(),
               clusterNode
                   ? Optional.of(ServerCommand.peerSettings(configuration))
                   : Optional.empty(),

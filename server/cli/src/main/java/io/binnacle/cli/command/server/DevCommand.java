@@ -37,8 +37,7 @@ public final class DevCommand implements Command {
   static EnabledExtensions enabledExtensions(Configuration configuration) throws SpiException {
     return EnabledExtensions.of(
         configuration,
-        DataDirectory.storeIn(
-            Path.of(configuration.text(Setting.DATA_DIR)), Setting.STORE.defaultValue()));
+        DataDirectory.storeIn(configuration.dataDirectory(), Setting.STORE.defaultValue()));
   }
 
   private static void warnOfJoin(Configuration configuration, CommandEnvironment environment) {
@@ -59,7 +58,7 @@ public final class DevCommand implements Command {
         .path(Setting.KUBECONFIG)
         .filter(
             kubeconfig ->
-                configuration.sourceOf(Setting.KUBECONFIG).equals(Setting.KUBECONFIG.flag())
+                configuration.isFlag(Setting.KUBECONFIG)
                     && !kubeconfig.toAbsolutePath().equals(ownKubeconfig.toAbsolutePath()))
         .ifPresent(
             kubeconfig ->

@@ -22,11 +22,11 @@ import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// Loads `--manifests` into a temporary server, for the mistakes that show only in a cluster: a
 /// missing Namespace or CRD, or a rejection by admission. That server has no port, and none of the
@@ -38,7 +38,7 @@ final class ManifestDryRun {
       Set.of(Setting.STORE.defaultValue(), "h2", EnabledExtensions.MEMORY);
 
   /// The settings that decide whether an object is accepted.
-  private static final List<Setting> KEPT =
+  private static final List<Setting<?>> KEPT =
       List.of(
           Setting.ENABLE_ADMISSION_PLUGINS,
           Setting.DISABLE_ADMISSION_PLUGINS,
@@ -91,7 +91,7 @@ final class ManifestDryRun {
 
   private static Configuration temporaryConfiguration(
       Configuration configuration, ServerOptions options) throws SpiException {
-    Map<Setting, String> flags = new EnumMap<>(Setting.class);
+    Map<Setting<?>, String> flags = new TreeMap<>();
     KEPT.stream()
         .filter(configuration::isSet)
         .forEach(setting -> flags.put(setting, configuration.text(setting)));

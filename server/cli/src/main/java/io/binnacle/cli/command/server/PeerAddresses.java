@@ -20,9 +20,8 @@ final class PeerAddresses {
               .map(HostAndPort::text)
               .orElseThrow(
                   () ->
-                      new ConfigurationException(
-                          configuration.sourceOf(Setting.PEER_ADDRESSES),
-                          "\"" + text + "\" is not HOST or HOST:PORT")));
+                      configuration.error(
+                          Setting.PEER_ADDRESSES, "\"" + text + "\" is not HOST or HOST:PORT")));
     }
     return addresses;
   }

@@ -4,7 +4,6 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
 import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.cli.join.JoinTarget;
-import io.binnacle.cluster.join.MemberName;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -18,7 +17,6 @@ import io.binnacle.settings.server.EtcdSettings;
 import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
-import io.binnacle.tls.CaHash;
 import io.binnacle.tls.PeerSettings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -29,7 +27,7 @@ import java.util.Optional;
 /// Runs one node of a cluster.
 public final class ServerCommand implements Command {
   /// The settings that only a node that joins may have.
-  private static final List<Setting> JOIN_SETTINGS =
+  private static final List<Setting<?>> JOIN_SETTINGS =
       List.of(Setting.TOKEN, Setting.CA_HASH, Setting.LEARNER);
 
   private final ServerRun server;
@@ -75,11 +73,10 @@ public final class ServerCommand implements Command {
   static void checkStore(
       Configuration configuration, ExtensionChoice storage, PluginRegistry plugins)
       throws SpiException {
-    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    Path data = configuration.dataDirectory();
     if (configuration.isSet(Setting.JOIN)
         && !OfflineStore.supportsJoining(data, storage, plugins, peerSettings(configuration))) {
-      throw error(
-          configuration,
+      throw configuration.error(
           Setting.STORE,
           "\""
               + storage.name()
@@ -90,25 +87,21 @@ public final class ServerCommand implements Command {
   /// Checks that the settings of a node are complete and consistent.
   static void check(Configuration configuration) throws ConfigurationException {
     if (configuration.isTrue(Setting.EPHEMERAL)) {
-      throw error(
-          configuration, Setting.EPHEMERAL, "not allowed: a cluster member must keep its data");
+      throw configuration.error(
+          Setting.EPHEMERAL, "not allowed: a cluster member must keep its data");
     }
     if (!configuration.isSet(Setting.NAME)) {
-      throw error(
-          configuration, Setting.NAME, "is required; specify this member's name in the cluster");
+      throw configuration.error(
+          Setting.NAME, "is required; specify this member's name in the cluster");
     }
-    if (!MemberName.isWellFormed(configuration.text(Setting.NAME))) {
-      throw error(configuration, Setting.NAME, MemberName.RULE);
-    }
-    if (configuration.number(Setting.PEER_PORT) == 0) {
-      throw error(configuration, Setting.PEER_PORT, "must not be 0: peers need a known port");
-    }
+    // Both throw if their setting is invalid.
+    var _ = configuration.get(Setting.NAME);
+    var _ = configuration.get(Setting.PEER_PORT);
     String bind = configuration.text(Setting.BIND_ADDRESS);
     if (AdvertisedAddress.isWildcard(bind)
         && !configuration.isSet(Setting.ADVERTISE_ADDRESS)
         && !configuration.isTrue(Setting.REAL_NODES)) {
-      throw error(
-          configuration,
+      throw configuration.error(
           Setting.ADVERTISE_ADDRESS,
           "is required with --bind-address " + bind + ", which others cannot connect to");
     }
@@ -119,27 +112,18 @@ public final class ServerCommand implements Command {
   private static void checkInitAndJoin(Configuration configuration) throws ConfigurationException {
     boolean joins = configuration.isSet(Setting.JOIN);
     if (joins && configuration.isTrue(Setting.INIT)) {
-      throw error(configuration, Setting.JOIN, "cannot be combined with --init");
+      throw configuration.error(Setting.JOIN, "cannot be combined with --init");
     }
     if (!joins) {
-      for (Setting setting : JOIN_SETTINGS) {
-        if (!configuration.text(setting).equals(setting.defaultValue())) {
-          throw error(configuration, setting, "requires --join");
-        }
-      }
+      configuration.rejectChanged(JOIN_SETTINGS, "requires --join");
       return;
     }
-    for (Setting required : List.of(Setting.TOKEN, Setting.CA_HASH)) {
+    for (Setting<?> required : List.of(Setting.TOKEN, Setting.CA_HASH)) {
       if (!configuration.isSet(required)) {
-        throw error(configuration, required, "is required with --join");
+        throw configuration.error(required, "is required with --join");
       }
     }
-    if (!CaHash.isWellFormed(configuration.text(Setting.CA_HASH))) {
-      throw error(
-          configuration,
-          Setting.CA_HASH,
-          "must be sha256: followed by 64 lowercase hexadecimal digits");
-    }
+    var _ = configuration.get(Setting.CA_HASH);
     parseJoinUrl(configuration); // Throws if the URL is invalid.
   }
 
@@ -148,15 +132,9 @@ public final class ServerCommand implements Command {
     return JoinTarget.parse(configuration.text(Setting.JOIN))
         .orElseThrow(
             () ->
-                error(
-                    configuration,
+                configuration.error(
                     Setting.JOIN,
                     "\"" + configuration.text(Setting.JOIN) + "\" is not https://HOST:PORT"));
-  }
-
-  private static ConfigurationException error(
-      Configuration configuration, Setting setting, String why) {
-    return new ConfigurationException(configuration.sourceOf(setting), why);
   }
 
   /// Returns the settings for the network between members, for a node that begins a cluster. That

@@ -187,6 +187,6 @@ final class ServerRun {
             e);
       }
     }
-    return Path.of(configuration.text(Setting.DATA_DIR));
+    return configuration.dataDirectory();
   }
 }

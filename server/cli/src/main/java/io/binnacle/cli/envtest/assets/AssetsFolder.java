@@ -51,7 +51,7 @@ public final class AssetsFolder {
   /// @param requests the directory in which that process takes requests
   public static AssetsFolder callingHost(Path requests) {
     String variables =
-        Stream.of(Setting.values())
+        Setting.values().stream()
             .map(setting -> "${NAME+\"NAME=$NAME\"}".replace("NAME", setting.variable()))
             .collect(Collectors.joining(" \\\n  "));
     return new AssetsFolder(

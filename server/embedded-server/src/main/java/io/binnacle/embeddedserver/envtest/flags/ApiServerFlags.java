@@ -24,7 +24,7 @@ public final class ApiServerFlags {
 
   /// The settings whose environment variables are ignored: they are meant for other servers of the
   /// user.
-  private static final Set<Setting> IGNORED_VARIABLES =
+  private static final Set<Setting<?>> IGNORED_VARIABLES =
       Set.of(
           Setting.DATA_DIR,
           Setting.STORE,
@@ -55,7 +55,7 @@ public final class ApiServerFlags {
   private static final Set<String> FILES =
       Stream.concat(
               Stream.of("config", "service-account-key-file"),
-              Stream.of(Setting.values())
+              Setting.values().stream()
                   .filter(setting -> setting.kind() == Setting.Kind.PATH)
                   .map(setting -> setting.flag().substring(2)))
           .collect(Collectors.toUnmodifiableSet());
@@ -175,7 +175,7 @@ public final class ApiServerFlags {
 
   /// Adds the settings from the environment variables, which the server does not see.
   private void addVariables() {
-    for (Setting setting : Setting.values()) {
+    for (Setting<?> setting : Setting.values()) {
       String value = variables.get(setting.variable());
       String name = setting.flag().substring(2);
       if (value != null && !isGiven(name) && !IGNORED_VARIABLES.contains(setting)) {

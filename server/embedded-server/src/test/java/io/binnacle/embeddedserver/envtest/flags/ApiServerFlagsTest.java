@@ -7,6 +7,7 @@ import io.binnacle.embeddedserver.envtest.flags.ApiServerFlags.Translation;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.settings.Setting;
+import io.binnacle.settings.Topic;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,10 +15,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The errors were recorded from kube-apiserver 1.36.
@@ -178,11 +180,14 @@ class ApiServerFlagsTest {
             "--service-cluster-ip-range=10.0.0.0/24");
   }
 
+  static Stream<Setting<?>> settingsExceptThoseOfTheEtcdStore() {
+    return Setting.values().stream()
+        .filter(setting -> setting.topic() != Topic.ETCD_STORE || setting == Setting.ETCD_SERVERS);
+  }
+
   @ParameterizedTest
-  @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {"ETCD_CAFILE", "ETCD_CERTFILE", "ETCD_KEYFILE", "ETCD_PREFIX"})
-  void aFlagThatIsASettingHasItsEffect(Setting setting) {
+  @MethodSource("settingsExceptThoseOfTheEtcdStore")
+  void doesNotIgnoreFlagThatIsASetting(Setting<?> setting) {
     KnownFlags.ofApiServer()
         .find(setting.flag().substring(2))
         .ifPresent(flag -> assertThat(flag.effect()).isIn("setting", "read"));
