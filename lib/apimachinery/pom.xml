@@ -47,9 +47,9 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- What the schemas are made from. None of it ships in the jar. -->
+          <!-- The descriptions of the API come from these artifacts and ship in the jar. Their classes do not. -->
           <execution>
-            <id>schema-sources</id>
+            <id>description-sources</id>
             <phase>generate-resources</phase>
             <goals>
               <goal>copy</goal>
@@ -61,11 +61,6 @@
                   <groupId>io.kubernetes</groupId>
                   <artifactId>client-java-proto</artifactId>
                   <version>${kubernetes.client.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.kubernetes</groupId>
-                  <artifactId>client-java-proto</artifactId>
-                  <version>${kubernetes.client.version}</version>
                   <classifier>sources</classifier>
                   <destFileName>proto-sources.zip</destFileName>
                 </artifactItem>
@@ -73,11 +68,6 @@
                   <groupId>io.kubernetes</groupId>
                   <artifactId>client-java-api</artifactId>
                   <version>${kubernetes.client.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.google.protobuf</groupId>
-                  <artifactId>protobuf-java</artifactId>
-                  <version>4.35.1</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.google.code.gson</groupId>
@@ -99,7 +89,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>schemas</id>
+            <id>descriptions</id>
             <phase>generate-resources</phase>
             <goals>
               <goal>exec</goal>
@@ -107,14 +97,14 @@
             <configuration>
               <executable>java</executable>
               <arguments>
-                <argument>--sun-misc-unsafe-memory-access=allow</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-cp</argument>
                 <argument>${project.build.directory}/generator/*</argument>
-                <argument>${project.basedir}/src/generator/java/SchemaGenerator.java</argument>
+                <argument>${project.basedir}/src/generator/java/DescriptionGenerator.java</argument>
+                <argument>${project.basedir}/src/main/resources/io/binnacle/apimachinery/builtin/api-facts.txt</argument>
                 <argument>${project.build.directory}/generator/proto-sources.zip</argument>
-                <argument>${project.basedir}/src/generator/facts</argument>
-                <argument>${project.build.directory}/generated-resources/kubernetes</argument>
+                <argument>${project.basedir}/src/generator/paragraphs.txt</argument>
+                <argument>${project.build.directory}/generated-resources/kubernetes/descriptions.txt</argument>
               </arguments>
             </configuration>
           </execution>

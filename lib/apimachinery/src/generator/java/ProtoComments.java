@@ -1,14 +1,16 @@
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /// The comments of the API's protobuf files, as they stand in the Javadoc of the generated classes.
@@ -28,6 +30,7 @@ class ProtoComments {
 
   private final Path sources;
   private final Map<String, Comment> comments = new HashMap<>();
+  private final Set<String> loaded = new HashSet<>();
 
   ProtoComments(Path sources) {
     this.sources = sources;
@@ -36,22 +39,6 @@ class ProtoComments {
   /// Lines of a comment, without the decoration.
   record Comment(List<String> lines) {
     static final Comment NONE = new Comment(List.of());
-
-    boolean has(String tag) {
-      return lines.stream().anyMatch(line -> line.strip().equals(tag));
-    }
-
-    Optional<String> value(String tag) {
-      return values(tag).stream().findFirst();
-    }
-
-    List<String> values(String tag) {
-      return lines.stream()
-          .map(String::strip)
-          .filter(line -> line.startsWith(tag))
-          .map(line -> line.substring(tag.length()))
-          .toList();
-    }
 
     /// The text without tags, as Kubernetes' OpenAPI generator takes it: lines of a paragraph are
     /// joined, indented ones stand alone, and what follows `---` is for developers. The comments
@@ -124,19 +111,27 @@ class ProtoComments {
     }
   }
 
-  void load(String file) throws IOException {
-    String source;
-    try (var zip = new ZipFile(sources.toFile());
-        InputStream in =
-            zip.getInputStream(zip.getEntry("io/kubernetes/client/proto/" + file + ".java"))) {
-      source = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+  /// Returns the source of a class; empty if the client has no such class.
+  private String read(String protoClass) {
+    try (var zip = new ZipFile(sources.toFile())) {
+      ZipEntry entry = zip.getEntry("io/kubernetes/client/proto/" + protoClass + ".java");
+      return entry == null
+          ? ""
+          : new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
+  }
+
+  private void load(String protoClass) {
+    String source = read(protoClass);
     Matcher message = MESSAGE.matcher(source);
     while (message.find()) {
       int end = source.indexOf("\n  }\n", message.end());
       Matcher field = FIELD.matcher(source).region(message.end(), end);
       while (field.find()) {
-        comments.putIfAbsent(message.group(2) + "/" + field.group(2), comment(field.group(1)));
+        comments.putIfAbsent(
+            message.group(2) + "/" + ApiModel.bare(field.group(2)), comment(field.group(1)));
       }
     }
     Matcher type = TYPE.matcher(source);
@@ -165,11 +160,22 @@ class ProtoComments {
     return new Comment(lines);
   }
 
-  Comment ofField(String message, String field) {
-    return comments.getOrDefault(message + "/" + field, Comment.NONE);
+  Comment ofField(String type, String field) {
+    return find(type, "/" + ApiModel.bare(field));
   }
 
-  Comment ofMessage(String message) {
-    return comments.getOrDefault(message, Comment.NONE);
+  Comment ofType(String type) {
+    return find(type, "");
+  }
+
+  /// @param type a name of OpenAPI: `io.k8s.api.core.v1.Pod` is the message
+  ///   `k8s.io.api.core.v1.Pod`
+  private Comment find(String type, String suffix) {
+    String protoClass = TypeName.parse(type).protoClass();
+    if (loaded.add(protoClass)) {
+      load(protoClass);
+    }
+    String message = type.replace("io.k8s.", "k8s.io.").replace('-', '_');
+    return comments.getOrDefault(message + suffix, Comment.NONE);
   }
 }

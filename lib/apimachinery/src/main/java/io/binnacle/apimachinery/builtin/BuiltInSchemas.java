@@ -7,11 +7,11 @@ import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
 import java.util.Map;
 
-/// The schemas of the Kubernetes kinds and of the types in them. The build generates `schemas.txt`
-/// and `descriptions.txt`, which are in this package.
+/// The schemas of the Kubernetes kinds and of the types in them. They come from `api-facts.txt` in
+/// this package, to which the build adds `descriptions.txt`.
 public final class BuiltInSchemas {
   private static final SchemaSet ALL =
-      SchemaFile.parse(JarResource.text(BuiltInSchemas.class, "schemas.txt"));
+      SchemaFile.parse(JarResource.text(BuiltInSchemas.class, "api-facts.txt"));
 
   /// The packages of the groups whose types are not in the Go module `k8s.io/api`.
   private static final Map<String, String> PACKAGES =

@@ -13,14 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads the schema file that the build makes (`lib/apimachinery/src/generator`).
-///
-/// A line `T name [atomic]` begins a struct; each following line `name type protoPath facts…` is a
-/// field, separated by tabs. A type is a letter of [ScalarType], `*` for any value or `+` for any
-/// object, `=name` for a struct, `[]type` for a list, `{}type` for a map. Facts: `!` required,
-/// `p`/`a`/`n` for [JsonPresence#OPTIONAL], [JsonPresence#ALWAYS] and [JsonPresence#NULLABLE],
-/// `lt=` list type, `lk=` map keys, `mt` atomic map, `gr` [Field#granular()], `ps=` patch
-/// strategies, `pk=` merge key, `en=` enum values, `de=` default, `em=` the struct that Go embeds.
+/// Reads schemas in the format of the table of API facts, which this module's README describes.
 public final class SchemaFile {
   private final Map<String, StructSchema> structs = new HashMap<>();
 
@@ -29,7 +22,7 @@ public final class SchemaFile {
   /// Finds the structs. The lines of their fields are read when these are first needed.
   public static SchemaSet parse(String text) {
     SchemaFile file = new SchemaFile();
-    int start = 0;
+    int start = text.startsWith("#") ? text.indexOf("\nT ") + 1 : 0;
     while (start < text.length()) {
       int next = text.indexOf("\nT ", start);
       int end = next < 0 ? text.length() : next + 1;
@@ -43,7 +36,8 @@ public final class SchemaFile {
   private void addStruct(String lines) {
     int newline = lines.indexOf('\n');
     String[] head = (newline < 0 ? lines : lines.substring(0, newline)).strip().split(" ", -1);
-    structs.put(head[1], new StructSchema(head[1], head.length > 2, () -> fields(lines)));
+    boolean isAtomic = Arrays.asList(head).contains("atomic");
+    structs.put(head[1], new StructSchema(head[1], isAtomic, () -> fields(lines)));
   }
 
   private List<Field> fields(String lines) {

@@ -1,0 +1,3 @@
+module api-facts
+
+go 1.26.4
