@@ -43,7 +43,8 @@ class MavenArchiveIT {
             .filter(file -> file.endsWith(".jar"))
             .map(f -> f.split("/", -1)[2])
             .toList();
-    assertThat(artifacts).contains("spi", "spi-tck", "embedded", "binnacle-test", "plugin-test");
+    assertThat(artifacts)
+        .contains("spi", "views", "spi-tck", "embedded", "binnacle-test", "plugin-test");
     StringBuilder poms = new StringBuilder();
     for (String file : result.out().lines().filter(name -> name.endsWith(".pom")).toList()) {
       if (!file.startsWith("io/binnacle/binnacle/")) {

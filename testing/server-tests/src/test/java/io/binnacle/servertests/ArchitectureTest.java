@@ -17,13 +17,18 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.request.RequestPipeline;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Which packages may depend on which. Also runs the other rules, so that the classes are imported
 /// only once.
 @AnalyzeClasses(
     packages = "io.binnacle",
-    importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutTestJars.class})
+    importOptions = {
+      ImportOption.DoNotIncludeTests.class,
+      ArchitectureTest.WithoutTestJars.class,
+      ArchitectureTest.WithoutGeneratedViews.class
+    })
 class ArchitectureTest {
 
   /// The packages of the modules below `server/`, except the etcd protocol.
@@ -101,6 +106,17 @@ class ArchitectureTest {
           .onlyDependOnClassesThat()
           .resideInAnyPackage("java..", "javax.net..", "org.jspecify..", "io.binnacle.spi..")
           .because("whatever the SPI depends on would be pinned for every plugin");
+
+  @ArchTest
+  static final ArchRule viewsNeedOnlyTheSpi =
+      classes()
+          .that()
+          .resideInAPackage("io.binnacle.views..")
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage(
+              "java..", "org.jspecify..", "io.binnacle.spi..", "io.binnacle.views..")
+          .because("a plugin bundles them as one jar");
 
   @ArchTest
   static final ArchRule embeddedControlPlanesAreSeenByTheJdkAlone =
@@ -256,6 +272,7 @@ class ArchitectureTest {
           .ignoreDependency(
               DescribedPredicate.alwaysTrue(),
               resideInAnyPackage(
+                  "io.binnacle.controllers.common..",
                   "io.binnacle.controllers.meta..",
                   "io.binnacle.controllers.pod..",
                   "io.binnacle.controllers.history..",
@@ -310,6 +327,16 @@ class ArchitectureTest {
     @Override
     public boolean includes(Location location) {
       return !location.contains("-tests.jar");
+    }
+  }
+
+  /// The packages of API versions have thousands of generated methods, which follow one pattern.
+  static final class WithoutGeneratedViews implements ImportOption {
+    private static final Pattern GENERATED = Pattern.compile(".*/io/binnacle/views/\\w+/v\\d.*");
+
+    @Override
+    public boolean includes(Location location) {
+      return !location.matches(GENERATED);
     }
   }
 }

@@ -45,6 +45,7 @@ final class CodingRules {
     "io.binnacle.apimachinery.name..",
     "io.binnacle.apimachinery.time..",
     "io.binnacle.apimachinery.cron..",
+    "io.binnacle.kinds.meta..",
     "io.binnacle.kinds.pod..",
     "io.binnacle.kinds.node..",
     "io.binnacle.kinds.rbac..",
