@@ -61,7 +61,7 @@ public record Resources(
   /// Returns a whole number, rounded up.
   ///
   /// @param exponent the power of ten by which the amount is multiplied
-  static long amount(ResourceList list, String name, int exponent) {
+  public static long amount(ResourceList list, String name, int exponent) {
     return list.quantity(name)
         .amount()
         .scaleByPowerOfTen(exponent)

@@ -1,21 +1,18 @@
 package io.binnacle.controllers.ttlafterfinished;
 
-import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.batch.v1.Job;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.meta.v1.Condition;
+import io.binnacle.views.meta.v1.DeleteOptions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,70 +21,55 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Deletes a Job and its dependents `spec.ttlSecondsAfterFinished` seconds after its end.
-public final class TtlAfterFinishedController implements Controller {
-  static final GroupVersionResource JOBS = new GroupVersionResource("batch", "v1", "jobs");
-
-  private final Informer jobs;
+public final class TtlAfterFinishedController implements TypedController {
+  private final TypedInformer<Job> jobs;
   private final Clock clock;
 
   public TtlAfterFinishedController(PluginContext context) {
-    this.jobs = context.informer(JOBS);
+    this.jobs = TypedInformer.of(context, Job.TYPE);
     this.clock = context.clock();
   }
 
   @Override
-  public List<Trigger> triggers() {
+  public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new Trigger(
-            JOBS, job -> expiry(job).isPresent() ? List.of(ObjectMeta.key(job)) : List.of()));
+        Triggers.of(Job.TYPE, job -> expiry(job).isPresent() ? List.of(job.key()) : List.of()));
   }
 
   /// Returns when a Job must be deleted; empty if it need not be.
-  static Optional<Instant> expiry(ObjectValue job) {
-    return ObjectMeta.isBeingDeleted(job)
+  static Optional<Instant> expiry(Job job) {
+    return job.isBeingDeleted()
         ? Optional.empty()
-        : job.integer("spec", "ttlSecondsAfterFinished")
+        : job.spec()
+            .ttlSecondsAfterFinished()
             .flatMap(seconds -> endTime(job).map(end -> end.plusSeconds(seconds)));
   }
 
-  private static Optional<Instant> endTime(ObjectValue job) {
+  private static Optional<Instant> endTime(Job job) {
     return Stream.of("Complete", "Failed")
         .filter(type -> Conditions.isTrue(job, type))
         .findFirst()
         .flatMap(type -> Conditions.find(job, type))
-        .flatMap(condition -> Timestamps.parse(condition.text("lastTransitionTime")));
+        .flatMap(Condition::lastTransitionTime);
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> cached = jobs.get(key);
-    Optional<Duration> remaining = cached.flatMap(this::remaining);
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<Duration> remaining = jobs.get(key).flatMap(this::remaining);
     if (remaining.isPresent() && !remaining.get().isPositive()) {
       // The user may have prolonged the time a moment ago.
-      Optional<ObjectValue> current = client.fetch(JOBS, key, "");
+      Optional<Job> current = client.fetch(Job.TYPE, key);
       remaining = current.flatMap(this::remaining);
       if (remaining.isPresent() && !remaining.get().isPositive()) {
-        delete(current.orElseThrow(), client);
+        client.delete(
+            current.orElseThrow(), new DeleteOptions().withPropagationPolicy("Foreground"));
         return new Result.Done();
       }
     }
     return remaining.<Result>map(Result.Again::new).orElseGet(Result.Done::new);
   }
 
-  private Optional<Duration> remaining(ObjectValue job) {
+  private Optional<Duration> remaining(Job job) {
     return expiry(job).map(time -> Duration.between(clock.instant(), time));
-  }
-
-  private static void delete(ObjectValue job, ControllerClient client) throws SpiException {
-    try {
-      client.delete(
-          JOBS,
-          ObjectMeta.key(job),
-          ObjectMeta.deleteOptions(job).with("propagationPolicy", Value.of("Foreground")));
-    } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e)) {
-        throw e;
-      }
-    }
   }
 }

@@ -6,13 +6,14 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.views.batch.v1.Job;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TtlAfterFinishedControllerTest {
-  private static final GroupVersionResource JOBS = TtlAfterFinishedController.JOBS;
+  private static final GroupVersionResource JOBS = Job.TYPE.resource();
 
   @Test
   void deletesEndedJobsAfterTheirTime(@TempDir Path directory) throws Exception {

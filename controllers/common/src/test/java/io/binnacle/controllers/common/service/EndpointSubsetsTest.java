@@ -1,4 +1,4 @@
-package io.binnacle.controllers.pod;
+package io.binnacle.controllers.common.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,8 +7,10 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.EndpointAddress;
+import io.binnacle.views.core.v1.EndpointPort;
+import io.binnacle.views.core.v1.EndpointSubset;
+import io.binnacle.views.core.v1.Endpoints;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -45,23 +47,22 @@ class EndpointSubsetsTest {
     assertThat(EndpointSubsets.pack(parse(subsets))).isEqualTo(parse(packed));
   }
 
-  private static List<ObjectValue> parse(String subsets) {
+  private static List<EndpointSubset> parse(String subsets) {
     String yaml =
         subsets
             .replace("ONE", ONE)
             .replace("TWO", TWO)
             .replace("HTTP", HTTP)
             .replace("ADMIN", ADMIN);
-    return TestCluster.parse("subsets: [" + yaml + "]").objects("subsets");
+    return Endpoints.of(TestCluster.parse("subsets: [" + yaml + "]")).subsets();
   }
 
   @Test
   void portsTimesAddressesCountAgainstTheMemoryBudget() {
-    ObjectValue subset =
-        ObjectValue.builder()
-            .put("addresses", new ListValue(Collections.nCopies(5000, ObjectValue.empty())))
-            .put("ports", new ListValue(Collections.nCopies(5000, ObjectValue.empty())))
-            .build();
+    EndpointSubset subset =
+        new EndpointSubset()
+            .withAddresses(Collections.nCopies(5000, new EndpointAddress()))
+            .withPorts(Collections.nCopies(5000, new EndpointPort()));
     RequestMemory memory = new MemoryBudget(100 << 20, Duration.ZERO).open("client", 0);
 
     assertThatThrownBy(() -> memory.during(() -> EndpointSubsets.pack(List.of(subset))))

@@ -1,16 +1,20 @@
-package io.binnacle.controllers.meta;
+package io.binnacle.controllers.common.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -20,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ControllerRefManagerTest {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final ObjectValue OWNER =
       TestCluster.parse(
           """
@@ -29,19 +32,17 @@ class ControllerRefManagerTest {
           """);
   private static final ObjectValue ORPHAN = pod("labels: {app: web}");
 
-  private final ControllerRefManager refManager =
-      new ControllerRefManager(
-          new GroupVersionResource("apps", "v1", "replicasets"),
-          new GroupVersionKind("apps", "v1", "ReplicaSet"),
-          PODS,
-          new FakeInformer(List.of(ORPHAN)));
+  private final ControllerRefManager<ReplicaSet, Pod> refManager =
+      new ControllerRefManager<>(
+          new TypedInformer<>(ReplicaSet.TYPE, new FakeInformer(List.of(OWNER))),
+          new TypedInformer<>(Pod.TYPE, new FakeInformer(List.of(ORPHAN))));
 
   private static ObjectValue pod(String metadata) {
     return TestCluster.parse("metadata: {name: a, namespace: default, %s}".formatted(metadata));
   }
 
-  private static LabelSelector selectorOf(ObjectValue owner) {
-    return LabelSelector.of(owner.object("spec", "selector"));
+  private static LabelSelector selectorOf(ReplicaSet owner) {
+    return Selectors.of(owner.spec().selector());
   }
 
   /// Knows certain objects.
@@ -53,7 +54,7 @@ class ControllerRefManagerTest {
 
     @Override
     public Optional<ObjectValue> get(ObjectKey key) {
-      return objects.stream().filter(object -> ObjectMeta.key(object).equals(key)).findFirst();
+      return objects.stream().filter(object -> AnyObject.of(object).key().equals(key)).findFirst();
     }
 
     @Override
@@ -71,17 +72,16 @@ class ControllerRefManagerTest {
   @Test
   void nothingIsClaimedForAnOwnerThatIsGone(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.start(directory)) {
-      assertThatThrownBy(() -> refManager.claim(OWNER, selectorOf(OWNER), cluster.client()))
+      ReplicaSet owner = ReplicaSet.of(OWNER);
+      assertThatThrownBy(
+              () -> refManager.claim(owner, selectorOf(owner), new TypedClient(cluster.client())))
           .hasMessage("ReplicaSet default/web has just been deleted");
     }
   }
 
   @Test
   void changesReconcileOwnersAndThoseWhoMayAdopt() {
-    ChangeTrigger.Keys keys =
-        refManager
-            .trigger(new FakeInformer(List.of(OWNER)), ControllerRefManagerTest::selectorOf)
-            .keys();
+    ChangeTrigger.Keys keys = refManager.trigger(ControllerRefManagerTest::selectorOf).keys();
     ObjectKey web = new ObjectKey("default", "web");
     assertThat(keys.of(Optional.empty(), Optional.of(ORPHAN))).containsExactly(web);
     ObjectValue running = ORPHAN.withAt(TestCluster.parse("phase: Running"), "status");

@@ -1,0 +1,52 @@
+package io.binnacle.controllers.common.claim;
+
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.PersistentVolumeClaimVolumeSource;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Volume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The PersistentVolumeClaims that the volumes of pods use.
+public final class PodClaims {
+  private static final Indexer<Pod> CLAIMS = new Indexer<>(Pod.TYPE, PodClaims::claimTexts);
+
+  private PodClaims() {}
+
+  /// Returns the index of pods by the claims that they use; its values are the texts of the claims'
+  /// keys.
+  public static TypedInformer.Index<Pod> index(TypedInformer<Pod> pods) {
+    return pods.index(CLAIMS);
+  }
+
+  private static List<String> claimTexts(Pod pod) {
+    return of(pod).stream().map(ObjectKey::toString).toList();
+  }
+
+  /// Returns the claims of a pod's volumes, also those that are created for its ephemeral volumes.
+  public static List<ObjectKey> of(Pod pod) {
+    List<ObjectKey> claims = new ArrayList<>();
+    for (Volume volume : pod.spec().volumes()) {
+      claimName(pod, volume).ifPresent(name -> claims.add(new ObjectKey(pod.namespace(), name)));
+    }
+    return claims;
+  }
+
+  /// Returns the name of the claim that a volume of a pod uses; empty for other kinds of volumes.
+  public static Optional<String> claimName(Pod pod, Volume volume) {
+    return volume.ephemeral().isPresent()
+        ? Optional.of(ephemeralClaimName(pod, volume))
+        : volume
+            .persistentVolumeClaim()
+            .toOptional()
+            .map(PersistentVolumeClaimVolumeSource::claimName);
+  }
+
+  /// Returns the name of the claim that is created for an ephemeral volume of a pod.
+  public static String ephemeralClaimName(Pod pod, Volume volume) {
+    return pod.name() + "-" + volume.name();
+  }
+}

@@ -1,0 +1,37 @@
+package io.binnacle.controllers.common.pod;
+
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerPort;
+import io.binnacle.views.core.v1.Pod;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A port of its node that a pod uses (`hostPort`).
+///
+/// @param address `0.0.0.0` for all addresses of the node
+public record HostPort(String address, String protocol, int port) {
+  private static final String ALL_ADDRESSES = "0.0.0.0";
+
+  /// Returns the ports of the containers and of the sidecars.
+  public static List<HostPort> of(Pod pod) {
+    List<HostPort> ports = new ArrayList<>();
+    for (Container container : Pods.containersAndSidecars(pod)) {
+      for (ContainerPort port : container.ports()) {
+        if (port.hostPort() > 0) {
+          String address = port.hostIP().isEmpty() ? ALL_ADDRESSES : port.hostIP();
+          String protocol = port.protocol().isEmpty() ? "TCP" : port.protocol();
+          ports.add(new HostPort(address, protocol, port.hostPort()));
+        }
+      }
+    }
+    return List.copyOf(ports);
+  }
+
+  public boolean conflictsWith(HostPort other) {
+    return port == other.port
+        && protocol.equals(other.protocol)
+        && (address.equals(other.address)
+            || address.equals(ALL_ADDRESSES)
+            || other.address.equals(ALL_ADDRESSES));
+  }
+}

@@ -1,0 +1,58 @@
+package io.binnacle.controllers.common.service;
+
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.meta.IpText;
+import io.binnacle.views.IntOrString;
+import io.binnacle.views.core.v1.ContainerPort;
+import io.binnacle.views.core.v1.ObjectReference;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodIP;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.core.v1.ServicePort;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A pod as an endpoint of a Service that selects it.
+public record PodEndpoint(Service service, Pod pod) {
+
+  /// Returns the addresses of one family.
+  public Stream<String> addresses(boolean ipv6) {
+    return pod.status().podIPs().stream()
+        .map(PodIP::ip)
+        .map(IpText::canonical)
+        .filter(address -> address.contains(":") == ipv6);
+  }
+
+  /// Returns the name that the pod has in the DNS below the Service; empty if it has none.
+  public Optional<String> hostname() {
+    return Optional.of(pod.spec().hostname())
+        .filter(name -> !name.isEmpty() && pod.spec().subdomain().equals(service.name()));
+  }
+
+  /// Returns the port of the pod to which a port of the Service forwards.
+  ///
+  /// @return empty if no container has a port with the name that the Service refers to
+  public Optional<Integer> targetPort(ServicePort servicePort) {
+    return switch (servicePort.targetPort()) {
+      case IntOrString.Int(int number) -> Optional.of(number);
+      case IntOrString.Text(String name) -> namedPort(name, servicePort.protocol());
+    };
+  }
+
+  private Optional<Integer> namedPort(String name, String protocol) {
+    return Pods.containersAndSidecars(pod).stream()
+        .flatMap(container -> container.ports().stream())
+        .filter(port -> port.name().equals(name) && port.protocol().equals(protocol))
+        .map(ContainerPort::containerPort)
+        .findFirst();
+  }
+
+  /// Returns the reference from the endpoint to the pod.
+  public ObjectReference reference() {
+    return new ObjectReference()
+        .withKind("Pod")
+        .withNamespace(pod.namespace())
+        .withName(pod.name())
+        .withUid(pod.uid());
+  }
+}

@@ -1,0 +1,102 @@
+package io.binnacle.controllers.common.service;
+
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.pod.PodsByLabel;
+import io.binnacle.kinds.meta.Selectors;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.views.MapView;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodIP;
+import io.binnacle.views.core.v1.Service;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds the pods that a Service selects, and the Services that select a pod. Thread-safe.
+public final class ServicePods {
+  private static final String HEADLESS = "service.kubernetes.io/headless";
+
+  /// One label is enough to find the few Services that can select a pod.
+  private static final Indexer<Service> FIRST_SELECTED_LABEL =
+      new Indexer<>(Service.TYPE, ServicePods::firstSelectedLabel);
+
+  private final PodsByLabel pods;
+  private final TypedInformer.Index<Service> servicesByLabel;
+
+  public ServicePods(TypedInformer<Pod> pods, TypedInformer<Service> services) {
+    this.pods = new PodsByLabel(pods);
+    this.servicesByLabel = services.index(FIRST_SELECTED_LABEL);
+  }
+
+  private static List<String> firstSelectedLabel(Service service) {
+    return PodsByLabel.indexValues(service.namespace(), service.spec().selector()).stream()
+        .limit(1)
+        .toList();
+  }
+
+  /// Whether a Service gets its endpoints from pods. Users create the endpoints of other Services
+  /// themselves.
+  public static boolean selectsPods(Service service) {
+    return !service.spec().selector().isEmpty() && !service.spec().type().equals("ExternalName");
+  }
+
+  /// Adds a label to the endpoints of a headless Service, so that kube-proxy can ignore them, and
+  /// removes it from others.
+  public static MapView<String> labelHeadless(MapView<String> labels, Service service) {
+    String address = service.spec().clusterIP();
+    boolean isHeadless = address.isEmpty() || address.equals("None");
+    return isHeadless ? labels.with(HEADLESS, "") : labels.without(HEADLESS);
+  }
+
+  /// Returns the pods that a Service selects.
+  public List<Pod> podsOf(Service service) {
+    MapView<String> labels = service.spec().selector();
+    return pods.select(service.namespace(), labels, Selectors.ofLabels(labels));
+  }
+
+  /// Returns the Services whose endpoints change with a pod.
+  ///
+  /// @param before the pod before the change; empty if it is new
+  /// @param after the pod after the change; empty if it is deleted
+  public Set<ObjectKey> affectedBy(Optional<Pod> before, Optional<Pod> after) {
+    if (before.map(EndpointState::of).equals(after.map(EndpointState::of))) {
+      return Set.of();
+    }
+    Set<ObjectKey> services = new LinkedHashSet<>();
+    before.ifPresent(pod -> services.addAll(servicesOf(pod)));
+    after.ifPresent(pod -> services.addAll(servicesOf(pod)));
+    return services;
+  }
+
+  /// Returns the Services that select a pod.
+  public List<ObjectKey> servicesOf(Pod pod) {
+    return PodsByLabel.indexValues(pod.namespace(), pod.labels()).stream()
+        .flatMap(label -> servicesByLabel.get(label).stream())
+        .filter(service -> Selectors.ofLabels(service.spec().selector()).selects(pod.json()))
+        .map(Service::key)
+        .toList();
+  }
+
+  /// The parts of a pod that the endpoints of Services depend on. Kubelets often update other
+  /// parts.
+  private record EndpointState(
+      String uid,
+      MapView<String> labels,
+      List<PodIP> addresses,
+      boolean isReady,
+      boolean isBeingDeleted,
+      boolean hasEnded) {
+    static EndpointState of(Pod pod) {
+      return new EndpointState(
+          pod.uid(),
+          pod.labels(),
+          pod.status().podIPs(),
+          Pods.isReady(pod),
+          pod.isBeingDeleted(),
+          Pods.hasEnded(pod));
+    }
+  }
+}
