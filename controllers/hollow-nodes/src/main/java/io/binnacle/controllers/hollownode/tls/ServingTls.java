@@ -2,6 +2,7 @@ package io.binnacle.controllers.hollownode.tls;
 
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.AnyClientTrustManager;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -16,6 +17,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -58,7 +60,8 @@ public final class ServingTls {
       KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
       keys.init(store, NO_PASSWORD);
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keys.getKeyManagers(), new TrustManager[] {new AnyClientTrustManager()}, null);
+      context.init(
+          keys.getKeyManagers(), new TrustManager[] {new AnyClientTrustManager(List::of)}, null);
       return context;
     } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
       throw new SpiException(

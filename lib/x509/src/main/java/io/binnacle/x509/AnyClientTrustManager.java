@@ -1,4 +1,4 @@
-package io.binnacle.httpserver;
+package io.binnacle.x509;
 
 import java.net.Socket;
 import java.security.cert.CertificateException;
@@ -8,15 +8,15 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// Accepts any client certificate in the TLS handshake, as kube-apiserver does: certificates are
-/// verified at each request, so that a client with an invalid certificate can still authenticate
-/// with a bearer token, or else gets an HTTP response with status 401.
-final class AnyClientTrustManager extends X509ExtendedTrustManager {
-  private final Supplier<List<X509Certificate>> issuers;
+/// Accepts any client certificate in the TLS handshake, as kube-apiserver and kubelets do:
+/// certificates are verified at each request, so that a client with an invalid certificate can
+/// still authenticate with a bearer token, or else gets an HTTP response with status 401.
+public final class AnyClientTrustManager extends X509ExtendedTrustManager {
+  private final Supplier<List<X509Certificate>> cas;
 
   /// @param cas the CAs that the server names when it requests a client certificate
-  AnyClientTrustManager(Supplier<List<X509Certificate>> cas) {
-    this.issuers = cas;
+  public AnyClientTrustManager(Supplier<List<X509Certificate>> cas) {
+    this.cas = cas;
   }
 
   @Override
@@ -47,6 +47,6 @@ final class AnyClientTrustManager extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return issuers.get().toArray(X509Certificate[]::new);
+    return cas.get().toArray(X509Certificate[]::new);
   }
 }
