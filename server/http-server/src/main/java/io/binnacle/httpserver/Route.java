@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 /// An endpoint of Binnacle's own: a method, a path pattern and a handler. See [Router].
 ///
 /// @param method the HTTP method, or [#ANY_METHOD]
-/// @param pattern a path in Javalin's syntax, in which `{name}` matches one segment and `<name>`
-///   matches the rest of the path. Both also match an empty string
+/// @param pattern a path in which the segment `{name}` matches one segment, and a last segment
+///   `<name>` matches the rest of the path. Both also match an empty string
 public record Route(String method, String pattern, Handler handler) {
   public static final String ANY_METHOD = "ANY";
 

@@ -1,84 +1,67 @@
 package io.binnacle.httpserver;
 
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageException;
-import io.javalin.config.RouterConfig;
-import io.javalin.http.HandlerType;
-import io.javalin.router.Endpoint;
-import io.javalin.router.EndpointMetadata;
-import io.javalin.router.ParsedEndpoint;
-import io.javalin.router.matcher.PathMatcher;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/// Routes requests with Javalin's router, without a servlet container. The request pipeline calls
-/// it after authorization, for network and in-process requests alike. A path that has routes only
-/// for other methods gets status 405. Thread-safe.
+/// Finds the [Route] of a request. The request pipeline calls it after authorization, for network
+/// and in-process requests alike. A path that has routes only for other methods gets status 405.
+/// Thread-safe.
 ///
-/// The path is already decoded, and was authorized in that form. Javalin would decode its
-/// parameters again, so the router escapes the path in a way that Javalin leaves alone.
+/// The path is already decoded, and was authorized in that form, so the router must neither decode
+/// nor normalize it: a user who may act on the name `%61` could otherwise act on the name `a`.
 public final class Router implements PathHandler {
-  /// Replaces the `%` of URL encoding, which itself encodes this character.
-  private static final char ESCAPE = '!';
+  private final List<CompiledRoute> routes;
 
-  /// Stands for an empty segment, which Javalin's parameters do not match. URL encoding encodes
-  /// this character too.
-  private static final String EMPTY_SEGMENT = "~";
-
-  private final List<Route> routes;
-
-  /// Created by the first request, so that startup does not wait for it.
-  private final Lazy<Registry> registry = new Lazy<>(this::register);
-
-  /// @param methods the methods that have routes. A client's method is only looked up here, since
-  ///   Javalin would keep every method that it is given
-  private record Registry(PathMatcher matcher, Map<String, HandlerType> methods) {
-    Optional<ParsedEndpoint> find(String method, String path) {
-      return Optional.ofNullable(methods.get(method))
-          .map(type -> matcher.findFirstEntry(type, path));
+  private record CompiledRoute(Route route, Pattern path) {
+    Optional<Match> match(String requestPath) {
+      Matcher matcher = path.matcher(requestPath);
+      if (!matcher.matches()) {
+        return Optional.empty();
+      }
+      Map<String, String> parameters =
+          path.namedGroups().keySet().stream()
+              .collect(Collectors.toUnmodifiableMap(name -> name, matcher::group));
+      return Optional.of(new Match(route, parameters));
     }
   }
 
-  private record Target(Route.Handler handler) implements EndpointMetadata {}
+  private record Match(Route route, Map<String, String> parameters) {}
 
   public Router(Route... routes) {
     this(List.of(routes));
   }
 
+  /// @param routes of those that match a request, the first one handles it
   public Router(List<Route> routes) {
-    this.routes = List.copyOf(routes);
+    this.routes = routes.stream().map(Router::compile).toList();
   }
 
-  private Registry register() {
-    RouterConfig exact = new RouterConfig();
-    exact.ignoreTrailingSlashes = false;
-    exact.treatMultipleSlashesAsSingleSlash = false;
-    exact.caseInsensitiveRoutes = false;
-    PathMatcher matcher = new PathMatcher();
-    Map<String, HandlerType> methods = new HashMap<>();
-    for (Route route : routes) {
-      HandlerType method = methods.computeIfAbsent(route.method(), HandlerType::new);
-      String pattern = route.pattern() + (route.pattern().endsWith("/") ? EMPTY_SEGMENT : "");
-      // Javalin's own handlers need a servlet, so the route's handler travels as metadata.
-      Endpoint endpoint =
-          new Endpoint(method, pattern, _ -> {}, Set.of(new Target(route.handler())));
-      matcher.add(new ParsedEndpoint(endpoint, exact));
+  private static CompiledRoute compile(Route route) {
+    String regex =
+        Arrays.stream(route.pattern().split("/", -1))
+            .map(Router::segmentRegex)
+            .collect(Collectors.joining("/"));
+    return new CompiledRoute(route, Pattern.compile(regex, Pattern.DOTALL));
+  }
+
+  private static String segmentRegex(String segment) {
+    if (segment.startsWith("{")) {
+      return "(?<" + segment.substring(1, segment.length() - 1) + ">[^/]*)";
     }
-    return new Registry(matcher, Map.copyOf(methods));
+    return segment.startsWith("<") ? "(?" + segment + ".*)" : Pattern.quote(segment);
   }
 
   @Override
@@ -92,40 +75,24 @@ public final class Router implements PathHandler {
 
   @Override
   public Optional<Response> answer(RawRequest request, Supplier<UserInfo> user) {
-    Registry known = registry.get();
-    String path = escape(request.path());
-    Optional<ParsedEndpoint> match =
-        known.find(request.method(), path).or(() -> known.find(Route.ANY_METHOD, path));
-    if (match.isEmpty()
-        && known.methods().values().stream()
-            .anyMatch(type -> known.matcher().hasEntries(type, path))) {
-      throw ApiErrors.methodNotAllowed();
+    List<Match> matches =
+        routes.stream().flatMap(route -> route.match(request.path()).stream()).toList();
+    if (matches.isEmpty()) {
+      return Optional.empty();
     }
-    return match.map(found -> handle(found, path, request, user));
-  }
-
-  private static Response handle(
-      ParsedEndpoint match, String path, RawRequest request, Supplier<UserInfo> user) {
-    Map<String, String> parameters = new HashMap<>(match.extractPathParams(path));
-    parameters.replaceAll((_, value) -> unescape(value));
-    Target target = Objects.requireNonNull(match.endpoint.metadata(Target.class));
+    Match match =
+        firstWithMethod(matches, request.method())
+            .or(() -> firstWithMethod(matches, Route.ANY_METHOD))
+            .orElseThrow(ApiErrors::methodNotAllowed);
     try {
-      return target.handler().handle(new Route.Call(request, parameters, user));
+      return Optional.of(
+          match.route().handler().handle(new Route.Call(request, match.parameters(), user)));
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }
   }
 
-  private static String escape(String path) {
-    return URLEncoder.encode(path, StandardCharsets.UTF_8)
-        .replace("%2F", "/")
-        .replace("+", "%20")
-        .replace('%', ESCAPE)
-        .replaceAll("/(?=/|$)", "/" + EMPTY_SEGMENT);
-  }
-
-  private static String unescape(String value) {
-    return URLDecoder.decode(
-        value.replace(EMPTY_SEGMENT, "").replace(ESCAPE, '%'), StandardCharsets.UTF_8);
+  private static Optional<Match> firstWithMethod(List<Match> matches, String method) {
+    return matches.stream().filter(match -> match.route().method().equals(method)).findFirst();
   }
 }
