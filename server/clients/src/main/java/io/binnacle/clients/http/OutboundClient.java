@@ -21,13 +21,18 @@ public final class OutboundClient {
 
   /// Sends a request and waits for the headers of the response.
   ///
+  /// @param timeout how long the headers of the response may take
   /// @param client the client; when it disconnects, the connection to the backend is closed
   /// @throws OutboundException when the backend cannot be reached or its response is not valid HTTP
-  public OutboundResponse send(OutboundRequest request, ClientConnection client)
+  OutboundResponse send(
+      Destination destination, RequestMessage request, Duration timeout, ClientConnection client)
       throws OutboundException {
-    OutboundConnection connection = open(request, client);
+    OutboundConnection connection = open(destination, request, client);
     try {
-      return exchange(request, connection);
+      connection.setReadTimeout(timeout);
+      OutboundResponse response = HttpExchange.send(request, connection);
+      connection.setReadTimeout(IDLE_TIMEOUT);
+      return response;
     } catch (IOException e) {
       connection.close();
       throw GoNetworkErrors.exchangeError(e);
@@ -37,9 +42,9 @@ public final class OutboundClient {
     }
   }
 
-  private OutboundConnection open(OutboundRequest request, ClientConnection client)
+  private OutboundConnection open(
+      Destination destination, RequestMessage request, ClientConnection client)
       throws OutboundException {
-    Destination destination = request.destination();
     InetSocketAddress address =
         InetSocketAddress.createUnresolved(destination.host(), destination.port());
     Optional<TlsParameters> parameters =
@@ -50,17 +55,9 @@ public final class OutboundClient {
         address,
         HttpProxies.OF_PROCESS
             .route(destination.secure(), address)
-            .filter(_ -> !request.message().isUpgrade()),
+            .filter(_ -> !request.isUpgrade()),
         parameters,
         OutboundConnection.DIAL_TIMEOUT,
         client::onDisconnect);
-  }
-
-  private static OutboundResponse exchange(OutboundRequest request, OutboundConnection connection)
-      throws IOException {
-    connection.setReadTimeout(request.timeout());
-    OutboundResponse response = HttpExchange.send(request.message(), connection);
-    connection.setReadTimeout(IDLE_TIMEOUT);
-    return response;
   }
 }

@@ -1,13 +1,12 @@
 package io.binnacle.clients.http;
 
+import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ProtocolException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +20,7 @@ public final class PersistentClient {
   private final Optional<TlsParameters> tls;
   private final AddressResolver addresses;
   private final Optional<ProxyRoute> route;
-  private final IdleConnections idle = new IdleConnections();
+  private final ConnectionPool pool = new ConnectionPool();
 
   /// Finds the address for a new connection.
   @FunctionalInterface
@@ -91,22 +90,24 @@ public final class PersistentClient {
                 headersWithHost,
                 new ByteArrayInputStream(body),
                 body.length);
-    try (Timeout timeout = Timeout.after(deadline.remaining())) {
-      OutboundResponse response;
-      try {
-        response = send(message, timeout, deadline);
-      } catch (OutboundException e) {
-        String scheme = tls.isPresent() ? "https://" : "http://";
-        throw failure(method + " \"" + scheme + authority + target + "\": ", e, deadline);
-      }
-      try {
-        return readComplete(response, maxResponseBytes, timeout);
-      } catch (OutboundException e) {
-        throw failure(
-            "unexpected error when reading response body. Please retry. Original error: ",
-            e,
-            deadline);
-      }
+    RequestCancellation cancellation =
+        new RequestCancellation(ClientConnection.permanent(), Optional.of(deadline));
+    try {
+      OutboundResponse response =
+          pool.send(message, _ -> true, () -> open(cancellation), cancellation);
+      CompleteResponse complete = CompleteResponse.read(response, maxResponseBytes);
+      pool.release(response, cancellation);
+      return complete;
+    } catch (OutboundException e) {
+      String scheme = tls.isPresent() ? "https://" : "http://";
+      throw failure(method + " \"" + scheme + authority + target + "\": ", e, deadline);
+    } catch (IOException e) {
+      throw failure(
+          "unexpected error when reading response body. Please retry. Original error: ",
+          GoNetworkErrors.bodyError(e),
+          deadline);
+    } finally {
+      cancellation.cancel();
     }
   }
 
@@ -116,55 +117,14 @@ public final class PersistentClient {
     return new OutboundException(prefix + message, cause, cause.failedToConnect());
   }
 
-  private OutboundResponse send(
-      Supplier<RequestMessage> message, Timeout timeout, Deadline deadline)
-      throws OutboundException {
-    Optional<OutboundConnection> idleConnection = idle.take(_ -> true);
-    if (idleConnection.isPresent()) {
-      timeout.thenRun(idleConnection.get()::close);
-      try {
-        return HttpExchange.sendWithoutReadTimeout(message.get(), idleConnection.get());
-      } catch (OutboundException e) {
-        if (deadline.passed() || e.getCause() instanceof ProtocolException) {
-          throw e;
-        }
-      }
-    }
-    return HttpExchange.sendWithoutReadTimeout(message.get(), open(timeout, deadline));
-  }
-
-  private OutboundConnection open(Timeout timeout, Deadline deadline) throws OutboundException {
+  private OutboundConnection open(RequestCancellation cancellation) throws OutboundException {
     InetSocketAddress address;
     try {
       address = route.isPresent() ? route.get().server() : addresses.resolve();
     } catch (SpiException e) {
       throw OutboundException.whileConnecting(String.valueOf(e.getMessage()), e);
     }
-    Duration remaining = deadline.remaining();
     return OutboundConnection.open(
-        address,
-        route,
-        tls,
-        remaining.compareTo(OutboundConnection.DIAL_TIMEOUT) < 0
-            ? remaining
-            : OutboundConnection.DIAL_TIMEOUT,
-        timeout::thenRun);
-  }
-
-  private CompleteResponse readComplete(OutboundResponse response, long maxBytes, Timeout timeout)
-      throws OutboundException {
-    try {
-      CompleteResponse complete = CompleteResponse.read(response, maxBytes);
-      // The timeout must not close a connection that another request may already use.
-      if (response.isConnectionReusable() && timeout.cancel()) {
-        idle.keep(response.connection());
-      } else {
-        response.close();
-      }
-      return complete;
-    } catch (IOException e) {
-      response.close();
-      throw GoNetworkErrors.bodyError(e);
-    }
+        address, route, tls, cancellation.dialTimeout(), cancellation::setCloseAction);
   }
 }

@@ -24,7 +24,7 @@ public final class PersistentProxy {
   private static final Duration UPGRADE_TIMEOUT = Duration.ofSeconds(60);
 
   private final TlsParameters tls;
-  private final IdleConnections idle = new IdleConnections();
+  private final ConnectionPool pool = new ConnectionPool();
 
   public PersistentProxy(TlsParameters tls) {
     this.tls = tls;
@@ -52,21 +52,20 @@ public final class PersistentProxy {
     RequestMessage message =
         new RequestMessage(
             request.method(),
-            target(path, request.query().text()),
+            RequestMessage.target(path, request.query().text()),
             ProxyHeaders.replace(ProxyHeaders.forRequest(request, authority), added),
             reads ? InputStream.nullInputStream() : request.body().stream(),
             reads ? 0 : Proxy.length(request));
     RequestCancellation cancellation = new RequestCancellation(request.client(), deadline);
-    OutboundResponse response = send(message, reads, address, cancellation);
+    return proxied(send(message, reads, address, cancellation), cancellation);
+  }
+
+  private Response.Proxied proxied(OutboundResponse response, RequestCancellation cancellation) {
     return new Response.Proxied(
         response.status(),
         response.header("Content-Type").orElse(""),
         ProxyHeaders.forResponse(response.headers()),
         new Body(response, cancellation));
-  }
-
-  private static String target(String path, String query) {
-    return path + (query.isEmpty() ? "" : "?" + query);
   }
 
   private static boolean onlyReads(RawRequest request) {
@@ -86,10 +85,8 @@ public final class PersistentProxy {
     RequestMessage message =
         new RequestMessage(
             request.method(),
-            target(UrlPath.escape(request.path()), request.query().text()),
-            ProxyHeaders.replace(ProxyHeaders.forUpgrade(request, authority), ownHeaders),
-            InputStream.nullInputStream(),
-            0);
+            RequestMessage.target(UrlPath.escape(request.path()), request.query().text()),
+            ProxyHeaders.replace(ProxyHeaders.forUpgrade(request, authority), ownHeaders));
     RequestCancellation cancellation =
         new RequestCancellation(request.client(), Optional.of(Deadline.after(UPGRADE_TIMEOUT)));
     OutboundResponse response = send(message, /* repeatable= */ false, address, cancellation);
@@ -104,14 +101,15 @@ public final class PersistentProxy {
           new ProtocolException(),
           /* failedToConnect= */ false);
     }
-    return new Response.Proxied(
-        response.status(),
-        response.header("Content-Type").orElse(""),
-        ProxyHeaders.forResponse(response.headers()),
-        new Body(response, cancellation));
+    return proxied(response, cancellation);
   }
 
   /// Sends a GET of this server itself and reads the whole response.
+  ///
+  /// @param target path and query, escaped
+  /// @param headers all headers but `Host`
+  /// @param address a host, unresolved, and a port
+  /// @param maxResponseBytes the maximum length of the response's body
   public CompleteResponse get(
       String target,
       List<Header> headers,
@@ -119,7 +117,7 @@ public final class PersistentProxy {
       long maxResponseBytes,
       Duration timeout)
       throws OutboundException {
-    return request("GET", target, headers, address, maxResponseBytes, timeout);
+    return get(target, headers, /* repeatable= */ true, address, maxResponseBytes, timeout);
   }
 
   /// Sends a GET of this server itself over a new connection, to check that the other server
@@ -131,31 +129,10 @@ public final class PersistentProxy {
       long maxResponseBytes,
       Duration timeout)
       throws OutboundException {
-    return request(
-        "GET", target, headers, /* repeatable= */ false, address, maxResponseBytes, timeout);
+    return get(target, headers, /* repeatable= */ false, address, maxResponseBytes, timeout);
   }
 
-  /// Sends a request of this server itself, without a body, and reads the whole response.
-  ///
-  /// @param method one that may reach the other server twice, such as `GET` or `DELETE`
-  /// @param target path and query, escaped
-  /// @param headers all headers but `Host`
-  /// @param address a host, unresolved, and a port
-  /// @param maxResponseBytes the maximum length of the response's body
-  public CompleteResponse request(
-      String method,
-      String target,
-      List<Header> headers,
-      InetSocketAddress address,
-      long maxResponseBytes,
-      Duration timeout)
-      throws OutboundException {
-    return request(
-        method, target, headers, /* repeatable= */ true, address, maxResponseBytes, timeout);
-  }
-
-  private CompleteResponse request(
-      String method,
+  private CompleteResponse get(
       String target,
       List<Header> headers,
       boolean repeatable,
@@ -168,12 +145,11 @@ public final class PersistentProxy {
         new Header("Host", HostAndPort.join(address.getHostString(), address.getPort())));
     RequestCancellation cancellation =
         new RequestCancellation(ClientConnection.permanent(), Optional.of(Deadline.after(timeout)));
-    RequestMessage message =
-        new RequestMessage(method, target, headersWithHost, InputStream.nullInputStream(), 0);
+    RequestMessage message = new RequestMessage("GET", target, headersWithHost);
     OutboundResponse response = send(message, repeatable, address, cancellation);
     try {
       CompleteResponse complete = CompleteResponse.read(response, maxResponseBytes);
-      end(response, cancellation);
+      pool.release(response, cancellation);
       return complete;
     } catch (IOException e) {
       throw failure(GoNetworkErrors.bodyError(e), cancellation);
@@ -187,29 +163,20 @@ public final class PersistentProxy {
       InetSocketAddress address,
       RequestCancellation cancellation)
       throws OutboundException {
-    Optional<OutboundConnection> idleConnection =
-        repeatable ? idle.take(connection -> connection.isConnectedTo(address)) : Optional.empty();
-    if (idleConnection.isPresent()) {
-      cancellation.setCloseAction(idleConnection.get()::close);
-      try {
-        return HttpExchange.sendWithoutReadTimeout(message, idleConnection.get());
-      } catch (OutboundException e) {
-        if (cancellation.isCancelled() || e.getCause() instanceof ProtocolException) {
-          throw failure(e, cancellation);
-        }
-      }
-    }
     try {
-      return HttpExchange.sendWithoutReadTimeout(
-          message,
-          OutboundConnection.open(
-              address,
-              HttpProxies.OF_PROCESS
-                  .route(/* secure= */ true, address)
-                  .filter(_ -> !message.isUpgrade()),
-              Optional.of(tls),
-              cancellation.dialTimeout(),
-              cancellation::setCloseAction));
+      return pool.send(
+          () -> message,
+          connection -> repeatable && connection.isConnectedTo(address),
+          () ->
+              OutboundConnection.open(
+                  address,
+                  HttpProxies.OF_PROCESS
+                      .route(/* secure= */ true, address)
+                      .filter(_ -> !message.isUpgrade()),
+                  Optional.of(tls),
+                  cancellation.dialTimeout(),
+                  cancellation::setCloseAction),
+          cancellation);
     } catch (OutboundException e) {
       throw failure(e, cancellation);
     }
@@ -223,15 +190,6 @@ public final class PersistentProxy {
     return cancelled
         ? new OutboundException("context deadline exceeded", cause, cause.failedToConnect())
         : cause;
-  }
-
-  /// Ends a request whose response has been read.
-  private void end(OutboundResponse response, RequestCancellation cancellation) {
-    if (!response.isConnectionReusable()) {
-      cancellation.cancel();
-    } else if (cancellation.tryComplete()) {
-      idle.keep(response.connection());
-    }
   }
 
   /// The body of a response. Keeps the connection for other requests when it has been read.
@@ -251,7 +209,7 @@ public final class PersistentProxy {
       try {
         List<byte[]> next = bytes.next();
         if (next.isEmpty()) {
-          end(response, cancellation);
+          pool.release(response, cancellation);
         }
         return next;
       } catch (UncheckedIOException e) {

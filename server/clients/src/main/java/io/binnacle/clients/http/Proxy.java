@@ -24,17 +24,14 @@ public final class Proxy {
   ///
   /// @param path the path at the backend, decoded
   public Response tunnel(RawRequest request, Destination destination, String path, String query) {
-    OutboundRequest outboundRequest =
-        new OutboundRequest(
+    RequestMessage message =
+        new RequestMessage(
             request.method(),
-            destination,
-            UrlPath.escape(path),
-            query,
-            ProxyHeaders.replace(ProxyHeaders.forUpgrade(request), destination.headers()),
-            UPGRADE_TIMEOUT);
+            RequestMessage.target(UrlPath.escape(path), query),
+            ProxyHeaders.replace(ProxyHeaders.forUpgrade(request), destination.headers()));
     OutboundResponse response;
     try {
-      response = outbound.send(outboundRequest, request.client());
+      response = outbound.send(destination, message, UPGRADE_TIMEOUT, request.client());
     } catch (OutboundException e) {
       throw internalError(
           e.failedToConnect() ? "error dialing backend: " + e.message() : e.message());
@@ -61,21 +58,18 @@ public final class Proxy {
     String prefix = prefix(request.path(), path);
     String escaped = UrlPath.escape(path);
     Header forwardedUri = new Header("X-Forwarded-Uri", UrlPath.clean(prefix + "/" + escaped));
-    OutboundRequest outboundRequest =
-        new OutboundRequest(
+    RequestMessage message =
+        new RequestMessage(
             request.method(),
-            destination,
-            escaped,
-            request.query().text(),
+            RequestMessage.target(escaped, request.query().text()),
             ProxyHeaders.replace(
                 ProxyHeaders.forRequest(request),
                 Stream.concat(Stream.of(forwardedUri), destination.headers().stream()).toList()),
             request.body().stream(),
-            length(request),
-            OutboundClient.IDLE_TIMEOUT);
+            length(request));
     OutboundResponse response;
     try {
-      response = outbound.send(outboundRequest, request.client());
+      response = outbound.send(destination, message, OutboundClient.IDLE_TIMEOUT, request.client());
     } catch (OutboundException e) {
       throw new ApiException(
           Status.failure(
@@ -117,13 +111,13 @@ public final class Proxy {
   /// The length of a request's body; -1 when it is unknown.
   static long length(RawRequest request) {
     if (request.headers().first("Transfer-Encoding").isPresent()) {
-      return OutboundRequest.UNKNOWN_LENGTH;
+      return RequestMessage.UNKNOWN_LENGTH;
     }
     Optional<String> length = request.headers().first("Content-Length");
     return length
         .filter(text -> text.matches("\\d{1,18}"))
         .map(Long::parseLong)
-        .orElse(OutboundRequest.UNKNOWN_LENGTH);
+        .orElse(RequestMessage.UNKNOWN_LENGTH);
   }
 
   private static Response proxied(OutboundResponse response, List<Header> headers) {
@@ -140,16 +134,13 @@ public final class Proxy {
   public OutboundResponse get(
       RawRequest request, Destination destination, String path, String query, Duration timeout)
       throws OutboundException {
-    return outbound.send(
-        new OutboundRequest(
+    RequestMessage message =
+        new RequestMessage(
             "GET",
-            destination,
-            UrlPath.escape(path),
-            query,
+            RequestMessage.target(UrlPath.escape(path), query),
             List.of(
                 new Header("Host", destination.authority()),
-                new Header("User-Agent", "Go-http-client/1.1")),
-            timeout),
-        request.client());
+                new Header("User-Agent", "Go-http-client/1.1")));
+    return outbound.send(destination, message, timeout, request.client());
   }
 }

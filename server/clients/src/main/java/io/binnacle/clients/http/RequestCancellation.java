@@ -5,9 +5,8 @@ import io.binnacle.spi.storage.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Closes the connection of a proxied request when the client disconnects or the deadline passes.
-/// Does not close it after the response has been read, since it may then serve other requests.
-/// Thread-safe.
+/// Closes the connection of a request when the client disconnects or the deadline passes. Does not
+/// close it after the response has been read, since it may then serve other requests. Thread-safe.
 final class RequestCancellation {
   private final Optional<Deadline> deadline;
   private final Optional<Timeout> timeout;

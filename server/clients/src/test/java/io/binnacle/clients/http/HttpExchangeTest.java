@@ -71,7 +71,7 @@ class HttpExchangeTest {
       CompletableFuture<Void> hungUp = CompletableFuture.runAsync(() -> refuse(backend));
       RequestMessage request =
           new RequestMessage(
-              "POST", "/", List.of(), new EndingBody(hungUp), OutboundRequest.UNKNOWN_LENGTH);
+              "POST", "/", List.of(), new EndingBody(hungUp), RequestMessage.UNKNOWN_LENGTH);
 
       assertThat(HttpExchange.send(request, connection).status()).isEqualTo(413);
     }

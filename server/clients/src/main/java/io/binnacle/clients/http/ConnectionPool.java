@@ -1,5 +1,6 @@
 package io.binnacle.clients.http;
 
+import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -8,10 +9,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/// Connections to a server that are open and wait for the next request. Each is closed after a
-/// while, so that the collection need not be closed. Thread-safe.
-final class IdleConnections {
+/// Sends requests over connections that stay open for later requests. Idle connections are closed
+/// after a while, so that the pool need not be closed. Thread-safe.
+final class ConnectionPool {
   /// As in Go's `http.DefaultTransport`.
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(90);
 
@@ -32,10 +34,37 @@ final class IdleConnections {
     }
   }
 
-  /// Takes a connection that can be used again, the one that was used last.
+  @FunctionalInterface
+  interface Opener {
+    OutboundConnection open() throws OutboundException;
+  }
+
+  /// Sends a request over an idle connection, or else over a new one. If the server has closed the
+  /// idle connection, sends the request again: it may then arrive twice.
   ///
-  /// @param filter selects the connections that suit the request
-  Optional<OutboundConnection> take(Predicate<OutboundConnection> filter) {
+  /// @param filter selects the idle connections that suit the request
+  OutboundResponse send(
+      Supplier<RequestMessage> message,
+      Predicate<OutboundConnection> filter,
+      Opener opener,
+      RequestCancellation cancellation)
+      throws OutboundException {
+    Optional<OutboundConnection> kept = take(filter);
+    if (kept.isPresent()) {
+      cancellation.setCloseAction(kept.get()::close);
+      try {
+        return HttpExchange.sendWithoutReadTimeout(message.get(), kept.get());
+      } catch (OutboundException e) {
+        if (cancellation.isCancelled() || e.getCause() instanceof ProtocolException) {
+          throw e;
+        }
+      }
+    }
+    return HttpExchange.sendWithoutReadTimeout(message.get(), opener.open());
+  }
+
+  /// Takes a connection that can be used again, the one that was used last.
+  private Optional<OutboundConnection> take(Predicate<OutboundConnection> filter) {
     for (Optional<IdleConnection> next = remove(filter); next.isPresent(); next = remove(filter)) {
       OutboundConnection connection = next.get().connection();
       if (next.get().remaining().isPositive() && !connection.isStale()) {
@@ -57,10 +86,12 @@ final class IdleConnections {
     return Optional.empty();
   }
 
-  /// Keeps a connection whose last response has been read.
-  void keep(OutboundConnection connection) {
-    if (!add(connection)) {
-      connection.close();
+  /// Ends a request whose response has been read, and keeps its connection if possible.
+  void release(OutboundResponse response, RequestCancellation cancellation) {
+    if (!response.isConnectionReusable()) {
+      cancellation.cancel();
+    } else if (cancellation.tryComplete() && !add(response.connection())) {
+      response.close();
     }
   }
 
