@@ -72,6 +72,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.javalin</groupId>
+      <artifactId>javalin</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>spi-tck</artifactId>
       <scope>test</scope>

@@ -18,11 +18,13 @@ final class LibraryRules {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "io.binnacle.httpserver..", "io.binnacle.controllers.hollownode.https..")
+              "io.binnacle.httpserver..",
+              "io.binnacle.etcd.consul..",
+              "io.binnacle.controllers.hollownode.https..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.javalin..", "org.eclipse.jetty..", "jakarta..")
-          .because("the API server and the hollow kubelet can each replace it in one package");
+          .because("each server can replace it in one package");
 
   @ArchTest
   static final ArchRule textFormatsStayInCodec =

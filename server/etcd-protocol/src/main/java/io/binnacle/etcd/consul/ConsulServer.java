@@ -1,87 +1,63 @@
 package io.binnacle.etcd.consul;
 
-import com.google.protobuf.ByteString;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsExchange;
-import com.sun.net.httpserver.HttpsParameters;
-import com.sun.net.httpserver.HttpsServer;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.MemoryBudget;
-import io.binnacle.apimachinery.memory.RequestMemory;
-import io.binnacle.etcd.auth.AccessControl;
-import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
-import io.binnacle.etcd.keyspace.View;
-import io.binnacle.etcd.message.EtcdError;
-import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.watch.ChangeDispatcher;
-import io.binnacle.spi.storage.Consistency;
-import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.value.Bytes;
-import io.grpc.Status;
+import io.javalin.Javalin;
+import io.javalin.config.JavalinConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import javax.net.ssl.SSLEngine;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.VirtualThreadPool;
 
-/// Serves `GET /v1/kv/KEY` of Consul's HTTP API for the clients' keys, to the certificates and
-/// users of the etcd endpoint. Thread-safe.
+/// The Consul port: a Javalin application with the [ConsulRoutes], for clients that have a
+/// certificate of the etcd endpoint. Thread-safe.
 public final class ConsulServer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ConsulServer.class);
-  private static final String PATH = "/v1/kv/";
-  private static final String AGENT_PATH = "/v1/agent/self";
+  /// Includes the request line, and so limits the length of a key.
+  private static final int MAX_HEADER_BYTES = 380 << 10;
 
-  /// `consul watch` reads the agent's name to check the connection, and does nothing else with it.
-  private static final String AGENT = "{\"Config\":{\"NodeName\":\"binnacle\"}}";
+  private static final int UNLIMITED = 0;
 
-  private static final String BASIC = "Basic ";
-
-  /// A client that has gone is not noticed before its query ends, so their number has a limit.
-  private static final int MAX_QUERIES = 10_000;
-
-  private final KeySpace keySpace;
-  private final BlockingQueries queries;
-  private final BooleanSupplier hasLeader;
-  private final MemoryBudget budget;
-  private final HttpsServer server;
-  private final AtomicInteger running = new AtomicInteger();
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("consul-request").factory());
+  private final InetSocketAddress requestedAddress;
+  private final Javalin javalin;
 
-  private record Response(int status, String contentType, Bytes body) {
-    static Response text(int status, String text) {
-      return new Response(status, "text/plain; charset=utf-8", Bytes.utf8(text));
+  /// Leaves the protocols and cipher suites to the context, where Jetty would choose its own.
+  private static final class MutualTls extends SslContextFactory.Server {
+    MutualTls(SSLContext context) {
+      setSslContext(context);
     }
 
-    static Response json(String json) {
-      return new Response(200, "application/json", Bytes.utf8(json));
+    @Override
+    public void customize(SSLEngine engine) {
+      engine.setNeedClientAuth(true);
     }
+
+    /// Jetty would log a warning for each of the JDK's default cipher suites that it finds weak.
+    @Override
+    protected void checkConfiguration() {}
   }
 
-  private ConsulServer(
-      KeySpace keySpace,
-      ChangeDispatcher changes,
-      BooleanSupplier hasLeader,
-      MemoryBudget budget,
-      HttpsServer server) {
-    this.keySpace = keySpace;
-    this.queries = new BlockingQueries(keySpace, changes);
-    this.hasLeader = hasLeader;
-    this.budget = budget;
-    this.server = server;
+  private ConsulServer(InetSocketAddress address, SSLContext tls, ConsulRoutes routes) {
+    this.requestedAddress = address;
+    this.javalin =
+        Javalin.create(
+            config -> {
+              configure(config);
+              config.jetty.addConnector((server, http) -> connector(server, http, tls));
+              routes.addTo(config);
+            });
   }
 
   /// @throws IOException if it cannot listen at the address
@@ -93,131 +69,63 @@ public final class ConsulServer implements AutoCloseable {
       BooleanSupplier hasLeader,
       MemoryBudget budget)
       throws IOException {
-    HttpsServer https = HttpsServer.create(address, 0);
-    https.setHttpsConfigurator(
-        new HttpsConfigurator(tls) {
-          @Override
-          public void configure(HttpsParameters connection) {
-            SSLParameters parameters = tls.getDefaultSSLParameters();
-            parameters.setNeedClientAuth(true);
-            connection.setSSLParameters(parameters);
-          }
-        });
-    ConsulServer consul = new ConsulServer(keySpace, changes, hasLeader, budget, https);
-    https.setExecutor(consul.threads);
-    https.createContext("/", consul::handle);
-    https.start();
-    return consul;
+    ConsulServer consul =
+        new ConsulServer(address, tls, new ConsulRoutes(keySpace, changes, hasLeader, budget));
+    try {
+      consul.javalin.start();
+      return consul;
+    } catch (RuntimeException e) {
+      consul.threads.shutdownNow();
+      if (e.getCause() instanceof IOException cannotListen) {
+        throw cannotListen;
+      }
+      throw e;
+    }
+  }
+
+  private void configure(JavalinConfig config) {
+    config.startup.showJavalinBanner = false;
+    config.startup.showOldJavalinVersionWarning = false;
+    config.startup.startupWatcherEnabled = false;
+    VirtualThreadPool pool = new VirtualThreadPool();
+    pool.setMaxConcurrentTasks(UNLIMITED);
+    pool.setVirtualThreadsExecutor(threads);
+    config.jetty.threadPool = pool;
+  }
+
+  private ServerConnector connector(Server server, HttpConfiguration http, SSLContext tls) {
+    http.addCustomizer(new SecureRequestCustomizer(/* sniHostCheck= */ false));
+    http.setRequestHeaderSize(MAX_HEADER_BYTES);
+    // Otherwise a token would be replaced by an earlier one that differs only in case.
+    http.setHeaderCacheCaseSensitive(true);
+    ServerConnector connector =
+        new ServerConnector(
+            server,
+            /* acceptors= */ 0,
+            /* selectors= */ 1,
+            new SslConnectionFactory(new MutualTls(tls), "HTTP/1.1"),
+            new KeyInQueryConnections(http));
+    connector.setHost(requestedAddress.getHostString());
+    connector.setPort(requestedAddress.getPort());
+    return connector;
   }
 
   public InetSocketAddress address() {
-    return server.getAddress();
+    return new InetSocketAddress(requestedAddress.getAddress(), javalin.port());
   }
 
-  private void handle(HttpExchange exchange) throws IOException {
-    HttpsExchange secure = (HttpsExchange) exchange;
-    int concurrent = running.incrementAndGet();
-    try (exchange;
-        RequestMemory memory = ClientIdentity.of(secure.getSSLSession()).openMemory(budget)) {
-      Response response =
-          concurrent > MAX_QUERIES
-              ? Response.text(429, "too many blocking queries")
-              : memory.during(() -> answerOrRefuse(secure));
-      exchange.getResponseHeaders().set("Content-Type", response.contentType());
-      exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-      exchange.sendResponseHeaders(
-          response.status(), response.body().length() == 0 ? -1 : response.body().length());
-      exchange.getResponseBody().write(response.body().unsafeArray());
-    } finally {
-      running.decrementAndGet();
-    }
-  }
-
-  private Response answerOrRefuse(HttpsExchange exchange) throws IOException {
-    URI uri = exchange.getRequestURI();
-    boolean isAgent = uri.getRawPath().equals(AGENT_PATH);
-    if (!isAgent && !uri.getRawPath().startsWith(PATH)) {
-      return Response.text(404, "Invalid URL path: only " + PATH + " is served");
-    }
-    if (!exchange.getRequestMethod().equals("GET")) {
-      exchange.getResponseHeaders().set("Allow", "GET");
-      return Response.text(
-          405,
-          exchange.getRequestMethod().equals("HEAD")
-              ? ""
-              : "the Consul API is read-only; use the etcd API to write keys");
-    }
-    if (isAgent) {
-      return Response.json(AGENT);
-    }
-    try {
-      KvQuery query =
-          KvQuery.parse(
-              uri.getRawPath().substring(PATH.length()),
-              Objects.requireNonNullElse(uri.getRawQuery(), ""));
-      return answer(exchange, query);
-    } catch (IllegalArgumentException e) {
-      return Response.text(400, String.valueOf(e.getMessage()));
-    } catch (ApiException noMemory) {
-      return Response.text(429, String.valueOf(noMemory.getMessage()));
-    } catch (EtcdException e) {
-      return e.status().getCode() == Status.Code.UNAVAILABLE
-          ? Response.text(500, String.valueOf(e.getMessage()))
-          : Response.text(403, "Permission denied: " + e.getMessage());
-    } catch (StorageException e) {
-      LOG.atDebug().setCause(e).log("Consul query failed");
-      return Response.text(
-          500, hasLeader.getAsBoolean() ? EtcdError.of(e).text() : "No cluster leader");
-    }
-  }
-
-  private Response answer(HttpsExchange exchange, KvQuery query)
-      throws IOException, EtcdException, StorageException {
-    BlockingQueries.Result result = queries.run(caller(exchange), query);
-    RequestMemory.current().reserveAtOnce(KvJson.heapSize(result.entries()));
-    var headers = exchange.getResponseHeaders();
-    headers.set("X-Consul-Index", Long.toString(result.index()));
-    headers.set("X-Consul-KnownLeader", Boolean.toString(hasLeader.getAsBoolean()));
-    headers.set("X-Consul-LastContact", "0");
-    List<Entry> entries = result.entries();
-    // As in Consul, the list of all keys exists even if it is empty.
-    if (entries.isEmpty() && (query.form() != KvQuery.Form.KEYS || query.key().length() > 0)) {
-      return Response.text(404, "");
-    }
-    return switch (query.form()) {
-      case ENTRY, RECURSE -> Response.json(KvJson.entries(entries));
-      case KEYS -> Response.json(KvJson.keys(entries, query.key().utf8(), query.separator()));
-      case RAW -> new Response(200, "text/plain", entries.getFirst().value());
-    };
-  }
-
-  private ClientIdentity caller(HttpsExchange exchange)
-      throws IOException, EtcdException, StorageException {
-    ClientIdentity caller = ClientIdentity.of(exchange.getSSLSession()).withoutObjects();
-    String token = exchange.getRequestHeaders().getFirst("X-Consul-Token");
-    if (token != null) {
-      return caller.withToken(token);
-    }
-    String authorization =
-        Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), "");
-    if (!authorization.startsWith(BASIC)) {
-      return caller.withToken(authorization);
-    }
-    String[] user =
-        new String(
-                Base64.getDecoder().decode(authorization.substring(BASIC.length())),
-                StandardCharsets.UTF_8)
-            .split(":", 2);
-    ByteString password = ByteString.copyFromUtf8(user.length == 2 ? user[1] : "");
-    AccessControl users = keySpace.read(caller, Consistency.LOCAL, View::accessControl);
-    return users.state().enabled()
-        ? caller.withToken(users.authenticate(user[0], password))
-        : caller;
-  }
-
+  /// Closes the port and its connections, and ends the queries that wait.
   @Override
   public void close() {
-    server.stop(0);
-    threads.shutdownNow();
+    // On an interrupted thread, Jetty would fail before it has stopped.
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      javalin.stop();
+    } finally {
+      threads.shutdownNow();
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 }

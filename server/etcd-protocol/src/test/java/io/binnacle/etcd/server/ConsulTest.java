@@ -1,20 +1,27 @@
 package io.binnacle.etcd.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import com.google.protobuf.ByteString;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConsulTest {
   private final TestCluster cluster = new TestCluster();
@@ -74,6 +81,61 @@ class ConsulTest {
             "a/x?wait=5", "400 - Invalid wait time")
         .forEach((path, expected) -> assertThat(get(path)).as(path).isEqualTo(expected));
     assertThat(send(request("a/x").DELETE()).join()).startsWith("405");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "b/, b/",
+    "b//c, b//c",
+    "b/../c, b/../c",
+    "b/./c, b/./c",
+    "b;c=d, b;c=d",
+    "b+c, b+c",
+    "b/c, b%2Fc",
+    "%61, %2561",
+    "'b\nc', b%0Ac",
+    "b\\c, b%5Cc",
+    "ä, %C3%A4",
+    "*, *",
+    "'b\0c', b%00c",
+    "../../../c, ../../../c",
+    "../../../c, ..%2F..%2F..%2Fc"
+  })
+  void readsKeyWithoutNormalizingPath(String key, String path) {
+    long revision = etcd.put(key, "found");
+    assertThat(get(path + "?raw")).isEqualTo("200 " + revision + " found");
+  }
+
+  @Test
+  void readsLongKeysAndKeysThatAreNotUtf8() {
+    long revision = etcd.put("k".repeat(4_000), "long");
+    assertThat(get("%6B".repeat(4_000) + "?raw")).isEqualTo("200 " + revision + " long");
+    revision = etcd.put(Requests.put("", "bytes").setKey(ByteString.fromHex("ffc3")));
+    assertThat(get("%FF%C3?raw")).isEqualTo("200 " + revision + " bytes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"HEAD", "PUT", "OPTIONS", "PURGE"})
+  void rejectsMethodsOtherThanGet(String method) {
+    assertThat(send(request("a/x").method(method, BodyPublishers.noBody())).join())
+        .startsWith("405");
+  }
+
+  @Test
+  void rejectsTooManyHeaders() {
+    HttpRequest.Builder request = request("a/x");
+    IntStream.range(0, 200).forEach(i -> request.header("X-" + i, "v"));
+    assertThat(send(request).join()).startsWith("431");
+  }
+
+  @Test
+  void rejectsClientWithoutCertificate() {
+    try (HttpClient anonymous =
+        HttpClient.newBuilder().sslContext(TestCluster.CERTIFICATES.tls("")).build()) {
+      assertThatIOException()
+          .isThrownBy(
+              () -> anonymous.send(request("a/x").build(), HttpResponse.BodyHandlers.discarding()));
+    }
   }
 
   @Test
