@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kinds.rbac.MissingPermissions;
 import io.binnacle.kinds.rbac.PolicyRule;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
@@ -73,7 +74,7 @@ public final class EscalationCheck {
     if (hasAggregationRule(role)
         || request.oldObject().filter(EscalationCheck::hasAggregationRule).isPresent()) {
       boolean isClusterAdmin =
-          PolicyRule.uncovered(heldRules(request), PolicyRule.EVERYTHING).isEmpty();
+          MissingPermissions.of(heldRules(request), PolicyRule.EVERYTHING).isEmpty();
       if (!isClusterAdmin) {
         throw forbidden(
             request, role, "must have cluster-admin privileges to use the aggregationRule");
@@ -132,7 +133,7 @@ public final class EscalationCheck {
 
   private void requirePermissions(
       AdmissionRequest request, ObjectValue object, List<PolicyRule> granted) {
-    List<PolicyRule> missing = PolicyRule.uncovered(heldRules(request), granted);
+    List<String> missing = MissingPermissions.of(heldRules(request), granted);
     if (!missing.isEmpty()) {
       UserInfo user = request.user();
       throw forbidden(
@@ -143,7 +144,7 @@ public final class EscalationCheck {
               + " (groups="
               + PolicyRule.quoted(List.copyOf(user.groups()))
               + ") is attempting to grant RBAC permissions not currently held:\n"
-              + PolicyRule.describe(missing));
+              + String.join("\n", missing));
     }
   }
 

@@ -1,0 +1,106 @@
+package io.binnacle.kinds.rbac;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// Subtracts the rules that a user holds from rules that the user wants to grant: for each thing
+/// that a wanted rule names, the verbs held on it are taken from the wanted verbs. A wildcard in a
+/// wanted rule is a value like any other, so only a wildcard grants it.
+public final class MissingPermissions {
+  private final List<PolicyRule> held;
+
+  /// The missing verbs, by the description of the objects that they are missing on.
+  private final Map<String, List<String>> onObjects = new HashMap<>();
+
+  private final SortedSet<String> lines = new TreeSet<>();
+
+  private MissingPermissions(List<PolicyRule> held) {
+    this.held = held;
+  }
+
+  /// Returns what `wanted` allows and `held` does not, as the sorted lines of Kubernetes' error
+  /// message; none if `held` allows all of it.
+  public static List<String> of(List<PolicyRule> held, List<PolicyRule> wanted) {
+    MissingPermissions missing = new MissingPermissions(held);
+    for (PolicyRule rule : wanted) {
+      if (!rule.verbs().isEmpty()) {
+        missing.subtractOnObjects(rule);
+        rule.paths().forEach(path -> missing.subtractOnPath(path, rule.verbs()));
+      }
+    }
+    missing.onObjects.forEach(missing::addLine);
+    return List.copyOf(missing.lines);
+  }
+
+  private void subtractOnObjects(PolicyRule wanted) {
+    // The message repeats a verb as often as the rule repeats a name.
+    Map<Optional<String>, Long> mentions =
+        wanted.names().isEmpty()
+            ? Map.of(Optional.empty(), 1L)
+            : wanted.names().stream().collect(groupingBy(Optional::of, counting()));
+    for (String group : wanted.groups()) {
+      for (String resource : wanted.resources()) {
+        mentions.forEach(
+            (name, times) -> {
+              Target target = new Target(group, resource, name);
+              for (String verb : notHeld(wanted.verbs(), target::isWithin)) {
+                onObjects
+                    .computeIfAbsent(target.description(), _ -> new ArrayList<>())
+                    .addAll(Collections.nCopies(times.intValue(), verb));
+              }
+            });
+      }
+    }
+  }
+
+  private void subtractOnPath(String path, List<String> verbs) {
+    for (String verb : notHeld(verbs, rule -> rule.names().isEmpty() && rule.allowsPath(path))) {
+      addLine(field("NonResourceURLs", path), List.of(verb));
+    }
+  }
+
+  /// Returns the verbs that none of the held rules that apply has.
+  private List<String> notHeld(List<String> verbs, Predicate<PolicyRule> applies) {
+    Set<String> granted =
+        held.stream().filter(applies).flatMap(rule -> rule.verbs().stream()).collect(toSet());
+    return verbs.stream().filter(verb -> !PolicyRule.includes(granted, verb)).toList();
+  }
+
+  private void addLine(String target, List<String> verbs) {
+    lines.add("{" + target + "Verbs:" + PolicyRule.quoted(verbs) + "}");
+  }
+
+  private static String field(String name, String value) {
+    return name + ":" + PolicyRule.quoted(List.of(value)) + ", ";
+  }
+
+  /// One object of a resource, or all of them if there is no name.
+  private record Target(String group, String resource, Optional<String> name) {
+    boolean isWithin(PolicyRule rule) {
+      int slash = resource.indexOf('/');
+      String ofAnyResource = slash < 0 ? resource : "*" + resource.substring(slash);
+      return PolicyRule.includes(rule.groups(), group)
+          && (PolicyRule.includes(rule.resources(), resource)
+              || rule.resources().contains(ofAnyResource))
+          && (rule.names().isEmpty() || name.filter(rule.names()::contains).isPresent());
+    }
+
+    String description() {
+      return field("APIGroups", group)
+          + field("Resources", resource)
+          + name.map(one -> field("ResourceNames", one)).orElse("");
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.binnacle.kinds.rbac;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MissingPermissionsTest {
+
+  /// Reads rules such as `get list;apps;deployments;name;/path & ...`.
+  private static List<PolicyRule> rules(String text) {
+    return Arrays.stream(text.split(" & ", -1))
+        .map(
+            rule ->
+                Arrays.stream((rule + ";;;;").split(";", -1))
+                    .map(part -> part.isEmpty() ? List.<String>of() : List.of(part.split(" ", -1)))
+                    .toList())
+        .map(p -> new PolicyRule(p.get(0), p.get(1), p.get(2), p.get(3), p.get(4)))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "get;g;pods & list;g;pods, get list;g;pods, true",
+    "get;g;pods & list;g;jobs, get list;g;pods jobs, false",
+    "get;g;pods, get;h;pods, false",
+    "get list;g;pods, *;g;pods, false",
+    "get;g;pods, get;*;pods, false",
+    "get;g;pods, get;g;*, false",
+    "*;*;*, *;*;* pods/log;a, true",
+    "get;g;*/scale, get;g;jobs/scale */scale, true",
+    "get;g;*/scale, get;g;jobs, false",
+    "get;g;jobs/*, get;g;jobs/scale, false",
+    "get;g;pods;a & get;g;pods;b, get;g;pods;a b, true",
+    "get;g;pods;a, get;g;pods, false",
+    "get;g;pods;*, get;g;pods;a, false",
+    "get;;;;/a/*, get;;;;/a/b /a/*, true",
+    "get;;;;/a/b, get;;;;/a/*, false",
+    "get;;;a;/a, get;;;;/a, false",
+    "*;*;*, get;;;;/a, false",
+    "*;;;;*, get;g;pods, false",
+  })
+  void findsNothingOnlyIfEveryPermissionIsHeld(String held, String wanted, boolean isHeld) {
+    assertThat(MissingPermissions.of(rules(held), rules(wanted)).isEmpty()).isEqualTo(isHeld);
+  }
+
+  @Test
+  void listsVerbsTogetherForObjectsAndSinglyForPaths() {
+    assertThat(
+            MissingPermissions.of(
+                rules("get;g;pods"),
+                rules("put get;;;;/a & watch get;g;pods & list;g;pods & get list;g;jobs;a a")))
+        .containsExactly(
+            "{APIGroups:[\"g\"], Resources:[\"jobs\"], ResourceNames:[\"a\"],"
+                + " Verbs:[\"get\" \"get\" \"list\" \"list\"]}",
+            "{APIGroups:[\"g\"], Resources:[\"pods\"], Verbs:[\"watch\" \"list\"]}",
+            "{NonResourceURLs:[\"/a\"], Verbs:[\"get\"]}",
+            "{NonResourceURLs:[\"/a\"], Verbs:[\"put\"]}");
+  }
+}
