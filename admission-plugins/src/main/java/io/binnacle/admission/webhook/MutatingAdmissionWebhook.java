@@ -13,8 +13,11 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /// The admission plugin MutatingAdmissionWebhook: calls the webhooks of
 /// MutatingWebhookConfigurations one after the other. Each receives the object with the changes of
@@ -24,6 +27,16 @@ public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecy
 
   private final ConfiguredWebhooks webhooks;
   private final FailurePolicy failurePolicy = new FailurePolicy();
+
+  /// The result of a round of calls. Each change of the object gives it the next version number, so
+  /// a webhook has missed a change if the version that it left is not the current one.
+  ///
+  /// @param versionLeftBy the version after the call of each webhook with the reinvocation policy
+  ///   `IfNeeded`, by its ID
+  private record Round(
+      Optional<ObjectValue> object, int version, Map<String, Integer> versionLeftBy) {
+    static final Round NONE = new Round(Optional.empty(), 0, Map.of());
+  }
 
   public static MutatingAdmissionWebhook of(WebhookSettings settings, PluginContext context) {
     return new MutatingAdmissionWebhook(
@@ -65,7 +78,14 @@ public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecy
       if (matches.isEmpty()) {
         return new Mutation.Unchanged();
       }
-      Optional<ObjectValue> object = callAll(matches, request, context);
+      Optional<ObjectValue> object;
+      if (context.isReinvocation()) {
+        object = callAgain(context.state(Round.class, () -> Round.NONE), matches, request, context);
+      } else {
+        Round first = callEach(matches, (_, _) -> true, request, context);
+        context.state(Round.class, () -> first);
+        object = first.object();
+      }
       return object.equals(request.object())
           ? new Mutation.Unchanged()
           : new Mutation.Changed(object.orElseThrow(), List.of());
@@ -74,31 +94,42 @@ public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecy
     }
   }
 
-  /// Returns the object as the webhooks leave it; empty if the request has none.
-  private Optional<ObjectValue> callAll(
-      List<Match> matches, AdmissionRequest request, AdmissionContext context)
+  /// Calls the webhooks that have missed a change, and returns the object as they leave it.
+  private Optional<ObjectValue> callAgain(
+      Round first, List<Match> matches, AdmissionRequest request, AdmissionContext context)
       throws RequestRefused {
-    boolean isSecondRound = context.isReinvocation();
-    Reinvocation reinvocation = context.state(Reinvocation.class, Reinvocation::new);
-    if (isSecondRound) {
-      reinvocation.start(request.object());
-    }
+    int atStart = first.version() + (first.object().equals(request.object()) ? 0 : 1);
+    BiPredicate<Webhook, Integer> hasMissedChange =
+        (webhook, changes) ->
+            first.versionLeftBy().getOrDefault(webhook.id(), Integer.MAX_VALUE) < atStart + changes;
+    return callEach(matches, hasMissedChange, request, context).object();
+  }
+
+  /// @param isWanted whether to call a webhook, given the number of changes in this round so far
+  private Round callEach(
+      List<Match> matches,
+      BiPredicate<Webhook, Integer> isWanted,
+      AdmissionRequest request,
+      AdmissionContext context)
+      throws RequestRefused {
     VersionedRequest current = new VersionedRequest(request, context);
+    int version = 0;
+    Map<String, Integer> versionLeftBy = new HashMap<>();
     for (Match match : matches) {
       Optional<WebhookInvocation> invocation = WebhookSelection.select(match, current, context);
-      if (invocation.isEmpty() || (isSecondRound && !reinvocation.isDue(match.webhook()))) {
-        continue;
+      if (invocation.isPresent() && isWanted.test(match.webhook(), version)) {
+        Optional<AdmissionRequest> changed = call(invocation.get(), context);
+        if (changed.isPresent()) {
+          current = current.withObjectOf(changed.get());
+          version++;
+          context.requestReinvocation();
+        }
+        if (match.webhook().isReinvocable()) {
+          versionLeftBy.putIfAbsent(match.webhook().id(), version);
+        }
       }
-      Optional<AdmissionRequest> changed = call(invocation.get(), context);
-      if (changed.isPresent()) {
-        current = current.withObjectOf(changed.get());
-        reinvocation.objectChanged();
-        context.requestReinvocation();
-      }
-      reinvocation.wasCalled(match.webhook());
     }
-    reinvocation.end(current.original().object());
-    return current.original().object();
+    return new Round(current.original().object(), version, versionLeftBy);
   }
 
   /// Calls one webhook.

@@ -1,26 +1,30 @@
 package io.binnacle.admissionpolicy;
 
 import io.binnacle.admissionpolicy.MutatingExpressions.PolicyMutation;
-import io.binnacle.admissionpolicy.Reinvocations.Invocation;
 import io.binnacle.admissionpolicy.SelectedPolicy.Applicable;
 import io.binnacle.admissionpolicy.SelectedPolicy.Misconfigured;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.EquivalentResource;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Evaluates MutatingAdmissionPolicies for a request, with upstream's order and messages. Confined
@@ -28,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class MutatingEvaluation {
   private final PolicyRequest request;
   private final Authorizer authorizer;
-  private final Reinvocations reinvocations;
   private final ObjectPatcher patcher;
   private final List<Refusal> refusals = new ArrayList<>();
 
@@ -37,24 +40,48 @@ final class MutatingEvaluation {
   /// resource.
   private final Map<EquivalentResource, AdmissionRequest> requestsByResource = new HashMap<>();
 
+  /// Selects the uses of policies whose mutations this round applies.
+  private final Predicate<Use> due;
+
+  /// The uses of policies with the reinvocation policy `IfNeeded` that have matched.
+  private final Set<Use> repeatable = new HashSet<>();
+
   /// The request with the last change; null if there is none.
   private @Nullable AdmissionRequest changed;
 
   /// @param reason the reason in the response
   private record Refusal(String message, String reason) {}
 
+  /// A policy with one of its bindings and one of the binding's parameters.
+  private record Use(String policy, String binding, Optional<ObjectKey> parameter) {}
+
+  /// What the second round must know of the first. As in Kubernetes, it repeats either all
+  /// repeatable uses or none: none only if no mutation was applied and no other plugin has changed
+  /// the object.
+  ///
+  /// @param untouched the object, if no mutation was applied to it
+  private record FirstRound(Set<Use> repeatable, Optional<ObjectValue> untouched) {
+    static final FirstRound NONE = new FirstRound(Set.of(), Optional.empty());
+
+    Predicate<Use> dueFor(Optional<ObjectValue> object) {
+      return untouched.equals(object) ? _ -> false : repeatable::contains;
+    }
+  }
+
   MutatingEvaluation(PolicyRequest request, Authorizer authorizer) {
     this.request = request;
     this.authorizer = authorizer;
-    this.reinvocations = request.context().state(Reinvocations.class, Reinvocations::new);
+    this.due =
+        request.context().isReinvocation()
+            ? request
+                .context()
+                .state(FirstRound.class, () -> FirstRound.NONE)
+                .dueFor(request.request().object())
+            : _ -> true;
     this.patcher = new ObjectPatcher(request.request().kind(), request.context());
   }
 
   Mutation mutate(List<SelectedPolicy<MutatingExpressions>> selected) throws SpiException {
-    Optional<ObjectValue> object = request.request().object();
-    if (request.context().isReinvocation() && reinvocations.isChangedSince(object)) {
-      reinvocations.requireRepetition();
-    }
     // Like upstream, handles the misconfigured policies first: the response has the message of the
     // first refusal.
     for (SelectedPolicy<MutatingExpressions> candidate : selected) {
@@ -72,11 +99,12 @@ final class MutatingEvaluation {
       return new Mutation.Denied(status());
     }
     AdmissionRequest last = changed;
+    Optional<ObjectValue> untouched = last == null ? request.request().object() : Optional.empty();
+    request.context().state(FirstRound.class, () -> new FirstRound(repeatable, untouched));
     if (last == null) {
-      reinvocations.setOutput(object);
       return new Mutation.Unchanged();
     }
-    requestReinvocation();
+    request.context().requestReinvocation();
     ObjectValue result =
         request
             .context()
@@ -85,13 +113,7 @@ final class MutatingEvaluation {
                 new EquivalentResource(request.request().resource(), request.request().kind()))
             .object()
             .orElseThrow();
-    reinvocations.setOutput(Optional.of(result));
     return new Mutation.Changed(result, List.of());
-  }
-
-  private void requestReinvocation() {
-    reinvocations.requireRepetition();
-    request.context().requestReinvocation();
   }
 
   private void evaluate(Applicable<MutatingExpressions> applicable) throws SpiException {
@@ -113,10 +135,17 @@ final class MutatingEvaluation {
     boolean hidesKind = policy.parameterKind().filter(this::isBuiltIn).isPresent();
     for (Optional<ObjectValue> parameter : applicable.parameters()) {
       try {
-        evaluate(
-            applicable,
-            hidesKind ? parameter.map(MutatingEvaluation::withoutKind) : parameter,
-            namespace);
+        Optional<ObjectValue> shown =
+            hidesKind ? parameter.map(MutatingEvaluation::withoutKind) : parameter;
+        Use use = new Use(policy.name(), binding.name(), parameter.map(MutatingEvaluation::key));
+        if (matches(applicable, shown) && due.test(use)) {
+          if (policy.expressions().isReinvoked()) {
+            repeatable.add(use);
+          }
+          if (currentRequest(applicable).object().isPresent()) {
+            policy.expressions().mutations().forEach(m -> apply(m, applicable, shown, namespace));
+          }
+        }
       } catch (PolicyFailure failure) {
         refuse(policy, Optional.of(binding), String.valueOf(failure.getMessage()), "Invalid");
       }
@@ -137,32 +166,18 @@ final class MutatingEvaluation {
     return parameter.without("apiVersion").without("kind");
   }
 
-  private void evaluate(
-      Applicable<MutatingExpressions> applicable,
-      Optional<ObjectValue> parameter,
-      CelValue namespace)
+  private static ObjectKey key(ObjectValue object) {
+    return new ObjectKey(Metadata.text(object, "namespace"), Metadata.name(object));
+  }
+
+  private boolean matches(
+      Applicable<MutatingExpressions> applicable, Optional<ObjectValue> parameter)
       throws PolicyFailure {
     BoundPolicy<MutatingExpressions> policy = applicable.policy();
-    MutatingExpressions expressions = policy.expressions();
-    AdmissionRequest before = currentRequest(applicable);
-    if (!expressions.shared().match(policy.name(), request, before, parameter, authorizer)) {
-      return;
-    }
-    Invocation invocation = Invocation.of(policy.name(), applicable.binding().name(), parameter);
-    if (request.context().isReinvocation() && !reinvocations.isPending(invocation)) {
-      return;
-    }
-    for (PolicyMutation mutation : expressions.mutations()) {
-      if (currentRequest(applicable).object().isPresent()) {
-        apply(mutation, applicable, parameter, namespace);
-      }
-    }
-    if (!before.object().equals(currentRequest(applicable).object())) {
-      requestReinvocation();
-    }
-    if (expressions.isReinvoked()) {
-      reinvocations.addEvaluated(invocation);
-    }
+    return policy
+        .expressions()
+        .shared()
+        .match(policy.name(), request, currentRequest(applicable), parameter, authorizer);
   }
 
   private AdmissionRequest currentRequest(Applicable<MutatingExpressions> applicable) {
