@@ -7,6 +7,7 @@ import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.ObjectFilter;
 import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.BoolValue;
@@ -31,6 +32,7 @@ public final class SelectionPredicate implements ObjectFilter {
   private final String namePart;
   private final List<Requirement> requirements;
   private final Strategy strategy;
+  private final StorageTraits storage;
 
   /// One requirement of a field selector.
   ///
@@ -38,11 +40,12 @@ public final class SelectionPredicate implements ObjectFilter {
   private record Requirement(String field, List<String> path, boolean equal, String value) {}
 
   private SelectionPredicate(
-      LabelSelector labels, String namePart, List<Requirement> requirements, Strategy strategy) {
+      LabelSelector labels, String namePart, List<Requirement> requirements, RequestTarget target) {
     this.labels = labels;
     this.namePart = namePart;
     this.requirements = List.copyOf(requirements);
-    this.strategy = strategy;
+    this.strategy = target.strategy();
+    this.storage = target.definition().storage();
   }
 
   /// The predicate of a list, watch or deletecollection.
@@ -61,7 +64,7 @@ public final class SelectionPredicate implements ObjectFilter {
       throw ApiErrors.badRequest("fieldSelector metadata.name doesn't match requested name");
     }
     String namePart = QueryParameters.text(target.request().query(), NAME_CONTAINS);
-    return new SelectionPredicate(labels, namePart, requirements, target.strategy());
+    return new SelectionPredicate(labels, namePart, requirements, target);
   }
 
   private static boolean requiresName(List<Requirement> requirements, String name) {
@@ -111,7 +114,7 @@ public final class SelectionPredicate implements ObjectFilter {
 
   @Override
   public Optional<IndexedField> indexedField() {
-    return IndexedField.PATHS.stream()
+    return storage.watcherIndexFields().stream()
         .flatMap(path -> requiredValue(path).map(value -> new IndexedField(path, value)).stream())
         .findFirst();
   }

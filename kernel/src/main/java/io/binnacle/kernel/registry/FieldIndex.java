@@ -21,9 +21,6 @@ final class FieldIndex {
 
   /// Returns an empty index.
   static FieldIndex of(String path) {
-    if (!ObjectFilter.IndexedField.PATHS.contains(path)) {
-      throw new IllegalArgumentException("the field " + path + " cannot be indexed");
-    }
     return new FieldIndex(path, ImmutableSortedMap.empty());
   }
 

@@ -27,14 +27,13 @@ import java.util.OptionalLong;
 final class HistoricalReads {
   private final Store store;
   private final Maintenance maintenance;
-  private final RepresentationCache representationCache;
+
   private final StorageMetrics metrics;
 
-  HistoricalReads(
-      StorageBackend backend, RepresentationCache representationCache, StorageMetrics metrics) {
+  HistoricalReads(StorageBackend backend, StorageMetrics metrics) {
     this.store = backend.store();
     this.maintenance = backend.maintenance();
-    this.representationCache = representationCache;
+
     this.metrics = metrics;
   }
 
@@ -71,7 +70,7 @@ final class HistoricalReads {
         unreadable = unreadable.with(key, new UnreadableObject(prefix, key, reason.get()));
       } else {
         stored.add(
-            ObjectVersion.load(key, entry.modRevision(), entry.value(), representationCache));
+            ObjectVersion.load(key, entry.modRevision(), entry.value(), objects.versionContext()));
       }
     }
     RequestTrace.spent(Latency.DECODING, read);
@@ -99,7 +98,7 @@ final class HistoricalReads {
     while (watcher.isEmpty()) {
       HistoryReader history =
           new HistoryReader(
-              StorageKeys.prefix(resource), objects.conversion(), filter, representationCache);
+              StorageKeys.prefix(resource), objects.conversion(), filter, objects.versionContext());
       long upTo = objects.appliedRevision();
       try {
         history.read(store, KeyRange.prefix(Bytes.utf8(prefix)), after, upTo, deadline);

@@ -33,7 +33,7 @@ final class HistoryReader implements ChangeListener {
   private final String prefix;
   private final StorageConversion conversion;
   private final ObjectFilter filter;
-  private final RepresentationCache representationCache;
+  private final VersionContext context;
   private final List<WatchEvent> events = new ArrayList<>();
   private final CountDownLatch done = new CountDownLatch(1);
   private volatile long lastRevision;
@@ -41,14 +41,11 @@ final class HistoryReader implements ChangeListener {
   private volatile @Nullable RuntimeException conversionFailure;
 
   HistoryReader(
-      String prefix,
-      StorageConversion conversion,
-      ObjectFilter filter,
-      RepresentationCache representationCache) {
+      String prefix, StorageConversion conversion, ObjectFilter filter, VersionContext context) {
     this.prefix = prefix;
     this.conversion = conversion;
     this.filter = filter;
-    this.representationCache = representationCache;
+    this.context = context;
   }
 
   /// Reads the changes after the revision `after`, up to and including `last`.
@@ -104,10 +101,7 @@ final class HistoryReader implements ChangeListener {
       ObjectKey key = keyOf(event);
       entries(event).forEach(entry -> reserve(entry, conversion, memory));
       entries(event)
-          .forEach(
-              e ->
-                  stored.add(
-                      ObjectVersion.decode(key, e.modRevision(), e.value(), representationCache)));
+          .forEach(e -> stored.add(ObjectVersion.decode(key, e.modRevision(), e.value(), context)));
     }
     Iterator<ObjectVersion> served = ObjectVersion.toServed(stored, conversion).iterator();
     for (Event event : relevant) {

@@ -1,7 +1,6 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
 import io.binnacle.kernel.registry.ObjectStore.RelatedWrite;
@@ -42,27 +41,26 @@ final class ObjectCommitter {
   private final Store store;
   private final SharedStoreLeases leases;
   private final PendingWrites pending;
-  private final RepresentationCache representationCache;
+
   private final StorageMetrics metrics;
-  private final Function<ResourceDefinition, StorageConversion> conversions;
+  private final Function<ResourceDefinition, ResourceCache> caches;
   private final Map<GroupVersionResource, Duration> timesToLive = new HashMap<>();
 
-  /// @param conversions returns the current conversion of a resource
+  /// @param caches returns the current cache of a resource, which has its conversion
   /// @param builtIn the resources among which some may expire
   ObjectCommitter(
       Store store,
       SharedStoreLeases leases,
       PendingWrites pending,
-      RepresentationCache representationCache,
       StorageMetrics metrics,
-      Function<ResourceDefinition, StorageConversion> conversions,
+      Function<ResourceDefinition, ResourceCache> caches,
       Collection<StoredResource> builtIn) {
     this.store = store;
     this.leases = leases;
     this.pending = pending;
-    this.representationCache = representationCache;
+
     this.metrics = metrics;
-    this.conversions = conversions;
+    this.caches = caches;
     builtIn.forEach(each -> timesToLive.put(each.definition().address(), each.timeToLive()));
   }
 
@@ -75,11 +73,11 @@ final class ObjectCommitter {
 
   EncodedWrite encode(
       ResourceDefinition resource, ObjectKey key, ObjectValue object, List<RelatedWrite> related) {
-    ObjectValue stored =
-        conversions.apply(resource).toStorage(ObjectVersion.withoutResourceVersion(object));
-    PendingWrites.Write write = newWrite(key, stored);
+    ResourceCache cache = caches.apply(resource);
+    ObjectValue stored = cache.conversion().toStorage(ObjectVersion.withoutResourceVersion(object));
+    PendingWrites.Write write = newWrite(cache, key, stored);
     if (write.stored().length() > LARGEST_WITH_MANAGERS && !wasApplied(stored)) {
-      write = newWrite(key, stored.withoutAt("metadata", "managedFields"));
+      write = newWrite(cache, key, stored.withoutAt("metadata", "managedFields"));
     }
     return new EncodedWrite(resource, StorageKeys.key(resource, key), write, related);
   }
@@ -92,9 +90,9 @@ final class ObjectCommitter {
                     && manager.text("operation").orElse("").equals("Apply"));
   }
 
-  PendingWrites.Write newWrite(ObjectKey key, ObjectValue stored) {
+  static PendingWrites.Write newWrite(ResourceCache cache, ObjectKey key, ObjectValue stored) {
     return new PendingWrites.Write(
-        key, stored, Bytes.wrap(JsonWriter.write(stored)), representationCache);
+        key, stored, Bytes.wrap(JsonWriter.write(stored)), cache.versionContext());
   }
 
   /// Stores an object if the stored one has the expected revision.
@@ -180,8 +178,9 @@ final class ObjectCommitter {
         .object()
         .map(
             object ->
-                conversions
+                caches
                     .apply(write.resource())
+                    .conversion()
                     .toStorage(ObjectVersion.withoutResourceVersion(object)))
         .<Change>map(stored -> new Change.Put(key, Bytes.wrap(JsonWriter.write(stored)), NO_LEASE))
         .orElseGet(() -> new Change.Delete(key));

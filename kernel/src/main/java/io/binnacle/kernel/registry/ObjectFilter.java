@@ -1,7 +1,6 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.spi.model.ObjectKey;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -23,10 +22,7 @@ public interface ObjectFilter extends Predicate<ObjectVersion> {
       };
 
   /// A field by which watchers are indexed, with the value that it must have.
-  record IndexedField(String path, String value) {
-    /// The fields, the most selective first. [ObjectVersion#selectorField] knows all of them.
-    public static final List<String> PATHS = List.of("metadata.name", "spec.nodeName");
-  }
+  record IndexedField(String path, String value) {}
 
   /// Returns a field that has the same value in all selected objects. It must never change.
   default Optional<IndexedField> indexedField() {

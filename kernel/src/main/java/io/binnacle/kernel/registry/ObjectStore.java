@@ -47,7 +47,7 @@ public final class ObjectStore implements AutoCloseable {
   private final Store store;
   private final HistoricalReads history;
   private final ObjectCommitter committer;
-  private final RepresentationCache representationCache;
+
   private final WatchCache cache;
   private final StorageMetrics metrics;
   private final List<WriteListener> listeners = new CopyOnWriteArrayList<>();
@@ -77,16 +77,16 @@ public final class ObjectStore implements AutoCloseable {
     this.store = backend.store();
     PendingWrites pending = new PendingWrites();
     WatchTimer timer = new WatchTimer(time);
-    this.representationCache = new RepresentationCache(timer);
+
     this.metrics = metrics;
-    this.history = new HistoricalReads(backend, representationCache, metrics);
+    this.history = new HistoricalReads(backend, metrics);
     this.cache =
         new WatchCache(
             store,
             pending,
             storedOnly(resources),
             timer,
-            representationCache,
+            new RepresentationCache(timer),
             recentChanges,
             metrics);
     this.committer =
@@ -94,9 +94,8 @@ public final class ObjectStore implements AutoCloseable {
             store,
             new SharedStoreLeases(backend.leases(), time),
             pending,
-            representationCache,
             metrics,
-            this::conversion,
+            cache::cacheOf,
             resources);
     metrics.showCaches(cache::states);
     time.follow(cache);
@@ -513,19 +512,22 @@ public final class ObjectStore implements AutoCloseable {
               handleConflict(resource, key, expected, conflict, deadline);
         };
       }
-      case UpdateAction.Delete(ObjectValue last, List<RelatedWrite> related) ->
-          switch (committer.commitDeletion(resource, key, expected, related, deadline)) {
-            case CommitResult.Committed committed -> {
-              reportWrite(resource.address(), committed.revision());
-              yield new UpdateOutcome.Done(
-                  Optional.of(
-                      committer
-                          .newWrite(key, ObjectVersion.withoutResourceVersion(last))
-                          .version(committed.revision())));
-            }
-            case CommitResult.Conflict conflict ->
-                handleConflict(resource, key, expected, conflict, deadline);
-          };
+      case UpdateAction.Delete(ObjectValue last, List<RelatedWrite> related) -> {
+        // Before the commit, after which the resource may no longer be served.
+        ResourceCache objects = cache.cacheOf(resource);
+        yield switch (committer.commitDeletion(resource, key, expected, related, deadline)) {
+          case CommitResult.Committed committed -> {
+            reportWrite(resource.address(), committed.revision());
+            yield new UpdateOutcome.Done(
+                Optional.of(
+                    ObjectCommitter.newWrite(
+                            objects, key, ObjectVersion.withoutResourceVersion(last))
+                        .version(committed.revision())));
+          }
+          case CommitResult.Conflict conflict ->
+              handleConflict(resource, key, expected, conflict, deadline);
+        };
+      }
     };
   }
 
@@ -549,11 +551,13 @@ public final class ObjectStore implements AutoCloseable {
   }
 
   private ObjectVersion decode(ResourceDefinition resource, ObjectKey key, Entry entry) {
+    ResourceCache objects = cache.cacheOf(resource);
     return RequestTrace.measure(
             Latency.DECODING,
             () ->
-                ObjectVersion.decode(key, entry.modRevision(), entry.value(), representationCache))
-        .toServed(conversion(resource));
+                ObjectVersion.decode(
+                    key, entry.modRevision(), entry.value(), objects.versionContext()))
+        .toServed(objects.conversion());
   }
 
   private Optional<ObjectVersion> readNewest(

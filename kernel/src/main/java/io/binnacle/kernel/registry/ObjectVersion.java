@@ -1,10 +1,8 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.codec.ByteArrays;
-import io.binnacle.apimachinery.codec.JsonNameCache;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.HeapSize;
@@ -14,7 +12,6 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -35,10 +32,6 @@ public final class ObjectVersion implements ObjectHandle {
   private static final int RECENT_SECONDS = 10;
   private static final String LIST_ITEM = "list item";
 
-  /// The fields that the constructor reads.
-  private static final PartialJsonReader SELECTOR_FIELDS =
-      PartialJsonReader.only("metadata.labels", "spec.nodeName", "status.phase");
-
   private final ObjectKey key;
   private final long revision;
 
@@ -51,14 +44,13 @@ public final class ObjectVersion implements ObjectHandle {
 
   private final ObjectValue labels;
 
-  /// `spec.nodeName`, by which each kubelet selects its pods; null when it is not a text.
-  private final @Nullable String nodeName;
+  /// The resource's indexed fields, see [VersionContext#textAt]. An array would take more memory.
+  private final @Nullable String firstField;
 
-  /// `status.phase`; null when it is not a text.
-  private final @Nullable String phase;
+  private final @Nullable String secondField;
 
   private final boolean outdated;
-  private final RepresentationCache representationCache;
+  private final VersionContext context;
   private volatile @Nullable Representations representations;
 
   /// Whether [#value] has parsed the JSON, and when it last did. Not synchronized: a lost update
@@ -77,17 +69,19 @@ public final class ObjectVersion implements ObjectHandle {
       ObjectValue value,
       Bytes stored,
       boolean outdated,
-      RepresentationCache representationCache) {
+      VersionContext context) {
     this.key = key;
     this.revision = revision;
     this.stored = stored;
     this.metadataStart = StoredJson.metadataStart(stored.unsafeArray());
     this.labels =
-        representationCache.share(value.object("metadata", "labels").orElse(ObjectValue.empty()));
-    this.nodeName = text(value, "spec", "nodeName");
-    this.phase = text(value, "status", "phase");
+        context
+            .representationCache()
+            .share(value.object("metadata", "labels").orElse(ObjectValue.empty()));
+    this.firstField = context.textAt(0, value);
+    this.secondField = context.textAt(1, value);
     this.outdated = outdated;
-    this.representationCache = representationCache;
+    this.context = context;
   }
 
   private ObjectVersion(ObjectVersion other, long revision) {
@@ -96,50 +90,34 @@ public final class ObjectVersion implements ObjectHandle {
     this.stored = other.stored;
     this.metadataStart = other.metadataStart;
     this.labels = other.labels;
-    this.nodeName = other.nodeName;
-    this.phase = other.phase;
+    this.firstField = other.firstField;
+    this.secondField = other.secondField;
     this.outdated = other.outdated;
-    this.representationCache = other.representationCache;
-  }
-
-  private static @Nullable String text(ObjectValue object, String parent, String name) {
-    Optional<Value> value = object.at(parent, name);
-    if (value.isEmpty()) {
-      return "";
-    }
-    return value.get() instanceof TextValue(String text) ? JsonNameCache.intern(text) : null;
+    this.context = other.context;
   }
 
   /// @param value the object without a resourceVersion
   /// @param stored the JSON of `value`
   static ObjectVersion of(
-      ObjectKey key,
-      long revision,
-      ObjectValue value,
-      Bytes stored,
-      RepresentationCache representationCache) {
+      ObjectKey key, long revision, ObjectValue value, Bytes stored, VersionContext context) {
     ObjectVersion version =
-        new ObjectVersion(key, revision, value, stored, /* outdated= */ false, representationCache);
-    representationCache.keepValue(version, withResourceVersion(value, revision));
+        new ObjectVersion(key, revision, value, stored, /* outdated= */ false, context);
+    context.representationCache().keepValue(version, withResourceVersion(value, revision));
     return version;
   }
 
   /// @throws ApiException if the object is encrypted with a key that this server does not have
-  static ObjectVersion decode(
-      ObjectKey key, long revision, Bytes stored, RepresentationCache representationCache) {
+  static ObjectVersion decode(ObjectKey key, long revision, Bytes stored, VersionContext context) {
     requireReadable(stored);
-    return of(
-        key, revision, JsonReader.readStored(stored.unsafeArray()), stored, representationCache);
+    return of(key, revision, JsonReader.readStored(stored.unsafeArray()), stored, context);
   }
 
   /// As [#decode], but parses only the fields that the constructor needs: for loading very many
   /// objects.
-  static ObjectVersion load(
-      ObjectKey key, long revision, Bytes stored, RepresentationCache representationCache) {
+  static ObjectVersion load(ObjectKey key, long revision, Bytes stored, VersionContext context) {
     requireReadable(stored);
-    ObjectValue fields = SELECTOR_FIELDS.read(stored.unsafeArray());
-    return new ObjectVersion(
-        key, revision, fields, stored, /* outdated= */ false, representationCache);
+    ObjectValue fields = context.readSelectorFields(stored);
+    return new ObjectVersion(key, revision, fields, stored, /* outdated= */ false, context);
   }
 
   private static void requireReadable(Bytes stored) {
@@ -208,12 +186,7 @@ public final class ObjectVersion implements ObjectHandle {
         Bytes json = same ? object.stored : Bytes.wrap(JsonWriter.write(after.get(i)));
         served.add(
             new ObjectVersion(
-                object.key,
-                object.revision,
-                after.get(i),
-                json,
-                outdated,
-                object.representationCache));
+                object.key, object.revision, after.get(i), json, outdated, object.context));
       }
     }
     return served;
@@ -256,7 +229,7 @@ public final class ObjectVersion implements ObjectHandle {
     }
     ObjectValue parsed = parse();
     if (isReadAgain()) {
-      representationCache.keepValue(this, parsed);
+      context.representationCache().keepValue(this, parsed);
     }
     return parsed;
   }
@@ -293,9 +266,12 @@ public final class ObjectVersion implements ObjectHandle {
     return switch (path) {
       case "metadata.name" -> Optional.of(key.name());
       case "metadata.namespace" -> Optional.of(key.namespace());
-      case "spec.nodeName" -> Optional.ofNullable(nodeName);
-      case "status.phase" -> Optional.ofNullable(phase);
-      default -> Optional.empty();
+      default ->
+          switch (context.positionOf(path)) {
+            case 0 -> Optional.ofNullable(firstField);
+            case 1 -> Optional.ofNullable(secondField);
+            default -> Optional.empty();
+          };
     };
   }
 
@@ -369,7 +345,7 @@ public final class ObjectVersion implements ObjectHandle {
     byte[] encoding = cached == null ? null : cached.encoding(name);
     if (encoding == null) {
       encoding = encoder.get();
-      representationCache.keepEncoding(this, name, encoding);
+      context.representationCache().keepEncoding(this, name, encoding);
     }
     return encoding;
   }
@@ -378,7 +354,7 @@ public final class ObjectVersion implements ObjectHandle {
   /// for a moment, so only what is cached of large objects is dropped at once.
   void replaced() {
     if (stored.length() > LARGE_BYTES) {
-      representationCache.drop(this);
+      context.representationCache().drop(this);
     }
   }
 

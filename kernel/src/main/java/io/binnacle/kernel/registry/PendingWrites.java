@@ -19,14 +19,14 @@ final class PendingWrites {
     private final ObjectKey key;
     private final ObjectValue value;
     private final Bytes stored;
-    private final RepresentationCache representationCache;
+    private final VersionContext context;
     private @Nullable ObjectVersion version;
 
-    Write(ObjectKey key, ObjectValue value, Bytes stored, RepresentationCache representationCache) {
+    Write(ObjectKey key, ObjectValue value, Bytes stored, VersionContext context) {
       this.key = StorageKeys.sharingNamespace(key);
       this.value = value;
       this.stored = stored;
-      this.representationCache = representationCache;
+      this.context = context;
     }
 
     Bytes stored() {
@@ -42,7 +42,7 @@ final class PendingWrites {
     private synchronized ObjectVersion version(long revision, Bytes bytes) {
       ObjectVersion cached = version;
       if (cached == null || cached.revision() != revision) {
-        cached = ObjectVersion.of(key, revision, value, bytes, representationCache);
+        cached = ObjectVersion.of(key, revision, value, bytes, context);
         version = cached;
       }
       return cached;

@@ -3,6 +3,7 @@ package io.binnacle.kernel.registry;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
+import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
@@ -36,12 +37,13 @@ final class ResourceCache {
   private final WatchTimer timer;
   private final RecentChanges recentChanges;
   private final ResourceMeter meter;
+  private final VersionContext versionContext;
   private final FieldIndex emptyIndex;
 
   /// The changes in memory, the oldest first, for watches that resume after a short interruption.
   private final Deque<ObjectChange> recent = new ArrayDeque<>();
 
-  private final WatcherIndex watchers = new WatcherIndex();
+  private final WatcherIndex watchers;
 
   /// Changes up to this revision are no longer in `recent`.
   private long forgottenRevision;
@@ -77,6 +79,7 @@ final class ResourceCache {
       StoredResource resource,
       LongSupplier reportedRevision,
       WatchTimer timer,
+      RepresentationCache representationCache,
       RecentChanges recentChanges,
       ResourceMeter meter,
       Consumer<ResourceCache> reload) {
@@ -86,8 +89,11 @@ final class ResourceCache {
     this.timer = timer;
     this.recentChanges = recentChanges;
     this.meter = meter;
+    StorageTraits traits = resource.definition().storage();
+    this.versionContext = new VersionContext(traits, representationCache);
+    this.watchers = new WatcherIndex(traits.watcherIndexFields());
     this.emptyIndex =
-        resource.definition().storage().indexedField().map(FieldIndex::of).orElse(FieldIndex.NONE);
+        traits.indexesLists() ? FieldIndex.of(traits.indexedFields().getFirst()) : FieldIndex.NONE;
     this.conversions =
         conversion.mayFail()
             ? Optional.of(
@@ -136,6 +142,10 @@ final class ResourceCache {
 
   StorageConversion conversion() {
     return conversion;
+  }
+
+  VersionContext versionContext() {
+    return versionContext;
   }
 
   UnreadableObjects unreadable() {

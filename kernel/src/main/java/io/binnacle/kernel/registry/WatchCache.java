@@ -112,6 +112,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         resource,
         () -> appliedRevision,
         timer,
+        representationCache,
         recentChanges,
         metrics.of(resource.definition().address()),
         cache -> reloadResource(prefix, List.of(cache)));
@@ -152,6 +153,11 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     }
   }
 
+  /// The caches of a resource's versions share the stored objects, and index the same fields.
+  private static VersionContext contextOf(Collection<ResourceCache> caches) {
+    return caches.iterator().next().versionContext();
+  }
+
   private static void close(Map<String, List<ResourceCache>> caches) {
     caches.values().forEach(sameResource -> sameResource.forEach(ResourceCache::close));
   }
@@ -171,8 +177,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         continue;
       }
       try {
-        objects.add(
-            ObjectVersion.load(key, entry.modRevision(), entry.value(), representationCache));
+        objects.add(ObjectVersion.load(key, entry.modRevision(), entry.value(), contextOf(caches)));
       } catch (RuntimeException unreadable) {
         // The other objects, and all other resources, remain available.
         LOG.atError()
@@ -417,7 +422,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     try {
       return Optional.of(
           ObjectVersion.load(
-              key.objectKey(), entry.modRevision(), entry.value(), representationCache));
+              key.objectKey(), entry.modRevision(), entry.value(), contextOf(key.caches())));
     } catch (RuntimeException unreadable) {
       if (key.caches().stream().anyMatch(cache -> !cache.conversion().mayFail())) {
         throw unreadable;
@@ -518,8 +523,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         return List.of();
       }
       try {
-        Update update =
-            new Update(key.get().objectKey(), objectAfter(event, key.get().objectKey()));
+        Update update = new Update(key.get().objectKey(), objectAfter(event, key.get()));
         List<CacheUpdate> updates = new ArrayList<>(key.get().caches().size());
         for (ResourceCache cache : key.get().caches()) {
           updates.add(new CacheUpdate(cache, update));
@@ -534,7 +538,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
       }
     }
 
-    private Optional<ObjectVersion> objectAfter(Event event, ObjectKey key) {
+    private Optional<ObjectVersion> objectAfter(Event event, CachedResources.CachedKey key) {
       return switch (event) {
         case Event.Deleted deleted -> Optional.empty();
         case Event.Put(Entry entry, Optional<Entry> previous) ->
@@ -544,7 +548,10 @@ final class WatchCache implements AutoCloseable, StoreProgress {
                     () ->
                         Optional.of(
                             ObjectVersion.decode(
-                                key, entry.modRevision(), entry.value(), representationCache)));
+                                key.objectKey(),
+                                entry.modRevision(),
+                                entry.value(),
+                                contextOf(key.caches()))));
       };
     }
 

@@ -17,22 +17,29 @@ import java.util.Set;
 final class WatcherIndex {
   private static final String ALL_NAMESPACES = "";
 
+  private final List<String> fields;
   private final Map<Scope, Set<Watcher>> byScope = new HashMap<>();
 
   /// The objects that a watcher can select at most.
-  private record Scope(String namespace, Optional<IndexedField> field) {
-    static Scope of(Watcher watcher) {
-      return new Scope(watcher.namespace(), watcher.indexedField());
-    }
+  private record Scope(String namespace, Optional<IndexedField> field) {}
+
+  /// @param fields those by which watchers are indexed
+  WatcherIndex(List<String> fields) {
+    this.fields = fields;
+  }
+
+  private Scope scopeOf(Watcher watcher) {
+    return new Scope(
+        watcher.namespace(), watcher.indexedField().filter(field -> fields.contains(field.path())));
   }
 
   void add(Watcher watcher) {
-    byScope.computeIfAbsent(Scope.of(watcher), _ -> new LinkedHashSet<>()).add(watcher);
+    byScope.computeIfAbsent(scopeOf(watcher), _ -> new LinkedHashSet<>()).add(watcher);
   }
 
   void remove(Watcher watcher) {
     byScope.computeIfPresent(
-        Scope.of(watcher),
+        scopeOf(watcher),
         (_, watchers) -> {
           watchers.remove(watcher);
           return watchers.isEmpty() ? null : watchers;
@@ -73,7 +80,7 @@ final class WatcherIndex {
 
   private void addWatchedScopes(String namespace, ObjectVersion object, Set<Scope> scopes) {
     addIfWatched(new Scope(namespace, Optional.empty()), scopes);
-    for (String path : IndexedField.PATHS) {
+    for (String path : fields) {
       Optional<String> value = object.selectorField(path);
       if (value.isPresent()) {
         addIfWatched(

@@ -42,7 +42,15 @@ public record MadeUpResource(
   private static final StructSchema SCHEMA = schema();
 
   /// The resource of most tests.
-  public static final MadeUpResource GIZMOS = of("v1", "Gizmo", StorageTraits.observableInPart());
+  public static final MadeUpResource GIZMOS =
+      of(
+          "v1",
+          "Gizmo",
+          new StorageTraits(
+              /* bypassesWatchCache= */ false,
+              /* observedInPart= */ true,
+              List.of("spec.nodeName"),
+              /* indexesLists= */ false));
 
   public static final MadeUpResource SPROCKETS = of("v1", "Sprocket", StorageTraits.DEFAULT);
 

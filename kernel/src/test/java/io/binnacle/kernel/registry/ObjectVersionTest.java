@@ -3,6 +3,7 @@ package io.binnacle.kernel.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
@@ -31,7 +32,11 @@ class ObjectVersionTest {
 
   private ObjectVersion load(String json, long revision) {
     return ObjectVersion.load(
-        new ObjectKey("ns", "a"), revision, Bytes.utf8(json), representationCache);
+        new ObjectKey("ns", "a"),
+        revision,
+        Bytes.utf8(json),
+        new VersionContext(
+            StorageTraits.indexedBy("spec.owner", "status.state"), representationCache));
   }
 
   private static ObjectValue read(byte[] json) {
@@ -68,15 +73,15 @@ class ObjectVersionTest {
   }
 
   @Test
-  void fieldsOfSelectorsAreKnownWithoutTheValue() {
-    ObjectVersion pod =
-        load("{\"metadata\":{\"labels\":{\"a\":\"b\"}},\"spec\":{\"nodeName\":\"n\"}}", 1);
-    assertThat(pod.labels().text("a")).hasValue("b");
-    assertThat(pod.selectorField("metadata.namespace")).hasValue("ns");
-    assertThat(pod.selectorField("spec.nodeName")).hasValue("n");
-    assertThat(pod.selectorField("status.phase")).hasValue("");
-    assertThat(pod.selectorField("spec.restartPolicy")).isEmpty();
-    assertThat(load("{\"spec\":{\"nodeName\":5}}", 1).selectorField("spec.nodeName")).isEmpty();
+  void readsOnlyDeclaredFieldsWithoutParsing() {
+    ObjectVersion object =
+        load("{\"metadata\":{\"labels\":{\"a\":\"b\"}},\"spec\":{\"owner\":\"n\"}}", 1);
+    assertThat(object.labels().text("a")).hasValue("b");
+    assertThat(object.selectorField("metadata.namespace")).hasValue("ns");
+    assertThat(object.selectorField("spec.owner")).hasValue("n");
+    assertThat(object.selectorField("status.state")).hasValue("");
+    assertThat(object.selectorField("spec.nodeName")).isEmpty();
+    assertThat(load("{\"spec\":{\"owner\":5}}", 1).selectorField("spec.owner")).isEmpty();
     assertThat(representationCache.bytes()).isZero();
   }
 

@@ -39,6 +39,7 @@ class RecentChangesTest {
             stored,
             () -> revision,
             timer,
+            representationCache,
             changes,
             new StorageMetrics(new MetricRegistry()).of(stored.definition().address()),
             _ -> {});
@@ -53,7 +54,8 @@ class RecentChangesTest {
         revision,
         List.of(
             new Update(
-                KEY, Optional.of(ObjectVersion.load(KEY, revision, json, representationCache)))));
+                KEY,
+                Optional.of(ObjectVersion.load(KEY, revision, json, cache.versionContext())))));
   }
 
   private static boolean remembers(ResourceCache cache, long revision) {

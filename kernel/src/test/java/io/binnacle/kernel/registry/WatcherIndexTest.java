@@ -102,4 +102,13 @@ class WatcherIndexTest {
 
     assertThat(events(watcher, 1)).containsExactly("ADDED a/web=x @" + selected);
   }
+
+  @Test
+  void deliversToWatcherOfFieldThatIsNotIndexed() throws Exception {
+    Watcher watcher = watch("", "metadata.namespace", "a");
+
+    long created = put("a/web", Value.of("node"));
+
+    assertThat(events(watcher, 1)).containsExactly("ADDED a/web=x @" + created);
+  }
 }

@@ -27,6 +27,9 @@ import java.util.Optional;
 /// The versions of one CustomResourceDefinition, with their schemas and the conversion between
 /// them. Immutable and thread-safe.
 final class CrdVersions {
+  /// Node agents select their objects by these fields, whose few values take little memory.
+  private static final List<String> INDEXABLE_FIELDS = List.of("spec.nodeName", "status.phase");
+
   private static final List<String> VERBS =
       List.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
   private static final List<String> SUBRESOURCE_VERBS = List.of("get", "patch", "update");
@@ -182,7 +185,14 @@ final class CrdVersions {
         subresources,
         ANY_OBJECT,
         group() + "/" + plural,
-        StorageTraits.DEFAULT);
+        StorageTraits.selectedBy(INDEXABLE_FIELDS.stream().filter(this::isSelectable).toList()));
+  }
+
+  /// Whether a field selector can name a field in any version.
+  private boolean isSelectable(String field) {
+    return all().stream()
+        .flatMap(version -> version.objects("selectableFields").stream())
+        .anyMatch(selectable -> selectable.hasTextAt("." + field, "jsonPath"));
   }
 
   /// @param type the kind that requests and responses have

@@ -16,7 +16,9 @@ import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.KindTraits;
+import java.util.List;
 
 /// The kind Namespace of `v1`.
 public final class NamespaceKind {
@@ -34,6 +36,7 @@ public final class NamespaceKind {
           .metadataChecks("", AS_NEW, AS_CHANGED)
           .rules(new NamespaceRules())
           .resetFields("finalize", ResetFields.only("status"))
+          .storage(StorageTraits.selectedBy(List.of("status.phase")))
           .fieldLabels(FieldLabels.of("status.phase", "metadata.name"))
           .table(NamespaceKind.class, o -> row(o.name(), o.text("status", "phase"), o.age()))
           .build();

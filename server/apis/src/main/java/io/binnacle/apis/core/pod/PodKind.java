@@ -96,7 +96,7 @@ public final class PodKind {
           .resetFields(
               "status",
               ResetFields.only("spec", "metadata.deletionTimestamp", "metadata.ownerReferences"))
-          .storage(StorageTraits.indexedBy("spec.nodeName"))
+          .storage(StorageTraits.indexedBy("spec.nodeName", "status.phase"))
           .fieldLabels(
               FieldLabels.of(
                       "metadata.name",

@@ -1,0 +1,61 @@
+package io.binnacle.kernel.registry;
+
+import io.binnacle.apimachinery.codec.JsonNameCache;
+import io.binnacle.apimachinery.codec.PartialJsonReader;
+import io.binnacle.kernel.resource.StorageTraits;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What the [ObjectVersion]s of one resource have in common. Each has one reference to all of it,
+/// which keeps them small. Thread-safe.
+final class VersionContext {
+  private final RepresentationCache representationCache;
+
+  /// See [StorageTraits#indexedFields].
+  private final List<String> fields;
+
+  private final List<String[]> paths;
+  private final PartialJsonReader selectorReader;
+
+  VersionContext(StorageTraits traits, RepresentationCache representationCache) {
+    this.representationCache = representationCache;
+    this.fields = traits.indexedFields();
+    this.paths = fields.stream().map(field -> field.split("\\.", -1)).toList();
+    this.selectorReader =
+        PartialJsonReader.only(
+            Stream.concat(Stream.of("metadata.labels"), fields.stream()).toArray(String[]::new));
+  }
+
+  RepresentationCache representationCache() {
+    return representationCache;
+  }
+
+  /// Parses only the labels and the indexed fields of an object.
+  ObjectValue readSelectorFields(Bytes stored) {
+    return selectorReader.read(stored.unsafeArray());
+  }
+
+  /// Returns the position of a field among the indexed ones; -1 for any other field.
+  int positionOf(String field) {
+    return fields.indexOf(field);
+  }
+
+  /// Returns the text of an indexed field, which objects share, and `""` if it is missing; null if
+  /// it is not a text, or if no field has this position.
+  @Nullable String textAt(int position, ObjectValue object) {
+    if (position >= paths.size()) {
+      return null;
+    }
+    Optional<Value> value = object.at(paths.get(position));
+    if (value.isEmpty()) {
+      return "";
+    }
+    return value.get() instanceof TextValue(String text) ? JsonNameCache.intern(text) : null;
+  }
+}
