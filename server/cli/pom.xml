@@ -43,10 +43,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>discovery</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>encryption</artifactId>
     </dependency>
     <dependency>

@@ -47,10 +47,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>discovery</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>audit</artifactId>
     </dependency>
     <dependency>

@@ -18,6 +18,7 @@ import java.util.Optional;
 /// generation. [LiveCatalog] has the current catalog.
 public final class ResourceCatalog {
   private final long generation;
+  private final KubernetesVersion version;
   private final SchemaSet schemas;
   private final List<ServedResource> builtIn;
   private final Map<GroupVersionResource, ServedResource> byAddress;
@@ -29,10 +30,12 @@ public final class ResourceCatalog {
 
   private ResourceCatalog(
       long generation,
+      KubernetesVersion version,
       SchemaSet schemas,
       List<ServedResource> builtIn,
       Collection<? extends ServedResource> customResources) {
     this.generation = generation;
+    this.version = version;
     this.schemas = schemas;
     this.builtIn = builtIn;
     List<ServedResource> all = new ArrayList<>(builtIn);
@@ -66,14 +69,15 @@ public final class ResourceCatalog {
   ///
   /// @param builtIn the resources in discovery order
   /// @param schemas the schemas of their kinds, and those of `meta.k8s.io`
-  public static ResourceCatalog of(List<? extends ServedResource> builtIn, SchemaSet schemas) {
-    return new ResourceCatalog(0, schemas, List.copyOf(builtIn), List.of());
+  public static ResourceCatalog of(
+      KubernetesVersion version, List<? extends ServedResource> builtIn, SchemaSet schemas) {
+    return new ResourceCatalog(0, version, schemas, List.copyOf(builtIn), List.of());
   }
 
   /// Returns the next catalog, with the built-in resources and these custom ones, which are in
   /// discovery order.
   ResourceCatalog withCustomResources(Collection<? extends ServedResource> customResources) {
-    return new ResourceCatalog(generation + 1, schemas, builtIn, customResources);
+    return new ResourceCatalog(generation + 1, version, schemas, builtIn, customResources);
   }
 
   /// Returns a number that each change raises.
@@ -124,6 +128,11 @@ public final class ResourceCatalog {
   public List<ServedResource> equivalents(ResourceDefinition resource) {
     return Collections.unmodifiableList(
         byStoragePath.getOrDefault(resource.storagePath(), List.of()));
+  }
+
+  /// Returns the release of Kubernetes to which the built-in resources belong.
+  public KubernetesVersion version() {
+    return version;
   }
 
   /// Returns the schemas of the built-in kinds and the types in them.

@@ -56,6 +56,7 @@ public record MadeUpResource(
 
   public static final ResourceCatalog CATALOG =
       ResourceCatalog.of(
+          new KubernetesVersion(1, 36, 0),
           List.of(
               GIZMOS,
               SPROCKETS,

@@ -7,7 +7,6 @@ import io.binnacle.apis.admissionregistration.MutatingWebhookConfigurationKind;
 import io.binnacle.apis.admissionregistration.ValidatingAdmissionPolicyBindingKind;
 import io.binnacle.apis.admissionregistration.ValidatingAdmissionPolicyKind;
 import io.binnacle.apis.admissionregistration.ValidatingWebhookConfigurationKind;
-import io.binnacle.apis.allocation.StoredAllocations;
 import io.binnacle.apis.apiextensions.CustomResourceDefinitionKind;
 import io.binnacle.apis.apiregistration.ApiServiceKind;
 import io.binnacle.apis.apps.ControllerRevisionKind;
@@ -43,13 +42,9 @@ import io.binnacle.apis.core.service.ServiceKind;
 import io.binnacle.apis.core.serviceaccount.ServiceAccountKind;
 import io.binnacle.apis.core.volume.PersistentVolumeClaimKind;
 import io.binnacle.apis.core.volume.PersistentVolumeKind;
-import io.binnacle.apis.defaults.Defaulter;
 import io.binnacle.apis.discovery.EndpointSliceKind;
 import io.binnacle.apis.flowcontrol.FlowSchemaKind;
 import io.binnacle.apis.flowcontrol.PriorityLevelConfigurationKind;
-import io.binnacle.apis.kind.ApiDependencies;
-import io.binnacle.apis.kind.BuiltInResource;
-import io.binnacle.apis.kind.ClusterLookups;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.networking.IngressClassKind;
 import io.binnacle.apis.networking.IngressKind;
@@ -74,19 +69,10 @@ import io.binnacle.apis.storage.StorageClassKind;
 import io.binnacle.apis.storage.VolumeAttachmentKind;
 import io.binnacle.apis.storage.VolumeAttributesClassKind;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.operation.OperationDispatcher;
-import io.binnacle.kernel.operation.ResourceHandlers;
-import io.binnacle.kernel.registry.StoredResource;
-import io.binnacle.spi.model.GroupVersionResource;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
-/// Registers the built-in kinds, and makes their catalog and their dispatcher. The catalog is
-/// created on first use, and all servers in a process share it. Thread-safe.
+/// Registers the built-in kinds. A server does not read them here: it gets a [KubernetesApi] with
+/// its options. Thread-safe.
 public final class BuiltInApis {
   /// The generally available kinds of Kubernetes 1.36, in discovery order. The preferred version of
   /// a group comes first.
@@ -183,43 +169,17 @@ public final class BuiltInApis {
           FlowSchemaKind.DEFINITION,
           PriorityLevelConfigurationKind.DEFINITION);
 
-  private static final Defaulter DEFAULTER =
-      new Defaulter(KINDS.stream().flatMap(kind -> kind.defaults().stream()).toList());
-
-  private static final ResourceCatalog CATALOG =
-      ResourceCatalog.of(BuiltInResource.all(KINDS, DEFAULTER), BuiltInSchemas.all());
+  private static final KubernetesApi NEWEST =
+      KubernetesApi.of(KubernetesApi.NEWEST_VERSION, KINDS, BuiltInSchemas.all());
 
   private BuiltInApis() {}
 
-  public static List<KindDefinition> kinds() {
-    return KINDS;
+  public static KubernetesApi newest() {
+    return NEWEST;
   }
 
-  public static Defaulter defaulter() {
-    return DEFAULTER;
-  }
-
+  /// Returns the catalog of [#newest], for code that belongs to no server.
   public static ResourceCatalog catalog() {
-    return CATALOG;
-  }
-
-  /// Returns the resources that the object store must know: the served ones, and those that are
-  /// stored but not served.
-  public static List<StoredResource> storedResources(Duration eventTtl) {
-    return Stream.concat(
-            Stream.of(new StoredResource(StoredAllocations.NODE_PORTS, StorageConversion.none())),
-            CATALOG.allServed().stream().map(StoredResource::of))
-        .map(
-            stored ->
-                EventKind.isEvent(stored.definition()) ? stored.expiringAfter(eventTtl) : stored)
-        .toList();
-  }
-
-  /// Returns the dispatcher of one server, for built-in and custom resources.
-  public static OperationDispatcher dispatcher(ApiDependencies server) {
-    Map<GroupVersionResource, ResourceHandlers> handlers = new HashMap<>();
-    ClusterLookups lookups = server.lookups();
-    KINDS.forEach(kind -> handlers.put(kind.resource().address(), kind.handlers(server, lookups)));
-    return server.engine().dispatcher(handlers);
+    return NEWEST.catalog();
   }
 }

@@ -11,14 +11,14 @@ public final class Kinds {
 
   /// @param resource e.g. `pods` or `deployments.apps`, in the preferred version
   public static KindDefinition of(String resource) {
-    return BuiltInApis.kinds().stream()
+    return BuiltInApis.newest().kinds().stream()
         .filter(kind -> kind.resource().address().qualifiedResource().equals(resource))
         .findFirst()
         .orElseThrow();
   }
 
   public static KindDefinition of(ResourceDefinition resource) {
-    return BuiltInApis.kinds().stream()
+    return BuiltInApis.newest().kinds().stream()
         .filter(kind -> kind.resource().address().equals(resource.address()))
         .findFirst()
         .orElseThrow();

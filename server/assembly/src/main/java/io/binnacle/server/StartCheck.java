@@ -1,6 +1,5 @@
 package io.binnacle.server;
 
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.kernel.metrics.AuthorizationMetrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -59,7 +58,7 @@ public final class StartCheck {
     try {
       LoopbackApi api =
           LoopbackApi.create(
-              BuiltInApis.catalog(), new CompletableFuture<>(), Optional::empty, runtime);
+              options.kubernetes().catalog(), new CompletableFuture<>(), Optional::empty, runtime);
       Extensions extensions =
           new Extensions(
               options,

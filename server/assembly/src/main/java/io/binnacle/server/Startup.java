@@ -1,6 +1,5 @@
 package io.binnacle.server;
 
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.rotation.RotationParticipant;
@@ -88,7 +87,7 @@ final class Startup {
   BinnacleServer begin() throws SpiException {
     LoopbackApi api =
         LoopbackApi.create(
-            BuiltInApis.catalog(),
+            options.kubernetes().catalog(),
             openStore.whenOpen().thenApply(OpenStore::objects),
             () -> openStore.current().map(open -> open.requests()::handleAsServer),
             runtime);

@@ -1,6 +1,7 @@
 package io.binnacle.server;
 
 import io.binnacle.admissionpolicy.AdmissionPolicyPlugin;
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.audit.AuditOptions;
 import io.binnacle.cluster.maintenance.MaintenanceOptions;
@@ -123,7 +124,8 @@ public final class SharedStorePlugin implements Plugin {
         NodeAuthorizationOptions.NONE,
         StartupManifests.NONE,
         ResourceOptions.DEFAULTS,
-        TlsPolicy.DEFAULT);
+        TlsPolicy.DEFAULT,
+        BuiltInApis.newest());
   }
 
   static PluginRegistry registry(Path scratch) throws IOException {

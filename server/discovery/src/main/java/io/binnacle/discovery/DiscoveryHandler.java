@@ -135,7 +135,10 @@ public final class DiscoveryHandler implements PathHandler {
   private Optional<Supplier<ObjectValue>> document(String[] parts, Documents current) {
     ResourceCatalog served = current.catalog();
     return switch (parts[0]) {
-      case "version" -> parts.length == 1 ? Optional.of(ServerVersion::document) : Optional.empty();
+      case "version" ->
+          parts.length == 1
+              ? Optional.of(() -> ServerVersion.document(served.version()))
+              : Optional.empty();
       case "api" ->
           switch (parts.length) {
             case 1 -> Optional.of(() -> UnaggregatedDiscovery.versions(serverAddress.get()));

@@ -71,8 +71,8 @@ final class OpenApiIndex {
     this.tag = new EntityTag(CachedDocument.hash(json));
   }
 
-  private static EntityTag tag(String name, String identities) {
-    String text = name + " " + ServerVersion.KUBERNETES + " " + BUILD + identities;
+  private EntityTag tag(String name, String identities) {
+    String text = name + " " + catalog.version().gitVersion() + " " + BUILD + identities;
     return new EntityTag(CachedDocument.hash(text.getBytes(StandardCharsets.UTF_8)));
   }
 

@@ -1,16 +1,12 @@
 package io.binnacle.discovery;
 
+import io.binnacle.kernel.catalog.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Map;
 import java.util.TreeMap;
 
 /// The Kubernetes version that the server reports at `/version`.
 public final class ServerVersion {
-  public static final String MAJOR = "1";
-  public static final String MINOR = "36";
-  public static final String MAJOR_MINOR = MAJOR + "." + MINOR;
-  public static final String KUBERNETES = "v1.36.3+binnacle";
-
   private static final Map<String, String> LABELS =
       Map.of(
           "major", "major",
@@ -26,22 +22,24 @@ public final class ServerVersion {
   private ServerVersion() {}
 
   /// The labels of the metric `kubernetes_build_info`, which are fields of the document too.
-  public static Map<String, String> labels() {
-    ObjectValue document = document();
+  public static Map<String, String> labels(KubernetesVersion version) {
+    ObjectValue document = document(version);
     Map<String, String> labels = new TreeMap<>();
     LABELS.forEach((label, field) -> labels.put(label, document.text(field).orElse("")));
     return labels;
   }
 
-  static ObjectValue document() {
+  static ObjectValue document(KubernetesVersion version) {
+    String major = Integer.toString(version.major());
+    String minor = Integer.toString(version.minor());
     return ObjectValue.builder()
-        .put("major", MAJOR)
-        .put("minor", MINOR)
-        .put("emulationMajor", MAJOR)
-        .put("emulationMinor", MINOR)
-        .put("minCompatibilityMajor", MAJOR)
-        .put("minCompatibilityMinor", "35")
-        .put("gitVersion", KUBERNETES)
+        .put("major", major)
+        .put("minor", minor)
+        .put("emulationMajor", major)
+        .put("emulationMinor", minor)
+        .put("minCompatibilityMajor", major)
+        .put("minCompatibilityMinor", Integer.toString(version.minor() - 1))
+        .put("gitVersion", version.gitVersion())
         .put("gitCommit", "binnacle")
         .put("gitTreeState", "")
         .put("buildDate", "1970-01-01T00:00:00Z")

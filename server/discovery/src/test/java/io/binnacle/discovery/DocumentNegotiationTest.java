@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.KubernetesVersion;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
@@ -246,5 +247,21 @@ class DocumentNegotiationTest {
     assertThatThrownBy(() -> discovery.answer(request(method, path, "")))
         .isInstanceOfSatisfying(
             ApiException.class, e -> assertThat(e.status().code()).isEqualTo(405));
+  }
+
+  @Test
+  void reportsTheVersionOfItsOwnCatalog() {
+    ResourceCatalog older =
+        ResourceCatalog.of(new KubernetesVersion(1, 34, 2), List.of(), CATALOG.schemas());
+    DiscoveryHandler other = new DiscoveryHandler(() -> older, () -> RemoteApis.NONE, () -> "h:2");
+
+    assertThat(version(other).text("gitVersion")).hasValue("v1.34.2+binnacle");
+    assertThat(version(other).text("minCompatibilityMinor")).hasValue("33");
+    assertThat(version(discovery).text("gitVersion")).hasValue(CATALOG.version().gitVersion());
+  }
+
+  private static ObjectValue version(DiscoveryHandler handler) {
+    Response response = handler.answer(request("GET", "/version", "")).orElseThrow();
+    return JsonReader.readStored(((Response.Content) response).body().toArray());
   }
 }

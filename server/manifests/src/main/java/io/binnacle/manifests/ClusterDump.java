@@ -1,7 +1,7 @@
 package io.binnacle.manifests;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -23,11 +23,14 @@ final class ClusterDump {
           "binnacle-hollow-nodes");
 
   private final List<ManifestObject> written;
+  private final ResourceCatalog builtIn;
   private final Consumer<String> warnings;
   private final Set<String> aggregatedGroups = new HashSet<>();
 
-  private ClusterDump(List<ManifestObject> written, Consumer<String> warnings) {
+  private ClusterDump(
+      List<ManifestObject> written, ResourceCatalog builtIn, Consumer<String> warnings) {
     this.written = written;
+    this.builtIn = builtIn;
     this.warnings = warnings;
     for (ManifestObject object : written) {
       if (object.isExported() && isAggregatedApi(object)) {
@@ -37,8 +40,9 @@ final class ClusterDump {
   }
 
   /// Returns the objects to load.
-  static List<ManifestObject> adapt(List<ManifestObject> written, Consumer<String> warnings) {
-    ClusterDump dump = new ClusterDump(written, warnings);
+  static List<ManifestObject> adapt(
+      List<ManifestObject> written, ResourceCatalog builtIn, Consumer<String> warnings) {
+    ClusterDump dump = new ClusterDump(written, builtIn, warnings);
     List<ManifestObject> objects = new ArrayList<>();
     for (ManifestObject object : written) {
       if (dump.isComputed(object)) {
@@ -77,7 +81,7 @@ final class ClusterDump {
     String group = object.type().group();
     return object.is("ComponentStatus")
         || group.equals("metrics.k8s.io")
-        || (aggregatedGroups.contains(group) && !BuiltInApis.catalog().isBuiltIn(group));
+        || (aggregatedGroups.contains(group) && !builtIn.isBuiltIn(group));
   }
 
   /// Whether the object describes the original control plane; this one has its own.

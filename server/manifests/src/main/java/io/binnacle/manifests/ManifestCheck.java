@@ -3,7 +3,7 @@ package io.binnacle.manifests;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
-import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.KubernetesApi;
 import io.binnacle.cluster.migration.ImportValidation;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -29,9 +29,8 @@ import java.util.regex.Pattern;
 final class ManifestCheck {
   private static final Pattern ILL_TYPED_FIELD = Pattern.compile("struct field \\w*\\.(\\S+)");
 
-  private final ResourceCatalog builtIn = BuiltInApis.catalog();
-  private final ImportValidation validation =
-      new ImportValidation(Instant.EPOCH, new SecureRandom());
+  private final ResourceCatalog builtIn;
+  private final ImportValidation validation;
 
   /// By the kind that they define.
   private final Map<String, ObjectValue> crds = new HashMap<>();
@@ -41,11 +40,14 @@ final class ManifestCheck {
 
   private final Map<String, ManifestObject> byUid = new HashMap<>();
 
-  private ManifestCheck() {}
+  private ManifestCheck(KubernetesApi kubernetes) {
+    this.builtIn = kubernetes.catalog();
+    this.validation = new ImportValidation(kubernetes, Instant.EPOCH, new SecureRandom());
+  }
 
   /// @param objects in the order in which they are loaded
-  static void run(List<ManifestObject> objects) throws ManifestException {
-    ManifestCheck check = new ManifestCheck();
+  static void run(List<ManifestObject> objects, KubernetesApi kubernetes) throws ManifestException {
+    ManifestCheck check = new ManifestCheck(kubernetes);
     for (ManifestObject object : objects) {
       check.check(object);
     }

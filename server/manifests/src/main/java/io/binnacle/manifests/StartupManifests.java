@@ -1,5 +1,6 @@
 package io.binnacle.manifests;
 
+import io.binnacle.apis.KubernetesApi;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,14 +25,14 @@ public final class StartupManifests {
   /// Reads and checks files and directories.
   ///
   /// @throws SpiException for the first mistake
-  public static StartupManifests read(List<Path> paths) throws SpiException {
-    return read(paths, new ManifestFiles(System.in, "kubectl"));
+  public static StartupManifests read(List<Path> paths, KubernetesApi kubernetes)
+      throws SpiException {
+    return read(paths, kubernetes, new ManifestFiles(System.in, "kubectl"));
   }
 
-  static StartupManifests read(List<Path> paths, ManifestFiles files) throws SpiException {
-    if (paths.isEmpty()) {
-      return NONE;
-    }
+  static StartupManifests read(List<Path> paths, KubernetesApi kubernetes, ManifestFiles files)
+      throws SpiException {
+
     List<String> warnings = new ArrayList<>();
     List<ManifestObject> written = new ArrayList<>();
     for (Path path : paths) {
@@ -43,10 +44,10 @@ public final class StartupManifests {
     }
     // The sort is stable: objects for which the order does not matter keep that of the files.
     List<ManifestObject> objects =
-        ClusterDump.adapt(written, warnings::add).stream()
+        ClusterDump.adapt(written, kubernetes.catalog(), warnings::add).stream()
             .sorted(Comparator.comparing(LoadStage::of))
             .toList();
-    ManifestCheck.run(objects);
+    ManifestCheck.run(objects, kubernetes);
     return new StartupManifests(objects, warnings);
   }
 

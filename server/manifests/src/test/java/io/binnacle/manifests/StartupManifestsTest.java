@@ -3,6 +3,7 @@ package io.binnacle.manifests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -72,7 +73,8 @@ class StartupManifestsTest {
   }
 
   private StartupManifests read(String text) throws Exception {
-    return StartupManifests.read(List.of(Files.writeString(folder.resolve("m.yaml"), text)));
+    return StartupManifests.read(
+        List.of(Files.writeString(folder.resolve("m.yaml"), text)), BuiltInApis.newest());
   }
 
   private static List<String> names(StartupManifests manifests) {
@@ -99,12 +101,14 @@ class StartupManifestsTest {
         {"apiVersion": "v1", "kind": "SecretList", "items": [{"metadata": {"name": "b"}}]}
         {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "n"}}
         """);
-    assertThat(names(StartupManifests.read(List.of(folder)))).containsExactly("n", "a", "b");
+    assertThat(names(StartupManifests.read(List.of(folder), BuiltInApis.newest())))
+        .containsExactly("n", "a", "b");
   }
 
   private static StartupManifests readWithoutKubectl(Path path, String input) throws Exception {
     InputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
-    return StartupManifests.read(List.of(path), new ManifestFiles(in, "no-such-kubectl"));
+    return StartupManifests.read(
+        List.of(path), BuiltInApis.newest(), new ManifestFiles(in, "no-such-kubectl"));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.binnacle.options;
 
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.KubernetesApi;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.audit.AuditOptions;
@@ -48,6 +50,7 @@ import java.util.stream.Stream;
 /// @param manifests the objects to load at startup
 /// @param resources the options of single built-in resources
 /// @param tls the TLS versions and cipher suites of the API port
+/// @param kubernetes the version of Kubernetes to serve, with its kinds and schemas
 public record ServerOptions(
     Path dataDirectory,
     boolean ephemeral,
@@ -75,7 +78,8 @@ public record ServerOptions(
     NodeAuthorizationOptions nodeAuthorization,
     StartupManifests manifests,
     ResourceOptions resources,
-    TlsPolicy tls) {
+    TlsPolicy tls,
+    KubernetesApi kubernetes) {
   public ServerOptions {
     certificateNames = List.copyOf(certificateNames);
     authenticators = List.copyOf(authenticators);
@@ -132,7 +136,8 @@ public record ServerOptions(
         NodeAuthorizationOptions.NONE,
         StartupManifests.NONE,
         ResourceOptions.DEFAULTS,
-        TlsPolicy.DEFAULT);
+        TlsPolicy.DEFAULT,
+        BuiltInApis.newest());
   }
 
   /// Returns the ranges of the cluster IPs of Services, the primary one first.
@@ -144,7 +149,7 @@ public record ServerOptions(
     }
   }
 
-  /// Whether the node has the store and the etcd endpoint, but no Kubernetes API.
+  /// Whether the server has the store and the etcd endpoint, but no Kubernetes API.
   public boolean isStoreOnly() {
     return etcd.filter(EtcdEndpointOptions::storeOnly).isPresent();
   }

@@ -15,6 +15,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.request.RequestPipeline;
 import java.util.regex.Pattern;
@@ -211,6 +212,23 @@ class ArchitectureTest {
           .because(
               "every request must pass audit, flow control and authorization; controllers use"
                   + " LoopbackClient");
+
+  @ArchTest
+  static final ArchRule serversGetTheirKubernetesVersionFromTheOptions =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "io.binnacle.server..",
+              "io.binnacle.discovery..",
+              "io.binnacle.customresources..",
+              "io.binnacle.aggregation..",
+              "io.binnacle.manifests..")
+          .and()
+          .haveSimpleNameNotStartingWith("Offline")
+          .should()
+          .dependOnClassesThat()
+          .belongToAnyOf(BuiltInApis.class)
+          .because("the servers in one process need not have the same version");
 
   @ArchTest
   static final ArchRule theServerKnowsNoPlugin =

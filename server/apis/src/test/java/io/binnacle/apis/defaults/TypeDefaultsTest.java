@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class TypeDefaultsTest {
   static Stream<TypeDefault> defaults() {
-    return BuiltInApis.kinds().stream().flatMap(kind -> kind.defaults().stream());
+    return BuiltInApis.newest().kinds().stream().flatMap(kind -> kind.defaults().stream());
   }
 
   /// A default of a misspelled type would never apply.

@@ -24,7 +24,7 @@ final class WrittenKinds {
   private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
   private final ResourceCatalog catalog = BuiltInApis.catalog();
-  private final Defaulter defaults = BuiltInApis.defaulter();
+  private final Defaulter defaults = BuiltInApis.newest().defaulter();
 
   ObjectValue created(ObjectValue sent) throws IllTypedException {
     ObjectValue object =

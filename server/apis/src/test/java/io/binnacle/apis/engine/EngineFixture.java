@@ -61,7 +61,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
     store =
         new ObjectStore(
             backend,
-            BuiltInApis.storedResources(EventKind.DEFAULT_TTL),
+            BuiltInApis.newest().storedResources(EventKind.DEFAULT_TTL),
             new StorageMetrics(new MetricRegistry()),
             ServerTime.system());
     store.start();
@@ -73,32 +73,39 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
               throw new AssertionError("the fixture issues no tokens");
             });
     operations =
-        BuiltInApis.dispatcher(
-            new ApiDependencies(
-                ResourceEngine.of(
-                    catalog, store, admission, _ -> {}, (_, _) -> Optional.empty(), clock, random),
-                List.of(IpFamily.IPV4),
-                NodePortRange.DEFAULT,
-                _ -> Optional.empty(),
-                new AccessReviews(
-                    new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(), List.of()),
-                    new AuthorizationChain(List.of()),
-                    List.of(),
-                    clock),
-                new TokenRequests(
-                    new TokenSettings(List.of("https://issuer"), List.of("api"), 0),
-                    signer,
-                    new CachedObjectReader(catalog, ServerTime.system()),
-                    clock,
-                    random),
-                new ProxySettings(
-                    new Proxy(new OutboundClient(TestBackendTls.create())),
-                    ProxySettings.USUAL_ADDRESS_TYPES,
+        BuiltInApis.newest()
+            .dispatcher(
+                new ApiDependencies(
+                    ResourceEngine.of(
+                        catalog,
+                        store,
+                        admission,
+                        _ -> {},
+                        (_, _) -> Optional.empty(),
+                        clock,
+                        random),
+                    List.of(IpFamily.IPV4),
+                    NodePortRange.DEFAULT,
                     _ -> Optional.empty(),
-                    (_, _) -> false),
-                Optional::empty,
-                clock,
-                random));
+                    new AccessReviews(
+                        new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(), List.of()),
+                        new AuthorizationChain(List.of()),
+                        List.of(),
+                        clock),
+                    new TokenRequests(
+                        new TokenSettings(List.of("https://issuer"), List.of("api"), 0),
+                        signer,
+                        new CachedObjectReader(catalog, ServerTime.system()),
+                        clock,
+                        random),
+                    new ProxySettings(
+                        new Proxy(new OutboundClient(TestBackendTls.create())),
+                        ProxySettings.USUAL_ADDRESS_TYPES,
+                        _ -> Optional.empty(),
+                        (_, _) -> false),
+                    Optional::empty,
+                    clock,
+                    random));
     String usual = "{'metadata':{'name':'kubernetes'},'spec':{'cidrs':['10.96.0.0/16']}}";
     send("POST /apis/networking.k8s.io/v1/servicecidrs", usual.replace('\'', '"'));
   }

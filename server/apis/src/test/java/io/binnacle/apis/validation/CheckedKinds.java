@@ -23,7 +23,7 @@ import java.util.List;
 /// Objects taken through the steps that come before their rules, and the rules.
 final class CheckedKinds {
   private final ResourceCatalog catalog = BuiltInApis.catalog();
-  private final Defaulter defaults = BuiltInApis.defaulter();
+  private final Defaulter defaults = BuiltInApis.newest().defaulter();
 
   /// What is wrong with an object, but for its metadata.
   ///

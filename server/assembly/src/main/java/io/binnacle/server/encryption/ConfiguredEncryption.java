@@ -1,7 +1,6 @@
 package io.binnacle.server.encryption;
 
 import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.EncryptionConfiguration;
@@ -10,6 +9,7 @@ import io.binnacle.encryption.KeyService;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.encryption.StorageResources;
 import io.binnacle.files.FileWatcher;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -66,7 +66,7 @@ public final class ConfiguredEncryption {
         open(
             options,
             new EncryptionFactory(
-                builtInResources(),
+                builtInResources(options.kubernetes().catalog()),
                 runtime.featureMetrics().encryption(),
                 runtime
                     .featureMetrics()
@@ -119,7 +119,7 @@ public final class ConfiguredEncryption {
       return () -> secrets;
     }
     if (encryption.configurationFile().isEmpty() && !Files.exists(own)) {
-      Encryption none = Encryption.none(builtInResources());
+      Encryption none = Encryption.none(builtInResources(options.kubernetes().catalog()));
       return () -> none;
     }
     ConfiguredEncryption configured =
@@ -171,9 +171,9 @@ public final class ConfiguredEncryption {
   }
 
   /// The keys of built-in resources in the store.
-  static StorageResources builtInResources() {
+  static StorageResources builtInResources(ResourceCatalog builtIn) {
     Map<String, String> names = new HashMap<>();
-    for (ServedResource served : BuiltInApis.catalog().allServed()) {
+    for (ServedResource served : builtIn.allServed()) {
       ResourceDefinition resource = served.definition();
       // Events have two groups; the core one comes first, and its name counts.
       if (resource.isStored()) {

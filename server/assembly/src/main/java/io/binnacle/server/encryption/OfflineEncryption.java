@@ -1,5 +1,6 @@
 package io.binnacle.server.encryption;
 
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.EncryptionConfiguration;
 import io.binnacle.encryption.EncryptionConfiguration.Rule;
@@ -39,7 +40,8 @@ public final class OfflineEncryption implements AutoCloseable {
   /// Returns the encryption that has no keys.
   public static OfflineEncryption none() {
     return new OfflineEncryption(
-        new Metrics(), Encryption.none(ConfiguredEncryption.builtInResources()));
+        new Metrics(),
+        Encryption.none(ConfiguredEncryption.builtInResources(BuiltInApis.catalog())));
   }
 
   /// Returns an encryption with only the keys in an `EncryptionConfiguration`, for decrypting. It
@@ -77,7 +79,7 @@ public final class OfflineEncryption implements AutoCloseable {
       EncryptionMetrics encryptionMetrics = new EncryptionMetrics(metrics.registry());
       EncryptionFactory factory =
           new EncryptionFactory(
-              ConfiguredEncryption.builtInResources(),
+              ConfiguredEncryption.builtInResources(BuiltInApis.catalog()),
               encryptionMetrics,
               encryptionMetrics.registerEnvelopes("", clock),
               new SecureRandom(),

@@ -1,6 +1,5 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.admissionregistration.PolicyParameterCheck;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.kind.ApiDependencies;
@@ -64,7 +63,7 @@ public record StoreLoader(
     ObjectStore objects =
         new ObjectStore(
             forObjects,
-            BuiltInApis.storedResources(options.resources().eventTtl()),
+            options.kubernetes().storedResources(options.resources().eventTtl()),
             runtime.metrics().storage(),
             runtime.time());
     runtime.lifecycle().closeAt(ShutdownStage.WATCHES, objects::endWatches);
@@ -155,30 +154,32 @@ public record StoreLoader(
             (request, verb) -> DispatcherAdapters.refusal(authorization, request, verb),
             runtime.clock(),
             runtime.random());
-    return BuiltInApis.dispatcher(
-        new ApiDependencies(
-            engine,
-            requests.ranges().stream().map(ServiceIpRange::family).toList(),
-            options.resources().nodePorts(),
-            authorization::refusal,
-            new AccessReviews(
-                requests.authentication(),
-                authorization,
-                options.tokens().audiences(),
-                runtime.clock()),
-            new TokenRequests(
-                options.tokens(),
-                requests.keys().tokenSigner(),
-                api.objects(),
+    return options
+        .kubernetes()
+        .dispatcher(
+            new ApiDependencies(
+                engine,
+                requests.ranges().stream().map(ServiceIpRange::family).toList(),
+                options.resources().nodePorts(),
+                authorization::refusal,
+                new AccessReviews(
+                    requests.authentication(),
+                    authorization,
+                    options.tokens().audiences(),
+                    runtime.clock()),
+                new TokenRequests(
+                    options.tokens(),
+                    requests.keys().tokenSigner(),
+                    api.objects(),
+                    runtime.clock(),
+                    runtime.random()),
+                new ProxySettings(
+                    new Proxy(new OutboundClient(requests.keys().outboundTls())),
+                    options.kubelets().addressTypes(),
+                    request -> DispatcherAdapters.connectionRefusal(authorization, request),
+                    extensions::servesKubeletAt),
+                store.leadership()::quorumFailure,
                 runtime.clock(),
-                runtime.random()),
-            new ProxySettings(
-                new Proxy(new OutboundClient(requests.keys().outboundTls())),
-                options.kubelets().addressTypes(),
-                request -> DispatcherAdapters.connectionRefusal(authorization, request),
-                extensions::servesKubeletAt),
-            store.leadership()::quorumFailure,
-            runtime.clock(),
-            runtime.random()));
+                runtime.random()));
   }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.cli.commandline;
 
+import io.binnacle.apis.KubernetesApi;
 import io.binnacle.cluster.release.ThisRelease;
-import io.binnacle.discovery.ServerVersion;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiVersion;
@@ -18,7 +18,7 @@ final class VersionCommand {
             "binnacle "
                 + ThisRelease.version()
                 + " (Kubernetes "
-                + ServerVersion.MAJOR_MINOR
+                + KubernetesApi.NEWEST_VERSION.majorMinor()
                 + ", SPI "
                 + SpiVersion.CURRENT
                 + ", Java "

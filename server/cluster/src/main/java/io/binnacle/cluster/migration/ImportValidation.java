@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
-import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.KubernetesApi;
 import io.binnacle.apis.kind.ClusterLookups;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -36,10 +36,10 @@ public final class ImportValidation {
   /// By the name of the definition and the version.
   private final Map<List<String>, StructuralSchema> schemas = new HashMap<>();
 
-  public ImportValidation(Instant now, RandomGenerator random) {
+  public ImportValidation(KubernetesApi kubernetes, Instant now, RandomGenerator random) {
     this.now = now;
     ClusterLookups lookups = ClusterLookups.permissive(random);
-    for (KindDefinition kind : BuiltInApis.kinds()) {
+    for (KindDefinition kind : kubernetes.kinds()) {
       strategies.put(kind.resource().address(), kind.strategy().apply(lookups));
     }
   }

@@ -89,7 +89,7 @@ public final class ObjectImport {
   private ObjectImport(ValueEncryption encryption, Clock clock, RandomGenerator random) {
     ResourceCatalog catalog = BuiltInApis.catalog();
     this.encryption = encryption;
-    this.validation = new ImportValidation(clock.instant(), random);
+    this.validation = new ImportValidation(BuiltInApis.newest(), clock.instant(), random);
     this.allocationObjects = new AllocationObjects(catalog, clock, random);
     for (ServedResource resource : catalog.allServed()) {
       if (resource.definition().isStored()) {

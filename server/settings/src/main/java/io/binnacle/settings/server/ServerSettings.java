@@ -1,5 +1,6 @@
 package io.binnacle.settings.server;
 
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.StartupManifests;
@@ -70,12 +71,17 @@ public final class ServerSettings {
         AuthorizerSettings.nodeAuthorization(configuration, peers.isPresent()),
         manifests,
         ResourceSettings.of(configuration),
-        TlsSettings.of(configuration));
+        TlsSettings.of(configuration),
+        BuiltInApis.newest());
   }
 
   /// Reads and checks the files of `--manifests`.
   public static StartupManifests manifests(Configuration configuration) throws SpiException {
-    return StartupManifests.read(configuration.paths(Setting.MANIFESTS));
+    List<Path> paths = configuration.paths(Setting.MANIFESTS);
+    // Without manifests, startup need not wait here until another thread has loaded the kinds.
+    return paths.isEmpty()
+        ? StartupManifests.NONE
+        : StartupManifests.read(paths, BuiltInApis.newest());
   }
 
   public static AdvertisedAddress advertisedAddress(Configuration configuration) {
