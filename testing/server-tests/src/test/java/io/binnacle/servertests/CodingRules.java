@@ -126,6 +126,7 @@ final class CodingRules {
                               "io.binnacle.httpserver..",
                               "io.binnacle.grpcclient..",
                               "io.binnacle.kernel.registry..",
+                              "io.binnacle.kernel.time..",
                               "io.binnacle.controllermanager..",
                               "io.binnacle.audit..",
                               "io.binnacle.controllers.hollownode.https..",
