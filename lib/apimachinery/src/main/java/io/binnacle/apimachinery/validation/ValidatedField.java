@@ -364,6 +364,26 @@ public final class ValidatedField {
     }
   }
 
+  /// Checks the string, unless the field is absent.
+  public void checkIfPresent(Function<String, List<String>> format) {
+    if (isPresent()) {
+      check(format);
+    }
+  }
+
+  /// Checks the string, unless it is empty.
+  public void checkIfNotEmpty(Function<String, List<String>> format) {
+    if (!isEmpty()) {
+      check(format);
+    }
+  }
+
+  public void forbidIfPresent(String detail) {
+    if (isPresent()) {
+      reportForbidden(detail);
+    }
+  }
+
   public void reportForbidden(String detail) {
     report(FieldError.forbidden(path(), detail));
   }
@@ -400,6 +420,27 @@ public final class ValidatedField {
   public void requireOneOf(List<String> supported) {
     if (!supported.contains(text())) {
       report(FieldError.notSupported(path(), jsonText(), supported));
+    }
+  }
+
+  /// Checks that an enum is not empty, and has one of the supported values.
+  public void checkRequiredEnum(List<String> supported) {
+    if (requireNonEmpty()) {
+      requireOneOf(supported);
+    }
+  }
+
+  /// Checks that an enum has one of the supported values, unless the field is absent.
+  public void checkEnumIfPresent(List<String> supported) {
+    if (isPresent()) {
+      requireOneOf(supported);
+    }
+  }
+
+  /// Checks the number of items or entries.
+  public void requireMaxSize(int most) {
+    if (size() > most) {
+      reportTooMany(most);
     }
   }
 

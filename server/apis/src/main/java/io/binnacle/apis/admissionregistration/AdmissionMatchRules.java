@@ -27,10 +27,7 @@ final class AdmissionMatchRules {
     forbidOthersBesideWildcard(rule.field("apiVersions"), "API versions");
     rule.field("apiVersions").items().forEach(version -> version.requireNonEmpty());
     checkResources(rule.field("resources"));
-    ValidatedField scope = rule.field("scope");
-    if (scope.isPresent()) {
-      scope.requireOneOf(List.of("*", "Cluster", "Namespaced"));
-    }
+    rule.field("scope").checkEnumIfPresent(List.of("*", "Cluster", "Namespaced"));
   }
 
   private static void forbidOthersBesideWildcard(ValidatedField list, String others) {
@@ -95,9 +92,7 @@ final class AdmissionMatchRules {
     }
     boolean mayUseVariables = false;
     PolicyExpressions expressions = new PolicyExpressions(params, mayUseVariables);
-    if (conditions.size() > MAX_CONDITIONS) {
-      conditions.reportTooMany(MAX_CONDITIONS);
-    }
+    conditions.requireMaxSize(MAX_CONDITIONS);
     Set<String> names = new HashSet<>();
     for (ValidatedField condition : conditions.items()) {
       ValidatedField expression = condition.field("expression");
@@ -108,7 +103,7 @@ final class AdmissionMatchRules {
       }
       ValidatedField name = condition.field("name");
       if (name.requireNonEmpty()) {
-        name.reportErrors(NameRules.labelKey(name.text()));
+        name.check(NameRules::labelKey);
         if (!names.add(name.text())) {
           name.report(FieldError.duplicate(name.path(), name.goText()));
         }

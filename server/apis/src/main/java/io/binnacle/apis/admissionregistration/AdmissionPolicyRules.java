@@ -172,7 +172,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
       for (ValidatedField rule : matches.field(member).items()) {
         Set<String> names = new HashSet<>();
         for (ValidatedField name : rule.field("resourceNames").items()) {
-          name.reportErrors(NameRules.pathSegment(name.text()));
+          name.check(NameRules::pathSegment);
           if (!names.add(name.text())) {
             name.reportDuplicate();
           }
@@ -252,9 +252,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
       message.reportInvalid("must not contain line breaks");
     }
     ValidatedField reason = validation.field("reason");
-    if (reason.isPresent()) {
-      reason.requireOneOf(List.of("Forbidden", "Invalid", "RequestEntityTooLarge"));
-    }
+    reason.checkEnumIfPresent(List.of("Forbidden", "Invalid", "RequestEntityTooLarge"));
   }
 
   private static void checkMutations(ValidatedField spec, PolicyExpressions expressions) {
@@ -270,10 +268,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
         }
       }
     }
-    ValidatedField policy = spec.field("reinvocationPolicy");
-    if (policy.requireNonEmpty()) {
-      policy.requireOneOf(List.of("IfNeeded", "Never"));
-    }
+    spec.field("reinvocationPolicy").checkRequiredEnum(List.of("IfNeeded", "Never"));
   }
 
   private static void checkJsonPatch(ValidatedField mutation, PolicyExpressions expressions) {

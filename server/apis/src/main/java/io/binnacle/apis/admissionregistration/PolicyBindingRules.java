@@ -23,10 +23,7 @@ record PolicyBindingRules(boolean mutating) implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");
-    ValidatedField name = spec.field("policyName");
-    if (name.requireNonEmpty()) {
-      name.reportErrors(NameRules.dnsSubdomain(name.text()));
-    }
+    spec.field("policyName").checkRequired(NameRules::dnsSubdomain);
     if (spec.field("paramRef").isPresent()) {
       checkParamRef(spec.field("paramRef"));
     }
@@ -45,7 +42,7 @@ record PolicyBindingRules(boolean mutating) implements KindRules {
     ValidatedField name = parameter.field("name");
     ValidatedField selector = parameter.field("selector");
     if (!name.isEmpty()) {
-      name.reportErrors(NameRules.pathSegment(name.text()));
+      name.check(NameRules::pathSegment);
       if (selector.isPresent()) {
         name.reportForbidden(MUTUALLY_EXCLUSIVE);
       }
@@ -59,10 +56,7 @@ record PolicyBindingRules(boolean mutating) implements KindRules {
     if (name.isEmpty() && !selector.isPresent()) {
       parameter.reportRequired("one of name or selector must be specified");
     }
-    ValidatedField action = parameter.field("parameterNotFoundAction");
-    if (action.requireNonEmpty()) {
-      action.requireOneOf(List.of("Deny", "Allow"));
-    }
+    parameter.field("parameterNotFoundAction").checkRequiredEnum(List.of("Deny", "Allow"));
   }
 
   private static void checkActions(ValidatedField actions) {

@@ -1,6 +1,5 @@
 package io.binnacle.apis.admissionregistration;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.HashSet;
@@ -39,9 +38,9 @@ public final class ReviewVersionRules {
     Set<String> seen = new HashSet<>();
     for (ValidatedField version : versions.items()) {
       if (seen.add(version.text())) {
-        version.reportErrors(NameRules.dns1035Label(version.text()));
+        version.check(NameRules::dns1035Label);
       } else {
-        version.reportInvalid("duplicate version", FieldError.quote(version.text()));
+        version.reportInvalidString("duplicate version");
       }
     }
     if (!allowUnsupported && !hasSupportedVersion(versions)) {

@@ -95,9 +95,7 @@ final class WebhookRules implements KindRules {
   }
 
   private static void checkOptional(ValidatedField field, List<String> known) {
-    if (field.isPresent()) {
-      field.requireOneOf(known);
-    }
+    field.checkEnumIfPresent(known);
   }
 
   private static void checkName(ValidatedField name) {

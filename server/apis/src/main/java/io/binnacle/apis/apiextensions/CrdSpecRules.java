@@ -1,7 +1,6 @@
 package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.GoUnicode;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -60,8 +59,7 @@ record CrdSpecRules(
         "may only be set when validations.schema is included");
     ValidatedField strategy = spec.field("conversion", "strategy");
     if (spec.field("conversion").isPresent() && !strategy.is("None") && preservesUnknownFields) {
-      strategy.reportInvalid(
-          "must be None if spec.preserveUnknownFields is true", FieldError.quote(strategy.text()));
+      strategy.reportInvalidString("must be None if spec.preserveUnknownFields is true");
     }
     conversionRules.check(spec.field("conversion"));
   }
@@ -165,7 +163,7 @@ record CrdSpecRules(
   private static void checkLabel(ValidatedField name) {
     List<String> errors = NameRules.dns1035Label(name.text());
     if (!errors.isEmpty()) {
-      name.reportInvalid(String.join(",", errors), FieldError.quote(name.text()));
+      name.reportInvalidString(String.join(",", errors));
     }
   }
 

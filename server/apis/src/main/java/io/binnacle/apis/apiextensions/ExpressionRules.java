@@ -22,10 +22,7 @@ final class ExpressionRules {
       if (!messageExpression.isEmpty() && messageExpression.text().isBlank()) {
         messageExpression.reportRequired("messageExpression must be non-empty if specified");
       }
-      ValidatedField reason = rule.field("reason");
-      if (reason.isPresent()) {
-        reason.requireOneOf(REASONS);
-      }
+      rule.field("reason").checkEnumIfPresent(REASONS);
       ValidatedField path = rule.field("fieldPath");
       if (!path.isEmpty()) {
         checkFieldPath(path, schema);

@@ -95,9 +95,7 @@ final class ListTypeRules {
     }
     ValidatedField type = item.get().field("type");
     if (!type.is("object")) {
-      type.reportInvalid(
-          "must be object if parent array's x-kubernetes-list-type is map",
-          FieldError.quote(type.text()));
+      type.reportInvalidString("must be object if parent array's x-kubernetes-list-type is map");
       return;
     }
     Set<String> seen = new HashSet<>();

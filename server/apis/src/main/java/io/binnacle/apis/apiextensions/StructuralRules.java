@@ -195,14 +195,14 @@ final class StructuralRules {
     for (String member : List.of("kind", "apiVersion")) {
       ValidatedField type = properties.entry(member).field("type");
       if (resource && properties.entry(member).isPresent() && !type.is("string")) {
-        type.reportInvalid("must be string", FieldError.quote(type.text()));
+        type.reportInvalidString("must be string");
       }
     }
     ValidatedField metadata = properties.entry("metadata");
     if (metadata.isPresent()) {
       ValidatedField type = metadata.field("type");
       if (resource && !type.is("object")) {
-        type.reportInvalid("must be object", FieldError.quote(type.text()));
+        type.reportInvalidString("must be object");
       }
       if (level == Level.ROOT && !specifiesOnlyNames(metadata)) {
         metadata.reportForbidden(
@@ -270,8 +270,6 @@ final class StructuralRules {
       }
     }
     ValidatedField metadata = schema.field("properties").entry("metadata");
-    if (metadata.isPresent()) {
-      metadata.reportForbidden("must not be specified in a nested context");
-    }
+    metadata.forbidIfPresent("must not be specified in a nested context");
   }
 }

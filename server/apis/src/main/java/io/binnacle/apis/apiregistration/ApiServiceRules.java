@@ -27,7 +27,7 @@ final class ApiServiceRules implements KindRules {
       }
     }
     if (!group.isEmpty()) {
-      group.reportErrors(NameRules.dnsSubdomain(group.text()));
+      group.check(NameRules::dnsSubdomain);
     } else if (!version.is("v1")) {
       group.reportRequired("only v1 may have an empty group and it better be legacy kube");
     }

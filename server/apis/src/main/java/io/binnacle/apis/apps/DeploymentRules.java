@@ -41,9 +41,7 @@ final class DeploymentRules implements KindRules {
     ValidatedField rolling = strategy.field("rollingUpdate");
     switch (strategy.field("type").text()) {
       case "Recreate" -> {
-        if (rolling.isPresent()) {
-          rolling.reportForbidden("may not be specified when strategy `type` is 'Recreate'");
-        }
+        rolling.forbidIfPresent("may not be specified when strategy `type` is 'Recreate'");
       }
       case "RollingUpdate" -> {
         if (rolling.isPresent()) {

@@ -85,7 +85,7 @@ final class StatefulSetRules implements KindRules {
     spec.field("ordinals", "start").requireNotNegative();
     ValidatedField service = spec.field("serviceName");
     if (old.isEmpty() && !service.isEmpty()) {
-      service.reportErrors(NameRules.dnsLabel(service.text()));
+      service.check(NameRules::dnsLabel);
     }
     ValidatedField selector = spec.field("selector");
     ControllerTemplateRules.checkSelector(selector, "statefulset");

@@ -105,9 +105,7 @@ public final class HpaRules implements KindRules {
 
   private static void checkReference(ValidatedField reference, ApiVersionRule rule) {
     for (String member : List.of("kind", "name")) {
-      if (reference.field(member).requireNonEmpty()) {
-        reference.field(member).reportErrors(NameRules.pathSegment(reference.field(member).text()));
-      }
+      reference.field(member).checkRequired(NameRules::pathSegment);
     }
     ValidatedField version = reference.field("apiVersion");
     rule.error(version.text())
@@ -138,9 +136,7 @@ public final class HpaRules implements KindRules {
       window.reportInvalid("must be greater than or equal to zero");
     }
     checkAtMost(window, MAX_WINDOW_SECONDS);
-    if (rules.field("selectPolicy").isPresent()) {
-      rules.field("selectPolicy").requireOneOf(List.of("Disabled", "Max", "Min"));
-    }
+    rules.field("selectPolicy").checkEnumIfPresent(List.of("Disabled", "Max", "Min"));
     rules.field("policies").requireNonEmpty("must specify at least one Policy");
     rules.field("policies").items().forEach(HpaRules::checkPolicy);
     if (rules.field("tolerance").isPresent()) {

@@ -105,7 +105,7 @@ final class MetricRules {
   private static void checkNameAndTarget(ValidatedField source) {
     ValidatedField name = source.field("metric", "name");
     if (name.requireNonEmpty("must specify a metric name")) {
-      name.reportErrors(NameRules.pathSegment(name.text()));
+      name.check(NameRules::pathSegment);
     }
     checkTarget(source.field("target"));
   }
@@ -116,7 +116,7 @@ final class MetricRules {
       ResourceRules.checkContainerResourceName(name, name.text());
     }
     if (container && source.field("container").requireNonEmpty("must specify a container")) {
-      source.field("container").reportErrors(NameRules.dnsLabel(source.field("container").text()));
+      source.field("container").check(NameRules::dnsLabel);
     }
     checkTarget(source.field("target"));
     ValidatedField utilization = source.field("target", "averageUtilization");

@@ -41,9 +41,7 @@ final class CronJobRules implements KindRules {
         && (old.isEmpty() || !old.get().at("spec", "timeZone").equals(zone.value()))) {
       checkTimeZone(zone);
     }
-    if (spec.field("concurrencyPolicy").requireNonEmpty()) {
-      spec.field("concurrencyPolicy").requireOneOf(List.of("Allow", "Forbid", "Replace"));
-    }
+    spec.field("concurrencyPolicy").checkRequiredEnum(List.of("Allow", "Forbid", "Replace"));
     ValidatedField job = spec.field("jobTemplate", "spec");
     JobSpecRules.check(job, old.flatMap(o -> o.object("spec", "jobTemplate", "spec", "template")));
     if (job.field("selector").isPresent()) {

@@ -18,9 +18,7 @@ final class FailurePolicyRules {
 
   static void check(ValidatedField policy, ValidatedField spec) {
     ValidatedField rules = policy.field("rules");
-    if (rules.size() > MAX_RULES) {
-      rules.reportTooMany(MAX_RULES);
-    }
+    rules.requireMaxSize(MAX_RULES);
     Set<String> containers = new HashSet<>();
     for (String list : List.of("containers", "initContainers")) {
       spec.field("template", "spec", list)
@@ -68,9 +66,7 @@ final class FailurePolicyRules {
   }
 
   private static void checkConditions(ValidatedField conditions) {
-    if (conditions.size() > MAX_RULES) {
-      conditions.reportTooMany(MAX_RULES);
-    }
+    conditions.requireMaxSize(MAX_RULES);
     for (ValidatedField pattern : conditions.items()) {
       SelectorRules.checkKey(pattern.field("type"));
       requireOneOf(pattern.field("status"), List.of("False", "True", "Unknown"));

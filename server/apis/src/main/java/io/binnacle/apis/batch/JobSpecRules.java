@@ -82,9 +82,7 @@ final class JobSpecRules {
 
   private static void checkCompletion(ValidatedField spec) {
     ValidatedField mode = spec.field("completionMode");
-    if (mode.isPresent()) {
-      mode.requireOneOf(List.of("NonIndexed", INDEXED));
-    }
+    mode.checkEnumIfPresent(List.of("NonIndexed", INDEXED));
     if (mode.is(INDEXED)) {
       checkIndexed(spec);
     } else if (!mode.isPresent() || mode.is("NonIndexed")) {

@@ -1,6 +1,5 @@
 package io.binnacle.apis.batch;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;
@@ -193,8 +192,7 @@ final class JobStatusRules {
     try {
       CompletionIndexes.parse(indexes.text(), completions());
     } catch (CompletionIndexes.Malformed malformed) {
-      indexes.reportInvalid(
-          "error parsing " + name + ": " + malformed.message(), FieldError.quote(indexes.text()));
+      indexes.reportInvalidString("error parsing " + name + ": " + malformed.message());
     }
   }
 

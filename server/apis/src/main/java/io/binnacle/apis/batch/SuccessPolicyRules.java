@@ -19,9 +19,7 @@ final class SuccessPolicyRules {
     ValidatedField rules = policy.field("rules");
     rules.requireNonEmpty(
         "at least one rules must be specified when the successPolicy is specified");
-    if (rules.size() > MAX_RULES) {
-      rules.reportTooMany(MAX_RULES);
-    }
+    rules.requireMaxSize(MAX_RULES);
     for (ValidatedField rule : rules.items()) {
       checkRule(rule, completions);
     }

@@ -10,8 +10,7 @@ final class LeaseRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");
-    ValidatedField duration = spec.field("leaseDurationSeconds");
-    duration.requirePositive();
+    spec.field("leaseDurationSeconds").requirePositive();
     spec.field("leaseTransitions").requireNotNegative();
     ValidatedField strategy = spec.field("strategy");
     if (strategy.isPresent()) {
@@ -26,7 +25,7 @@ final class LeaseRules implements KindRules {
 
   private static void checkStrategy(ValidatedField strategy) {
     if (strategy.text().contains("/")) {
-      strategy.reportErrors(NameRules.labelKey(strategy.text()));
+      strategy.check(NameRules::labelKey);
     } else {
       strategy.requireOneOf(List.of("OldestEmulationVersion"));
     }

@@ -35,9 +35,7 @@ final class EndpointSliceRules implements KindRules {
 
   private static void check(ValidatedField object, boolean endpointsChanged) {
     ValidatedField type = object.field("addressType");
-    if (type.requireNonEmpty()) {
-      type.requireOneOf(ADDRESS_TYPES);
-    }
+    type.checkRequiredEnum(ADDRESS_TYPES);
     ValidatedField ports = object.field("ports");
     if (ports.size() > MAX_PORTS) {
       ports.reportTooMany(MAX_PORTS);
@@ -59,22 +57,15 @@ final class EndpointSliceRules implements KindRules {
 
   private static void checkPort(ValidatedField port, Set<String> names) {
     ValidatedField name = port.field("name");
-    if (!name.isEmpty()) {
-      name.reportErrors(NameRules.dnsLabel(name.text()));
-    }
-    if (!names.add(name.text())) {
-      name.report(FieldError.duplicate(name.path(), FieldError.quote(name.text())));
-    }
+    name.checkIfNotEmpty(NameRules::dnsLabel);
+    name.requireUnique(names);
     ValidatedField protocol = port.field("protocol");
     if (protocol.isPresent()) {
       protocol.requireOneOf(List.of("SCTP", "TCP", "UDP"));
     } else {
       protocol.reportRequired();
     }
-    ValidatedField application = port.field("appProtocol");
-    if (application.isPresent()) {
-      application.reportErrors(NameRules.labelKey(application.text()));
-    }
+    port.field("appProtocol").checkIfPresent(NameRules::labelKey);
   }
 
   private static void checkEndpoint(ValidatedField endpoint, String type, boolean allowLoopback) {
@@ -84,19 +75,11 @@ final class EndpointSliceRules implements KindRules {
       addresses.reportTooMany(MAX_ADDRESSES);
     }
     addresses.items().forEach(address -> checkAddress(addresses, address, type, allowLoopback));
-    ValidatedField node = endpoint.field("nodeName");
-    if (node.isPresent()) {
-      node.reportErrors(NameRules.dnsSubdomain(node.text()));
-    }
+    endpoint.field("nodeName").checkIfPresent(NameRules::dnsSubdomain);
     ValidatedField topology = endpoint.field("deprecatedTopology");
-    if (topology.size() > MAX_TOPOLOGY_LABELS) {
-      topology.reportTooMany(MAX_TOPOLOGY_LABELS);
-    }
+    topology.requireMaxSize(MAX_TOPOLOGY_LABELS);
     SelectorRules.checkLabels(topology);
-    ValidatedField hostname = endpoint.field("hostname");
-    if (hostname.isPresent()) {
-      hostname.reportErrors(NameRules.dnsLabel(hostname.text()));
-    }
+    endpoint.field("hostname").checkIfPresent(NameRules::dnsLabel);
     ValidatedField zones = endpoint.field("hints", "forZones");
     // Upstream skips the hints for nodes if there are too many for zones.
     if (checkHints(zones, NameRules::labelValue)) {

@@ -42,7 +42,7 @@ final class FlowSchemaRules implements KindRules {
     }
     ValidatedField level = spec.field("priorityLevelConfiguration", "name");
     if (level.requireNonEmpty("must reference a priority level")) {
-      level.reportErrors(NameRules.dnsSubdomain(level.text()));
+      level.check(NameRules::dnsSubdomain);
     }
     spec.field("rules").items().forEach(FlowSchemaRules::checkRule);
     MandatoryFlowControlRules.checkFlowSchema(object);
@@ -59,9 +59,7 @@ final class FlowSchemaRules implements KindRules {
     Set<String> types = new HashSet<>();
     for (ValidatedField condition : object.field("status", "conditions").items()) {
       ValidatedField type = condition.field("type");
-      if (!types.add(type.text())) {
-        type.report(FieldError.duplicate(type.path(), FieldError.quote(type.text())));
-      }
+      type.requireUnique(types);
       type.requireNonEmpty();
     }
   }
@@ -139,11 +137,11 @@ final class FlowSchemaRules implements KindRules {
   private static void checkServiceAccount(ValidatedField account) {
     ValidatedField name = account.field("name");
     if (name.requireNonEmpty() && !name.is("*")) {
-      name.reportErrors(NameRules.dnsSubdomain(name.text()));
+      name.check(NameRules::dnsSubdomain);
     }
     ValidatedField namespace = account.field("namespace");
     if (namespace.requireNonEmpty("must specify namespace for service account")) {
-      namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
+      namespace.check(NameRules::dnsLabel);
     }
   }
 

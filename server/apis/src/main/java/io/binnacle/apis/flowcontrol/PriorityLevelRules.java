@@ -1,6 +1,5 @@
 package io.binnacle.apis.flowcontrol;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -21,21 +20,16 @@ final class PriorityLevelRules implements KindRules {
     ValidatedField limited = spec.field("limited");
     ValidatedField exempt = spec.field("exempt");
     if (object.field("metadata", "name").is("exempt") != type.is("Exempt")) {
-      type.reportInvalid(
-          "must be 'Exempt' if and only if `name` is 'exempt'", FieldError.quote(type.text()));
+      type.reportInvalidString("must be 'Exempt' if and only if `name` is 'exempt'");
     }
     switch (type.text()) {
       case "Exempt" -> {
-        if (limited.isPresent()) {
-          limited.reportForbidden("must be nil if the type is not Limited");
-        }
+        limited.forbidIfPresent("must be nil if the type is not Limited");
         checkShares(exempt.field("nominalConcurrencyShares"));
         exempt.field("lendablePercent").requireBetween(0, 100);
       }
       case "Limited" -> {
-        if (exempt.isPresent()) {
-          exempt.reportForbidden("must be nil if the type is Limited");
-        }
+        exempt.forbidIfPresent("must be nil if the type is Limited");
         if (limited.isPresent()) {
           checkLimited(limited);
         } else {
@@ -43,9 +37,7 @@ final class PriorityLevelRules implements KindRules {
         }
       }
       default -> {
-        if (type.requireNonEmpty()) {
-          type.requireOneOf(List.of("Exempt", "Limited"));
-        }
+        type.checkRequiredEnum(List.of("Exempt", "Limited"));
       }
     }
     MandatoryFlowControlRules.checkPriorityLevel(object);
@@ -79,9 +71,7 @@ final class PriorityLevelRules implements KindRules {
     // Where upstream's messages say `Limited`, they mean `Queue`.
     switch (type.text()) {
       case "Reject" -> {
-        if (queuing.isPresent()) {
-          queuing.reportForbidden("must be nil if limited.limitResponse.type is not Limited");
-        }
+        queuing.forbidIfPresent("must be nil if limited.limitResponse.type is not Limited");
       }
       case "Queue" -> {
         if (queuing.isPresent()) {
@@ -91,9 +81,7 @@ final class PriorityLevelRules implements KindRules {
         }
       }
       default -> {
-        if (type.requireNonEmpty()) {
-          type.requireOneOf(List.of("Queue", "Reject"));
-        }
+        type.checkRequiredEnum(List.of("Queue", "Reject"));
       }
     }
   }

@@ -101,18 +101,15 @@ final class IngressRules implements KindRules {
       tls.field("hosts").items().forEach(IngressRules::checkHost);
       ValidatedField secret = tls.field("secretName");
       if (!allowInvalidSecretNames && !secret.isEmpty()) {
-        secret.reportErrors(NameRules.dnsSubdomain(secret.text()));
+        secret.check(NameRules::dnsSubdomain);
       }
     }
-    ValidatedField name = spec.field("ingressClassName");
-    if (name.isPresent()) {
-      name.reportErrors(NameRules.dnsSubdomain(name.text()));
-    }
+    spec.field("ingressClassName").checkIfPresent(NameRules::dnsSubdomain);
   }
 
   private static void checkHost(ValidatedField host) {
     if (!host.text().contains("*")) {
-      host.reportErrors(NameRules.dnsSubdomain(host.text()));
+      host.check(NameRules::dnsSubdomain);
     } else if (!WILDCARD_PATTERN.matcher(host.text()).matches()) {
       host.reportInvalid(
           "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain,"
@@ -186,15 +183,13 @@ final class IngressRules implements KindRules {
   }
 
   private static void checkServiceBackend(ValidatedField backend, ValidatedField service) {
-    if (service.field("name").requireNonEmpty()) {
-      service.field("name").reportErrors(NameRules.dnsLabel(service.field("name").text()));
-    }
+    service.field("name").checkRequired(NameRules::dnsLabel);
     ValidatedField name = service.field("port", "name");
     ValidatedField number = service.field("port", "number");
     if (!name.isEmpty() && !number.isEmpty()) {
       backend.reportInvalid("cannot set both port name & port number", SHOWN_BACKEND);
     } else if (!name.isEmpty()) {
-      name.reportErrors(Formats.portName(name.text()));
+      name.check(Formats::portName);
     } else if (!number.isEmpty()) {
       PortRules.checkNumber(number);
     } else {

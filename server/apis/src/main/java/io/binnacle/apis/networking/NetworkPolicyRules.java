@@ -1,7 +1,6 @@
 package io.binnacle.apis.networking;
 
 import io.binnacle.apimachinery.address.Cidr;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
@@ -63,10 +62,7 @@ final class NetworkPolicyRules implements KindRules {
   }
 
   private static void checkPort(ValidatedField policyPort) {
-    ValidatedField protocol = policyPort.field("protocol");
-    if (protocol.isPresent()) {
-      protocol.requireOneOf(List.of("TCP", "UDP", "SCTP"));
-    }
+    policyPort.field("protocol").checkEnumIfPresent(List.of("TCP", "UDP", "SCTP"));
     ValidatedField port = policyPort.field("port");
     ValidatedField end = policyPort.field("endPort");
     if (!port.isPresent()) {
@@ -77,7 +73,7 @@ final class NetworkPolicyRules implements KindRules {
       if (end.isPresent()) {
         end.reportInvalid("may not be specified when `port` is non-numeric");
       }
-      port.reportErrors(Formats.portName(port.text()));
+      port.check(Formats::portName);
     } else {
       PortRules.checkNumber(port);
       if (end.isPresent()) {
@@ -126,7 +122,7 @@ final class NetworkPolicyRules implements KindRules {
       AddressRules.checkLegacyCidr(except, except.text(), storedCidrs);
       Optional<Cidr> inner = Cidr.parse(except.text());
       if (inner.isPresent() && !cidr.get().strictlyContains(inner.get())) {
-        except.reportInvalid("must be a strict subset of `cidr`", FieldError.quote(except.text()));
+        except.reportInvalidString("must be a strict subset of `cidr`");
       }
     }
   }

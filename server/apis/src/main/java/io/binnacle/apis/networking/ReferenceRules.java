@@ -16,15 +16,11 @@ final class ReferenceRules {
   }
 
   private static void checkGroup(ValidatedField group) {
-    if (group.isPresent()) {
-      group.reportErrors(NameRules.dnsSubdomain(group.text()));
-    }
+    group.checkIfPresent(NameRules::dnsSubdomain);
   }
 
   private static void checkPathSegment(ValidatedField part) {
-    if (part.requireNonEmpty()) {
-      part.reportErrors(NameRules.pathSegment(part.text()));
-    }
+    part.checkRequired(NameRules::pathSegment);
   }
 
   /// Validates the `parameters` of an IngressClass.
@@ -42,7 +38,7 @@ final class ReferenceRules {
     scope.requireOneOfStrings(List.of("Cluster", "Namespace"));
     if (scope.is("Namespace")) {
       if (namespace.isPresent()) {
-        namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
+        namespace.check(NameRules::dnsLabel);
       } else {
         namespace.reportRequired("`parameters.scope` is set to 'Namespace'");
       }
@@ -57,15 +53,9 @@ final class ReferenceRules {
       reference.reportRequired();
       return;
     }
-    ValidatedField group = reference.field("group");
-    if (!group.isEmpty()) {
-      group.reportErrors(NameRules.dnsSubdomain(group.text()));
-    }
+    reference.field("group").checkIfNotEmpty(NameRules::dnsSubdomain);
     checkPathSegment(reference.field("resource"));
     checkPathSegment(reference.field("name"));
-    ValidatedField namespace = reference.field("namespace");
-    if (!namespace.isEmpty()) {
-      namespace.reportErrors(NameRules.pathSegment(namespace.text()));
-    }
+    reference.field("namespace").checkIfNotEmpty(NameRules::pathSegment);
   }
 }

@@ -17,10 +17,7 @@ import java.util.Set;
 public final class RuntimeClassRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
-    ValidatedField handler = object.field("handler");
-    if (handler.requireNonEmpty()) {
-      handler.reportErrors(NameRules.dnsLabel(handler.text()));
-    }
+    object.field("handler").checkRequired(NameRules::dnsLabel);
     checkOverhead(object.field("overhead"));
     SelectorRules.checkLabels(object.field("scheduling", "nodeSelector"));
     ValidatedField tolerations = object.field("scheduling", "tolerations");

@@ -49,9 +49,7 @@ public final class DisruptionBudgetRules implements KindRules {
     checkCountOrPercentage(spec.field("maxUnavailable"));
     SelectorRules.check(spec.field("selector"), allowAnyLabelValue);
     ValidatedField policy = spec.field("unhealthyPodEvictionPolicy");
-    if (policy.isPresent()) {
-      policy.requireOneOf(List.of("AlwaysAllow", "IfHealthyBudget"));
-    }
+    policy.checkEnumIfPresent(List.of("AlwaysAllow", "IfHealthyBudget"));
   }
 
   private static void checkCountOrPercentage(ValidatedField amount) {

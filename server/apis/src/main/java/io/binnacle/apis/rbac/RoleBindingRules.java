@@ -21,9 +21,7 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
     role.field("apiGroup").requireOneOfStrings(List.of(GROUP));
     role.field("kind")
         .requireOneOfStrings(namespaced ? List.of("Role", "ClusterRole") : List.of("ClusterRole"));
-    if (role.field("name").requireNonEmpty()) {
-      role.field("name").reportErrors(NameRules.pathSegment(role.field("name").text()));
-    }
+    role.field("name").checkRequired(NameRules::pathSegment);
     object.field("subjects").items().forEach(this::checkSubject);
   }
 
@@ -44,9 +42,7 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
     name.requireNonEmpty();
     switch (subject.field("kind").text()) {
       case "ServiceAccount" -> {
-        if (!name.isEmpty()) {
-          name.reportErrors(NameRules.dnsSubdomain(name.text()));
-        }
+        name.checkIfNotEmpty(NameRules::dnsSubdomain);
         if (!group.isEmpty()) {
           group.requireOneOfStrings(List.of(""));
         }

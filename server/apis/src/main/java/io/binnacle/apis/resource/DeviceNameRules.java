@@ -23,7 +23,7 @@ final class DeviceNameRules {
 
   static void checkLabel(ValidatedField name) {
     for (String error : NameRules.dnsLabel(name.text())) {
-      name.reportInvalid(error, FieldError.quote(name.text()));
+      name.reportInvalidString(error);
     }
   }
 
@@ -135,7 +135,7 @@ final class DeviceNameRules {
 
   static void checkKey(ValidatedField key) {
     for (String error : NameRules.labelKey(key.text())) {
-      key.reportInvalid(error, FieldError.quote(key.text()));
+      key.reportInvalidString(error);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.binnacle.apis.resource;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.Value;
 import java.util.HashSet;
@@ -35,7 +34,7 @@ record DeviceRequestNames(Set<String> names) {
       }
     }
     if (!names.contains(name.text())) {
-      name.reportInvalid(UNKNOWN, FieldError.quote(name.text()));
+      name.reportInvalidString(UNKNOWN);
     }
   }
 }

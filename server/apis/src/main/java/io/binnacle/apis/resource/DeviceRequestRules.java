@@ -86,10 +86,7 @@ final class DeviceRequestRules {
   }
 
   private static void checkDeviceRequest(ValidatedField deviceRequest) {
-    ValidatedField deviceClass = deviceRequest.field("deviceClassName");
-    if (deviceClass.requireNonEmpty()) {
-      deviceClass.reportErrors(NameRules.dnsSubdomain(deviceClass.text()));
-    }
+    deviceRequest.field("deviceClassName").checkRequired(NameRules::dnsSubdomain);
     checkSelectors(deviceRequest.field("selectors"));
     ValidatedField mode = deviceRequest.field("allocationMode");
     ValidatedField count = deviceRequest.field("count");
@@ -126,8 +123,7 @@ final class DeviceRequestRules {
   private static void checkExpression(ValidatedField expression) {
     switch (DeviceVariables.environment().compile(expression.text())) {
       case Compilation.Refused(String listing) ->
-          expression.reportInvalid(
-              "compilation failed: " + listing, FieldError.quote(expression.text()));
+          expression.reportInvalidString("compilation failed: " + listing);
       case Compilation.Compiled(Program program) -> checkSelector(expression, program);
     }
   }

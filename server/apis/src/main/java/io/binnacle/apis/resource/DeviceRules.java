@@ -185,10 +185,7 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
           if (!taint.field("value").isEmpty()) {
             DeviceNameRules.checkValue(taint.field("value"));
           }
-          ValidatedField effect = taint.field("effect");
-          if (effect.requireNonEmpty()) {
-            effect.requireOneOf(ResourceSliceRules.EFFECTS);
-          }
+          taint.field("effect").checkRequiredEnum(ResourceSliceRules.EFFECTS);
         });
   }
 
@@ -210,7 +207,7 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
       name.reportInvalid("must not be empty");
     } else if (name.isPresent()) {
       specified.add("`nodeName`");
-      name.reportErrors(NameRules.dnsSubdomain(name.text()));
+      name.check(NameRules::dnsSubdomain);
     }
     if (selector.isPresent()) {
       specified.add("`nodeSelector`");

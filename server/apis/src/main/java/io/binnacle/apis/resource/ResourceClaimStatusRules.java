@@ -101,9 +101,7 @@ final class ResourceClaimStatusRules {
       device.reportInvalid("must be an allocated device in the claim", shown);
     }
     ValidatedField conditions = device.field("conditions");
-    if (conditions.size() > MAX_CONDITIONS) {
-      conditions.reportTooMany(MAX_CONDITIONS);
-    }
+    conditions.requireMaxSize(MAX_CONDITIONS);
     ConditionRules.check(conditions);
     if (device.field("data").isPresent()) {
       DeviceRequestRules.checkRawExtension(device.field("data"), MAX_DATA_BYTES);
@@ -130,9 +128,8 @@ final class ResourceClaimStatusRules {
   private static void checkAddress(ValidatedField address) {
     Optional<Cidr> cidr = Cidr.parse(address.text());
     if (cidr.isEmpty()) {
-      address.reportInvalid(
-          "must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)",
-          FieldError.quote(address.text()));
+      address.reportInvalidString(
+          "must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)");
       return;
     }
     String canonical = cidr.get().address() + "/" + cidr.get().prefixLength();
@@ -149,10 +146,7 @@ final class ResourceClaimStatusRules {
         devices.field("config"),
         2 * DeviceRequestRules.MAX_CONFIGURATIONS, // Those of the claim and of its classes.
         configuration -> {
-          ValidatedField source = configuration.field("source");
-          if (source.requireNonEmpty()) {
-            source.requireOneOf(List.of("FromClaim", "FromClass"));
-          }
+          configuration.field("source").checkRequiredEnum(List.of("FromClaim", "FromClass"));
           DeviceRequestRules.checkReferences(configuration.field("requests"), names);
           DeviceRequestRules.checkConfiguration(configuration);
         });

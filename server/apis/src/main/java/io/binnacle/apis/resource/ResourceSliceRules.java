@@ -91,7 +91,7 @@ final class ResourceSliceRules implements KindRules {
         name.reportInvalid("must be either unset or set to a non-empty string");
       } else {
         specified.add("`nodeName`");
-        name.reportErrors(NameRules.dnsSubdomain(name.text()));
+        name.check(NameRules::dnsSubdomain);
       }
     }
     ValidatedField selector = spec.field("nodeSelector");

@@ -20,9 +20,7 @@ final class CsiDriverRules implements KindRules {
     requirePresent(spec.field("podInfoOnMount"));
     requirePresent(spec.field("storageCapacity"));
     ValidatedField policy = spec.field("fsGroupPolicy");
-    if (policy.isPresent()) {
-      policy.requireOneOf(List.of("File", "None", "ReadWriteOnceWithFSType"));
-    }
+    policy.checkEnumIfPresent(List.of("File", "None", "ReadWriteOnceWithFSType"));
     checkTokenRequests(spec.field("tokenRequests"));
     ValidatedField modes = spec.field("volumeLifecycleModes");
     modes

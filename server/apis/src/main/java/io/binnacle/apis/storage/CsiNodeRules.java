@@ -59,7 +59,7 @@ final class CsiNodeRules implements KindRules {
       if (!keys.add(key.text())) {
         key.report(FieldError.duplicate(key.path(), key.goText()));
       }
-      key.reportErrors(NameRules.labelKey(key.text()));
+      key.check(NameRules::labelKey);
     }
   }
 }

@@ -26,10 +26,7 @@ final class VolumeAttachmentRules implements KindRules {
     NameRules.dnsSubdomain(node.text())
         .forEach(error -> node.reportInvalid(error, FieldError.quote(node.text())));
     checkStatus(object.field("status"));
-    ValidatedField volume = spec.field("source", "persistentVolumeName");
-    if (volume.isPresent()) {
-      volume.reportErrors(NameRules.dnsSubdomain(volume.text()));
-    }
+    spec.field("source", "persistentVolumeName").checkIfPresent(NameRules::dnsSubdomain);
   }
 
   @Override

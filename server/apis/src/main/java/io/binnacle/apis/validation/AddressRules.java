@@ -40,7 +40,7 @@ public final class AddressRules {
     if (error.isEmpty()) {
       return address;
     }
-    field.reportInvalid(error, FieldError.quote(field.text()));
+    field.reportInvalidString(error);
     return Optional.empty();
   }
 

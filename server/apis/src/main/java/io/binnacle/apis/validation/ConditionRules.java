@@ -1,6 +1,5 @@
 package io.binnacle.apis.validation;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.HashSet;
@@ -20,10 +19,7 @@ public final class ConditionRules {
   public static void check(ValidatedField conditions) {
     Set<String> types = new HashSet<>();
     for (ValidatedField condition : conditions.items()) {
-      ValidatedField type = condition.field("type");
-      if (!types.add(type.text())) {
-        type.report(FieldError.duplicate(type.path(), FieldError.quote(type.text())));
-      }
+      condition.field("type").requireUnique(types);
       checkCondition(condition);
     }
   }
@@ -31,7 +27,7 @@ public final class ConditionRules {
   private static void checkCondition(ValidatedField condition) {
     ValidatedField type = condition.field("type");
     for (String error : NameRules.labelKey(type.text())) {
-      type.reportInvalid(error, FieldError.quote(type.text()));
+      type.reportInvalidString(error);
     }
     condition.field("status").requireOneOf(List.of("False", "True", "Unknown"));
     ValidatedField generation = condition.field("observedGeneration");

@@ -54,7 +54,7 @@ public final class LoadBalancerStatusRules {
     if (hostname.isEmpty()) {
       return;
     }
-    hostname.reportErrors(NameRules.dnsSubdomain(hostname.text()));
+    hostname.check(NameRules::dnsSubdomain);
     if (IpAddress.parse(hostname.text()).isPresent()) {
       hostname.reportInvalid("must be a DNS name, not an IP address");
     }

@@ -1,6 +1,5 @@
 package io.binnacle.apis.validation;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
@@ -64,10 +63,10 @@ public final class NodeSelectorRules {
       reportInvalid(key, "not a valid field selector key");
       return;
     }
-    values.forEach(value -> value.reportErrors(NameRules.dnsSubdomain(value.text())));
+    values.forEach(value -> value.check(NameRules::dnsSubdomain));
   }
 
   private static void reportInvalid(ValidatedField field, String detail) {
-    field.reportInvalid(detail, FieldError.quote(field.text()));
+    field.reportInvalidString(detail);
   }
 }

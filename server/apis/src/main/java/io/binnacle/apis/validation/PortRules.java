@@ -20,7 +20,7 @@ public final class PortRules {
   /// Validates a port number or name; an absent port is treated as 0.
   public static void checkNumberOrName(ValidatedField port) {
     if (isName(port)) {
-      port.reportErrors(Formats.portName(port.text()));
+      port.check(Formats::portName);
     } else {
       checkNumber(port);
     }
@@ -33,8 +33,6 @@ public final class PortRules {
 
   /// Validates a required protocol.
   public static void checkProtocol(ValidatedField protocol) {
-    if (protocol.requireNonEmpty()) {
-      protocol.requireOneOf(PROTOCOLS);
-    }
+    protocol.checkRequiredEnum(PROTOCOLS);
   }
 }

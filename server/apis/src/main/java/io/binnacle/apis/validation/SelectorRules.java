@@ -86,7 +86,7 @@ public final class SelectorRules {
   /// Validates strings as label values.
   public static void checkValues(ValidatedField values) {
     for (ValidatedField value : values.items()) {
-      value.reportErrors(NameRules.labelValue(value.text()));
+      value.check(NameRules::labelValue);
     }
   }
 
@@ -139,6 +139,6 @@ public final class SelectorRules {
   }
 
   private static void reportInvalid(ValidatedField field, String detail) {
-    field.reportInvalid(detail, FieldError.quote(field.text()));
+    field.reportInvalidString(detail);
   }
 }

@@ -23,15 +23,13 @@ public final class SharedVolumeSourceRules {
 
   /// Validates the `type` of a host path, if it is set.
   public static void checkHostPathType(ValidatedField type) {
-    if (type.isPresent()) {
-      type.requireOneOf(HOST_PATH_TYPES);
-    }
+    type.checkEnumIfPresent(HOST_PATH_TYPES);
   }
 
   /// Validates the path of an NFS export.
   public static void checkNfsPath(ValidatedField path) {
     if (!path.text().startsWith("/")) {
-      path.reportInvalid("must be an absolute path", FieldError.quote(path.text()));
+      path.reportInvalidString("must be an absolute path");
     }
   }
 
@@ -81,9 +79,7 @@ public final class SharedVolumeSourceRules {
     ValidatedField kind = source.field("kind");
     source.field("diskName").requireNonEmpty();
     uri.requireNonEmpty();
-    if (source.field("cachingMode").isPresent()) {
-      source.field("cachingMode").requireOneOf(List.of("None", "ReadOnly", "ReadWrite"));
-    }
+    source.field("cachingMode").checkEnumIfPresent(List.of("None", "ReadOnly", "ReadWrite"));
     if (!kind.isPresent()) {
       return;
     }
@@ -102,13 +98,7 @@ public final class SharedVolumeSourceRules {
 
   /// Validates the names of a StorageOS volume.
   public static void checkStorageOsNames(ValidatedField source) {
-    ValidatedField name = source.field("volumeName");
-    if (name.requireNonEmpty()) {
-      name.reportErrors(NameRules.dnsLabel(name.text()));
-    }
-    ValidatedField namespace = source.field("volumeNamespace");
-    if (!namespace.isEmpty()) {
-      namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
-    }
+    source.field("volumeName").checkRequired(NameRules::dnsLabel);
+    source.field("volumeNamespace").checkIfNotEmpty(NameRules::dnsLabel);
   }
 }

@@ -147,8 +147,7 @@ record EventRules(boolean eventsGroup) implements KindRules {
   }
 
   private static void reportNamespaceMismatch(ValidatedField involvedNamespace) {
-    involvedNamespace.reportInvalid(
-        "does not match event.namespace", FieldError.quote(involvedNamespace.text()));
+    involvedNamespace.reportInvalidString("does not match event.namespace");
   }
 
   private void checkReportingFields(ValidatedField object) {

@@ -28,7 +28,7 @@ final class NamespaceRules implements KindRules {
   }
 
   private static void checkFinalizer(ValidatedField finalizer) {
-    finalizer.reportErrors(NameRules.labelKey(finalizer.text()));
+    finalizer.check(NameRules::labelKey);
     if (!finalizer.text().contains("/") && !STANDARD.contains(finalizer.text())) {
       finalizer.reportInvalid(
           "name is neither a standard finalizer name nor is it fully qualified");

@@ -47,10 +47,7 @@ final class NodeConfigRules {
     }
     checkName(configMap.field("namespace"), /* dnsLabel= */ true);
     checkName(configMap.field("name"), /* dnsLabel= */ false);
-    ValidatedField key = configMap.field("kubeletConfigKey");
-    if (key.requireNonEmpty()) {
-      key.reportErrors(Formats.configKey(key.text()));
-    }
+    configMap.field("kubeletConfigKey").checkRequired(Formats::configKey);
   }
 
   private static void checkName(ValidatedField name, boolean dnsLabel) {

@@ -156,9 +156,7 @@ final class NodeRules implements KindRules {
         value.reportInvalid(String.join(";", errors));
       }
       ValidatedField effect = taint.field("effect");
-      if (effect.requireNonEmpty()) {
-        effect.requireOneOf(EFFECTS);
-      }
+      effect.checkRequiredEnum(EFFECTS);
       if (!seen.add(taint.field("key").text() + " " + effect.text())) {
         taint.report(
             new FieldError(

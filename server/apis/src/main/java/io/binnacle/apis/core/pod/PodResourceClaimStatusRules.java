@@ -21,10 +21,7 @@ final class PodResourceClaimStatusRules {
     ValidatedField extended = status.field("extendedResourceClaimStatus");
     if (extended.isPresent()) {
       checkMappings(extended, spec);
-      ValidatedField claim = extended.field("resourceClaimName");
-      if (claim.requireNonEmpty()) {
-        claim.reportErrors(NameRules.dnsSubdomain(claim.text()));
-      }
+      extended.field("resourceClaimName").checkRequired(NameRules::dnsSubdomain);
     }
   }
 
@@ -35,17 +32,12 @@ final class PodResourceClaimStatusRules {
     for (ValidatedField status : statuses.items()) {
       ValidatedField name = status.field("name");
       if (!known.contains(name.text())) {
-        name.reportInvalid(
-            "must match the name of an entry in `spec.resourceClaims`",
-            FieldError.quote(name.text()));
+        name.reportInvalidString("must match the name of an entry in `spec.resourceClaims`");
       }
       if (!seen.add(name.text())) {
         name.reportDuplicate();
       }
-      ValidatedField claim = status.field("resourceClaimName");
-      if (claim.isPresent()) {
-        claim.reportErrors(NameRules.dnsSubdomain(claim.text()));
-      }
+      status.field("resourceClaimName").checkIfPresent(NameRules::dnsSubdomain);
     }
   }
 
@@ -67,16 +59,14 @@ final class PodResourceClaimStatusRules {
       ValidatedField resource = mapping.field("resourceName");
       ValidatedField request = mapping.field("requestName");
       if (!requests.containsKey(container.text())) {
-        container.reportInvalid(
-            "must match the name of an entry in spec.initContainers.name or spec.containers.name",
-            FieldError.quote(container.text()));
+        container.reportInvalidString(
+            "must match the name of an entry in spec.initContainers.name or spec.containers.name");
       } else if (!requests
           .getOrDefault(container.text(), ObjectValue.empty())
           .has(resource.text())) {
-        resource.reportInvalid(
+        resource.reportInvalidString(
             "must match the extended resource name of an entry in"
-                + " spec.initContainers.resources.requests or spec.containers.resources.requests",
-            FieldError.quote(resource.text()));
+                + " spec.initContainers.resources.requests or spec.containers.resources.requests");
       }
       // Upstream's path has no index here.
       ValidatedField reported = request.withPath(extended.path() + ".requestName");

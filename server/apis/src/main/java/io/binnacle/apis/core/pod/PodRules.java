@@ -39,11 +39,9 @@ final class PodRules implements KindRules {
     if (spec.field("serviceAccountName").isEmpty()) {
       for (ValidatedField volume : spec.field("volumes").items()) {
         for (ValidatedField source : volume.field("projected", "sources").items()) {
-          if (source.field("serviceAccountToken").isPresent()) {
-            source
-                .field("serviceAccountToken")
-                .reportForbidden("must not be specified when serviceAccountName is not set");
-          }
+          source
+              .field("serviceAccountToken")
+              .forbidIfPresent("must not be specified when serviceAccountName is not set");
         }
       }
     }

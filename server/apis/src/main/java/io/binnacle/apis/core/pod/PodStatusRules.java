@@ -34,7 +34,7 @@ final class PodStatusRules {
     checkGeneration(status.field("observedGeneration"));
     ValidatedField qosClass = status.field("qosClass");
     if (!qosClass.is(old.field("status", "qosClass").text())) {
-      qosClass.reportInvalid("field is immutable", FieldError.quote(qosClass.text()));
+      qosClass.reportInvalidString("field is immutable");
     }
     for (String list : List.of("containers", "initContainers")) {
       String statuses = list.replaceFirst("s$", "Statuses"); // E.g. `containerStatuses`.
@@ -68,7 +68,7 @@ final class PodStatusRules {
     if (node.isEmpty() || node.is(old.field("status", "nominatedNodeName").text())) {
       return;
     }
-    node.reportErrors(NameRules.dnsSubdomain(node.text()));
+    node.check(NameRules::dnsSubdomain);
     if (!old.field("spec", "nodeName").isEmpty()) {
       node.reportForbidden("may not be set on pods that are already bound to a node");
     }

@@ -59,9 +59,7 @@ public final class ContainerRules {
       } else {
         for (String field :
             List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")) {
-          if (container.field(field).isPresent()) {
-            container.field(field).reportForbidden(ONLY_FOR_SIDECARS);
-          }
+          container.field(field).forbidIfPresent(ONLY_FOR_SIDECARS);
         }
         if (!pod.options().allowRestartOnResize()) {
           forbidRestartOnResize(container);
@@ -127,26 +125,14 @@ public final class ContainerRules {
   }
 
   private static void requireUniqueName(ValidatedField container, Set<String> names) {
-    if (!names.add(container.field("name").text())) {
-      container
-          .field("name")
-          .report(
-              FieldError.duplicate(
-                  container.field("name").path(),
-                  FieldError.quote(container.field("name").text())));
-    }
+    container.field("name").requireUnique(names);
   }
 
   private void checkCommonFields(ValidatedField container) {
-    ValidatedField name = container.field("name");
-    if (name.requireNonEmpty()) {
-      name.reportErrors(NameRules.dnsLabel(name.text()));
-    }
+    container.field("name").checkRequired(NameRules::dnsLabel);
     container.field("image").requireNonEmpty();
     ValidatedField message = container.field("terminationMessagePolicy");
-    if (message.requireNonEmpty()) {
-      message.requireOneOf(List.of("File", "FallbackToLogsOnError"));
-    }
+    message.checkRequiredEnum(List.of("File", "FallbackToLogsOnError"));
     checkPorts(container.field("ports"));
     EnvironmentRules.checkVariables(container.field("env"));
     EnvironmentRules.checkEnvFrom(container.field("envFrom"));
@@ -169,9 +155,7 @@ public final class ContainerRules {
   }
 
   static void checkPullPolicy(ValidatedField policy) {
-    if (policy.requireNonEmpty()) {
-      policy.requireOneOf(List.of("Always", "IfNotPresent", "Never"));
-    }
+    policy.checkRequiredEnum(List.of("Always", "IfNotPresent", "Never"));
   }
 
   private static void checkPorts(ValidatedField ports) {
@@ -193,9 +177,7 @@ public final class ContainerRules {
       if (!host.isEmpty()) {
         host.reportErrors(Formats.portNumber(host.integer().orElse(0)));
       }
-      if (port.field("protocol").requireNonEmpty()) {
-        port.field("protocol").requireOneOf(List.of("SCTP", "TCP", "UDP"));
-      }
+      port.field("protocol").checkRequiredEnum(List.of("SCTP", "TCP", "UDP"));
     }
   }
 

@@ -65,7 +65,7 @@ final class DnsRules {
     for (ValidatedField alias : aliases.items()) {
       AddressRules.checkLegacyIp(alias.field("ip"), List.of());
       for (ValidatedField name : alias.field("hostnames").items()) {
-        name.reportErrors(NameRules.dnsSubdomain(name.text()));
+        name.check(NameRules::dnsSubdomain);
       }
     }
   }

@@ -17,10 +17,7 @@ final class EnvironmentRules {
 
   static void checkVariables(ValidatedField variables) {
     for (ValidatedField variable : variables.items()) {
-      ValidatedField name = variable.field("name");
-      if (name.requireNonEmpty()) {
-        name.reportErrors(Formats.variableName(name.text()));
-      }
+      variable.field("name").checkRequired(Formats::variableName);
       if (variable.field("valueFrom").isPresent()) {
         checkValueFrom(variable.field("valueFrom"), variable.field("value"));
       }
@@ -59,23 +56,14 @@ final class EnvironmentRules {
   private static void checkKeyRef(ValidatedField source) {
     ValidatedField name = source.field("name");
     for (String error : NameRules.dnsSubdomain(name.text())) {
-      name.reportInvalid(error, FieldError.quote(name.text()));
+      name.reportInvalidString(error);
     }
-    ValidatedField key = source.field("key");
-    if (key.requireNonEmpty()) {
-      key.reportErrors(Formats.configKey(key.text()));
-    }
+    source.field("key").checkRequired(Formats::configKey);
   }
 
   private static void checkFileKeyRef(ValidatedField source) {
-    ValidatedField key = source.field("key");
-    if (key.requireNonEmpty()) {
-      key.reportErrors(Formats.variableName(key.text()));
-    }
-    ValidatedField volume = source.field("volumeName");
-    if (volume.requireNonEmpty()) {
-      volume.reportErrors(NameRules.dnsLabel(volume.text()));
-    }
+    source.field("key").checkRequired(Formats::variableName);
+    source.field("volumeName").checkRequired(NameRules::dnsLabel);
     if (source.field("path").requireNonEmpty()) {
       PathRules.checkNoBacksteps(source.field("path"));
     }
@@ -83,10 +71,7 @@ final class EnvironmentRules {
 
   static void checkEnvFrom(ValidatedField sources) {
     for (ValidatedField source : sources.items()) {
-      ValidatedField prefix = source.field("prefix");
-      if (!prefix.isEmpty()) {
-        prefix.reportErrors(Formats.variableName(prefix.text()));
-      }
+      source.field("prefix").checkIfNotEmpty(Formats::variableName);
       int found = 0;
       for (String kind : List.of("configMapRef", "secretRef")) {
         if (source.field(kind).isPresent()) {
@@ -94,7 +79,7 @@ final class EnvironmentRules {
           ValidatedField name = source.field(kind, "name");
           if (name.requireNonEmpty()) {
             // A trailing dash is valid, since upstream validates the name as a prefix here.
-            name.reportErrors(ObjectNameRule.DNS_SUBDOMAIN.prefixErrors(name.text()));
+            name.check(ObjectNameRule.DNS_SUBDOMAIN::prefixErrors);
           }
         }
       }
@@ -125,8 +110,7 @@ final class EnvironmentRules {
         if (volume == null) {
           name.report(FieldError.notFound(name.path(), FieldError.quote(name.text())));
         } else if (!volume.field("emptyDir").isPresent()) {
-          name.reportInvalid(
-              "referenced volume must be of type emptyDir", FieldError.quote(name.text()));
+          name.reportInvalidString("referenced volume must be of type emptyDir");
         }
       }
     }

@@ -28,15 +28,13 @@ final class MountRules {
       }
       path.requireNonEmpty();
       if (!mountPaths.add(path.text())) {
-        path.reportInvalid("must be unique", FieldError.quote(path.text()));
+        path.reportInvalidString("must be unique");
       }
       if (devices.containsKey(name.text())) {
-        name.reportInvalid(
-            "must not already exist in volumeDevices", FieldError.quote(name.text()));
+        name.reportInvalidString("must not already exist in volumeDevices");
       }
       if (devices.containsValue(path.text())) {
-        path.reportInvalid(
-            "must not already exist as a path in volumeDevices", FieldError.quote(path.text()));
+        path.reportInvalidString("must not already exist as a path in volumeDevices");
       }
       checkSubPaths(mounts, mount);
       checkPropagation(mounts, mount, privileged);
@@ -112,7 +110,7 @@ final class MountRules {
       }
       path.requireNonEmpty();
       if (paths.contains(path.text())) {
-        path.reportInvalid("must be unique", FieldError.quote(path.text()));
+        path.reportInvalidString("must be unique");
       }
       if (PathRules.hasBacksteps(path.text())) {
         path.reportInvalid("can not contain backsteps ('..')");
@@ -120,11 +118,10 @@ final class MountRules {
         paths.add(path.text());
       }
       if (mounts.containsKey(name.text())) {
-        name.reportInvalid("must not already exist in volumeMounts", FieldError.quote(name.text()));
+        name.reportInvalidString("must not already exist in volumeMounts");
       }
       if (mounts.containsValue(path.text())) {
-        path.reportInvalid(
-            "must not already exist as a path in volumeMounts", FieldError.quote(path.text()));
+        path.reportInvalidString("must not already exist as a path in volumeMounts");
       }
       if (!name.isEmpty()) {
         names.add(name.text());

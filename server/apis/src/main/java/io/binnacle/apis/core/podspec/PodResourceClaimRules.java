@@ -24,7 +24,7 @@ final class PodResourceClaimRules {
         if (!names.add(name.text())) {
           name.reportDuplicate();
         } else {
-          name.reportErrors(NameRules.dnsLabel(name.text()));
+          name.check(NameRules::dnsLabel);
         }
       }
       checkSource(claim);
@@ -46,11 +46,7 @@ final class PodResourceClaimRules {
           "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`",
           GoPodStructs.toJson("PodResourceClaim", claim));
     }
-    if (existing.isPresent()) {
-      existing.reportErrors(NameRules.dnsSubdomain(existing.text()));
-    }
-    if (template.isPresent()) {
-      template.reportErrors(NameRules.dnsSubdomain(template.text()));
-    }
+    existing.checkIfPresent(NameRules::dnsSubdomain);
+    template.checkIfPresent(NameRules::dnsSubdomain);
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.podspec;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.SelectorRules;
@@ -71,9 +70,7 @@ public final class PodSpecRules {
   }
 
   private static void requireOneOf(ValidatedField field, String... supported) {
-    if (field.requireNonEmpty()) {
-      field.requireOneOf(List.of(supported));
-    }
+    field.checkRequiredEnum(List.of(supported));
   }
 
   private static void checkHostNetwork(ValidatedField spec, PodValidationOptions options) {
@@ -101,9 +98,7 @@ public final class PodSpecRules {
     for (ValidatedField gate : spec.field("schedulingGates").items()) {
       ValidatedField name = gate.field("name").withPath(gate.path());
       SelectorRules.checkKey(name);
-      if (!seen.add(name.text())) {
-        name.report(FieldError.duplicate(name.path(), FieldError.quote(name.text())));
-      }
+      name.requireUnique(seen);
     }
   }
 
@@ -142,7 +137,7 @@ public final class PodSpecRules {
     if (override.text().length() > MAX_HOSTNAME_OVERRIDE_LENGTH) {
       override.reportTooLong(MAX_HOSTNAME_OVERRIDE_LENGTH);
     }
-    override.reportErrors(NameRules.dnsSubdomain(override.text()));
+    override.check(NameRules::dnsSubdomain);
   }
 
   private static void checkNamesAndDeadline(ValidatedField spec) {
@@ -151,9 +146,7 @@ public final class PodSpecRules {
     }
     spec.field("activeDeadlineSeconds").requireBetween(1, Integer.MAX_VALUE);
     for (String name : List.of("hostname", "subdomain")) {
-      if (!spec.field(name).isEmpty()) {
-        spec.field(name).reportErrors(NameRules.dnsLabel(spec.field(name).text()));
-      }
+      spec.field(name).checkIfNotEmpty(NameRules::dnsLabel);
     }
   }
 
@@ -161,18 +154,13 @@ public final class PodSpecRules {
     TolerationRules.check(spec.field("tolerations"), options.allowLtAndGtTolerations());
     DnsRules.checkHostAliases(spec.field("hostAliases"));
     checkSubdomain(spec.field("priorityClassName"));
-    ValidatedField runtime = spec.field("runtimeClassName");
-    if (runtime.isPresent()) {
-      runtime.reportErrors(NameRules.dnsSubdomain(runtime.text()));
-    }
+    spec.field("runtimeClassName").checkIfPresent(NameRules::dnsSubdomain);
     if (spec.field("preemptionPolicy").isPresent()) {
       requireOneOf(spec.field("preemptionPolicy"), "PreemptLowerPriority", "Never");
     }
   }
 
   private static void checkSubdomain(ValidatedField name) {
-    if (!name.isEmpty()) {
-      name.reportErrors(NameRules.dnsSubdomain(name.text()));
-    }
+    name.checkIfNotEmpty(NameRules::dnsSubdomain);
   }
 }

@@ -22,9 +22,7 @@ final class RestartPolicyRules {
     } else if (rules.size() > 0) {
       policy.reportRequired("must specify restartPolicy when restart rules are used");
     }
-    if (rules.size() > MAX_RULES) {
-      rules.reportTooMany(MAX_RULES);
-    }
+    rules.requireMaxSize(MAX_RULES);
     rules.items().forEach(RestartPolicyRules::checkRule);
   }
 
@@ -36,9 +34,7 @@ final class RestartPolicyRules {
       return;
     }
     codes.field("operator").requireOneOf(List.of("In", "NotIn"));
-    if (codes.field("values").size() > MAX_EXIT_CODES) {
-      codes.field("values").reportTooMany(MAX_EXIT_CODES);
-    }
+    codes.field("values").requireMaxSize(MAX_EXIT_CODES);
   }
 
   static void checkInit(ValidatedField container) {
@@ -63,16 +59,12 @@ final class RestartPolicyRules {
       ValidatedField restart = policy.field("restartPolicy").withPath(policies.path());
       requireOneOf(restart, List.of("NotRequired", "RestartContainer"));
       if (podRestartPolicy.equals("Never") && !restart.is("NotRequired")) {
-        restart.reportInvalid(
-            "must be 'NotRequired' when pod `restartPolicy` is 'Never'",
-            FieldError.quote(restart.text()));
+        restart.reportInvalidString("must be 'NotRequired' when pod `restartPolicy` is 'Never'");
       }
     }
   }
 
   private static void requireOneOf(ValidatedField field, List<String> supported) {
-    if (field.requireNonEmpty()) {
-      field.requireOneOf(supported);
-    }
+    field.checkRequiredEnum(supported);
   }
 }

@@ -67,15 +67,11 @@ final class SecurityContextRules {
           .reportInvalid("ShareProcessNamespace and HostPID cannot both be enabled");
     }
     SysctlRules.check(spec, options);
-    if (context.field("fsGroupChangePolicy").isPresent()) {
-      context.field("fsGroupChangePolicy").requireOneOf(List.of("Always", "OnRootMismatch"));
-    }
+    context.field("fsGroupChangePolicy").checkEnumIfPresent(List.of("Always", "OnRootMismatch"));
     checkSeccomp(context.field("seccompProfile"));
     WindowsRules.checkOptions(context.field("windowsOptions"));
     checkAppArmor(context.field("appArmorProfile"));
-    if (context.field("supplementalGroupsPolicy").isPresent()) {
-      context.field("supplementalGroupsPolicy").requireOneOf(List.of("Merge", "Strict"));
-    }
+    context.field("supplementalGroupsPolicy").checkEnumIfPresent(List.of("Merge", "Strict"));
     if (context.field("seLinuxChangePolicy").isPresent()) {
       context
           .field("seLinuxChangePolicy")

@@ -28,15 +28,12 @@ public final class TolerationRules {
       if (!key.isEmpty()) {
         SelectorRules.checkKey(key);
       } else if (!operator.is("Exists")) {
-        operator.reportInvalid(
+        operator.reportInvalidString(
             "operator must be Exists when `key` is empty, which means \"match all values and all"
-                + " keys\"",
-            FieldError.quote(operator.text()));
+                + " keys\"");
       }
       if (toleration.field("tolerationSeconds").isPresent() && !effect.is("NoExecute")) {
-        effect.reportInvalid(
-            "effect must be 'NoExecute' when `tolerationSeconds` is set",
-            FieldError.quote(effect.text()));
+        effect.reportInvalidString("effect must be 'NoExecute' when `tolerationSeconds` is set");
       }
       checkOperator(operator, toleration.field("value"), allowLtAndGt);
       if (!effect.isEmpty()) {

@@ -34,9 +34,7 @@ final class TopologySpreadRules {
       }
       checkMinDomains(constraint);
       for (String policy : List.of("nodeAffinityPolicy", "nodeTaintsPolicy")) {
-        if (constraint.field(policy).isPresent()) {
-          constraint.field(policy).requireOneOf(List.of("Honor", "Ignore"));
-        }
+        constraint.field(policy).checkEnumIfPresent(List.of("Honor", "Ignore"));
       }
       AffinityRules.checkLabelKeys(constraint);
       if (!options.allowInvalidSpreadSelectors()) {

@@ -38,9 +38,7 @@ final class VolumeRules {
       DeferredErrors errors = new DeferredErrors(volume);
       checkSource(errors.field(), podName, options);
       ValidatedField name = errors.field().field("name");
-      if (name.requireNonEmpty()) {
-        name.reportErrors(NameRules.dnsLabel(name.text()));
-      }
+      name.checkRequired(NameRules::dnsLabel);
       if (valid.containsKey(name.text())) {
         name.reportDuplicate();
       }

@@ -25,10 +25,7 @@ final class WindowsRules {
   private WindowsRules() {}
 
   static void checkOptions(ValidatedField options) {
-    ValidatedField credential = options.field("gmsaCredentialSpecName");
-    if (credential.isPresent()) {
-      credential.reportErrors(NameRules.dnsSubdomain(credential.text()));
-    }
+    options.field("gmsaCredentialSpecName").checkIfPresent(NameRules::dnsSubdomain);
     ValidatedField content = options.field("gmsaCredentialSpec");
     if (content.isPresent() && content.text().isEmpty()) {
       content.reportInvalid("gmsaCredentialSpec cannot be an empty string");

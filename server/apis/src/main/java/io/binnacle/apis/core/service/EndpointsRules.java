@@ -43,14 +43,8 @@ final class EndpointsRules implements KindRules {
   private static void checkAddress(ValidatedField address, boolean allowLoopback) {
     ValidatedField ip = address.field("ip");
     AddressRules.checkLegacyIp(ip, List.of());
-    ValidatedField hostname = address.field("hostname");
-    if (!hostname.isEmpty()) {
-      hostname.reportErrors(NameRules.dnsLabel(hostname.text()));
-    }
-    ValidatedField node = address.field("nodeName");
-    if (node.isPresent()) {
-      node.reportErrors(NameRules.dnsSubdomain(node.text()));
-    }
+    address.field("hostname").checkIfNotEmpty(NameRules::dnsLabel);
+    address.field("nodeName").checkIfPresent(NameRules::dnsSubdomain);
     AddressRules.checkEndpointIp(ip, allowLoopback);
   }
 
@@ -61,13 +55,10 @@ final class EndpointsRules implements KindRules {
         name.reportRequired();
       }
     } else {
-      name.reportErrors(NameRules.dnsLabel(name.text()));
+      name.check(NameRules::dnsLabel);
     }
     PortRules.checkNumber(port.field("port"));
     PortRules.checkProtocol(port.field("protocol"));
-    ValidatedField protocol = port.field("appProtocol");
-    if (protocol.isPresent()) {
-      protocol.reportErrors(NameRules.labelKey(protocol.text()));
-    }
+    port.field("appProtocol").checkIfPresent(NameRules::labelKey);
   }
 }

@@ -64,9 +64,7 @@ public final class ServiceAddressRules {
       }
     }
     ValidatedField policy = spec.field("ipFamilyPolicy");
-    if (policy.isPresent()) {
-      policy.requireOneOf(List.of("PreferDualStack", "RequireDualStack", "SingleStack"));
-    }
+    policy.checkEnumIfPresent(List.of("PreferDualStack", "RequireDualStack", "SingleStack"));
   }
 
   private static boolean checkNotation(ValidatedField addresses, List<String> storedAddresses) {

@@ -70,9 +70,7 @@ final class ServiceRules implements KindRules {
         AddressRules.checkEndpointIp(address);
       }
     }
-    if (spec.field("type").requireNonEmpty()) {
-      spec.field("type").requireOneOf(TYPES);
-    }
+    spec.field("type").checkRequiredEnum(TYPES);
     checkNodePortsAndDuplicates(spec, ports.items());
     ServiceTrafficRules.check(object, old);
   }
@@ -132,7 +130,7 @@ final class ServiceRules implements KindRules {
     if (nameRequired && name.isEmpty()) {
       name.reportRequired();
     } else if (!name.isEmpty()) {
-      name.reportErrors(NameRules.dnsLabel(name.text()));
+      name.check(NameRules::dnsLabel);
       if (!names.add(name.text())) {
         name.reportDuplicate();
       }
@@ -140,17 +138,12 @@ final class ServiceRules implements KindRules {
     PortRules.checkNumber(port.field("port"));
     PortRules.checkProtocol(port.field("protocol"));
     PortRules.checkNumberOrName(port.field("targetPort"));
-    ValidatedField protocol = port.field("appProtocol");
-    if (protocol.isPresent()) {
-      protocol.reportErrors(NameRules.labelKey(protocol.text()));
-    }
+    port.field("appProtocol").checkIfPresent(NameRules::labelKey);
   }
 
   private static void checkAffinity(ValidatedField spec) {
     ValidatedField affinity = spec.field("sessionAffinity");
-    if (affinity.requireNonEmpty()) {
-      affinity.requireOneOf(List.of("ClientIP", "None"));
-    }
+    affinity.checkRequiredEnum(List.of("ClientIP", "None"));
     ValidatedField config = spec.field("sessionAffinityConfig");
     if (affinity.is("None") && config.isPresent()) {
       config.reportForbidden("must not be set when session affinity is None");

@@ -76,7 +76,7 @@ final class ServiceTrafficRules {
       return;
     }
     if (isLoadBalancer(spec)) {
-      balancerClass.reportErrors(NameRules.labelKey(balancerClass.text()));
+      balancerClass.check(NameRules::labelKey);
     } else {
       balancerClass.reportForbidden(LOAD_BALANCER_ONLY);
     }

@@ -57,17 +57,11 @@ public final class PersistentVolumeClaimRules implements KindRules {
       ResourceRules.checkAmount(request, "storage");
     }
     checkClassName(spec.field("storageClassName"));
-    ValidatedField mode = spec.field("volumeMode");
-    if (mode.isPresent()) {
-      mode.requireOneOf(VOLUME_MODES);
-    }
+    spec.field("volumeMode").checkEnumIfPresent(VOLUME_MODES);
     checkSource(spec.field("dataSource"), allowAnyApiGroup);
     ValidatedField reference = spec.field("dataSourceRef");
     checkSource(reference, allowAnyApiGroup);
-    ValidatedField namespace = reference.field("namespace");
-    if (!namespace.isEmpty()) {
-      namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
-    }
+    reference.field("namespace").checkIfNotEmpty(NameRules::dnsLabel);
     checkSourcesMatch(spec);
     checkClassName(spec.field("volumeAttributesClassName"));
   }
@@ -86,9 +80,7 @@ public final class PersistentVolumeClaimRules implements KindRules {
   }
 
   static void checkClassName(ValidatedField name) {
-    if (!name.isEmpty()) {
-      name.reportErrors(NameRules.dnsSubdomain(name.text()));
-    }
+    name.checkIfNotEmpty(NameRules::dnsSubdomain);
   }
 
   private static void checkSource(ValidatedField source, boolean allowAnyApiGroup) {
@@ -106,7 +98,7 @@ public final class PersistentVolumeClaimRules implements KindRules {
             FieldError.quote(kind.text()));
       }
     } else if (!allowAnyApiGroup) {
-      group.reportErrors(NameRules.dnsSubdomain(group.text()));
+      group.check(NameRules::dnsSubdomain);
     }
   }
 

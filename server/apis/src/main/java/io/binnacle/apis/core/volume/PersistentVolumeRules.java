@@ -143,9 +143,7 @@ public final class PersistentVolumeRules implements KindRules {
       return;
     }
     PersistentVolumeClaimRules.checkClassName(name);
-    if (mode.isPresent()) {
-      mode.requireOneOf(PersistentVolumeClaimRules.VOLUME_MODES);
-    }
+    mode.checkEnumIfPresent(PersistentVolumeClaimRules.VOLUME_MODES);
     ValidatedField attributesClass = spec.field("volumeAttributesClassName");
     if (attributesClass.isPresent()) {
       if (attributesClass.requireNonEmpty("an empty string is disallowed")) {

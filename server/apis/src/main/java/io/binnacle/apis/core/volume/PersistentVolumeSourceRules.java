@@ -123,7 +123,7 @@ final class PersistentVolumeSourceRules {
     if (namespace.isPresent() && namespace.text().isEmpty()) {
       namespace.reportInvalid("if the endpointnamespace is set, it must be a valid namespace name");
     } else if (namespace.isPresent()) {
-      namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
+      namespace.check(NameRules::dnsLabel);
     }
   }
 
@@ -160,14 +160,8 @@ final class PersistentVolumeSourceRules {
       if (!secret.isPresent()) {
         continue;
       }
-      if (secret.field("name").requireNonEmpty()) {
-        secret.field("name").reportErrors(NameRules.dnsSubdomain(secret.field("name").text()));
-      }
-      if (secret.field("namespace").requireNonEmpty()) {
-        secret
-            .field("namespace")
-            .reportErrors(NameRules.dnsLabel(secret.field("namespace").text()));
-      }
+      secret.field("name").checkRequired(NameRules::dnsSubdomain);
+      secret.field("namespace").checkRequired(NameRules::dnsLabel);
     }
   }
 }
