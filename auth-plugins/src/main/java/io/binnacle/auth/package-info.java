@@ -1,4 +1,5 @@
-/// What several authenticators use: the cache of tokens and the one parser of JWTs.
+/// The list of the built-in authenticators, and what several of them use: the cache of tokens and
+/// the one parser of JWTs.
 @NullMarked
 package io.binnacle.auth;
 

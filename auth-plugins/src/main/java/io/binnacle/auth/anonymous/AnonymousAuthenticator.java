@@ -17,12 +17,18 @@ import java.util.Set;
 /// Authenticates requests without credentials as the user `system:anonymous`, on all paths or only
 /// on configured ones. As in kube-apiserver, the configuration file is read only at the start.
 /// Thread-safe.
-final class AnonymousAuthenticator implements Authenticator, Lifecycle, Checkable {
+public final class AnonymousAuthenticator implements Authenticator, Lifecycle, Checkable {
   private static final AuthenticationResult ANONYMOUS =
       new AuthenticationResult.Authenticated(
           UserInfo.of(UserInfo.ANONYMOUS, UserInfo.ALL_UNAUTHENTICATED));
 
-  private final AnonymousPlugin.Configuration configuration;
+  /// @param configFile an AuthenticationConfiguration file, whose `anonymous` section can limit
+  ///   anonymous requests to certain paths
+  /// @param enabled whether to accept anonymous requests (`--anonymous-auth`); must be unset if the
+  ///   file has an `anonymous` section
+  public record Configuration(Optional<Path> configFile, Optional<Boolean> enabled) {}
+
+  private final Configuration configuration;
   private final PluginContext context;
   private volatile Rule rule;
 
@@ -33,7 +39,7 @@ final class AnonymousAuthenticator implements Authenticator, Lifecycle, Checkabl
     }
   }
 
-  AnonymousAuthenticator(AnonymousPlugin.Configuration configuration, PluginContext context) {
+  public AnonymousAuthenticator(Configuration configuration, PluginContext context) {
     this.configuration = configuration;
     this.context = context;
     this.rule = new Rule(configuration.enabled().orElse(true), Set.of());

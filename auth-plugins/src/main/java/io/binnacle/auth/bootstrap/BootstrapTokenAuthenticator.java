@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /// Authenticates clients by the bootstrap tokens in the Secrets `kube-system/bootstrap-token-ID`,
 /// as the group `system:bootstrappers`. Thread-safe.
-final class BootstrapTokenAuthenticator implements Authenticator {
+public final class BootstrapTokenAuthenticator implements Authenticator {
   private static final Logger LOG = LoggerFactory.getLogger(BootstrapTokenAuthenticator.class);
   private static final Pattern GROUP_PATTERN =
       Pattern.compile("system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]");
@@ -30,7 +30,7 @@ final class BootstrapTokenAuthenticator implements Authenticator {
   private final ObjectReader objects;
   private final Clock clock;
 
-  BootstrapTokenAuthenticator(ObjectReader objects, Clock clock) {
+  public BootstrapTokenAuthenticator(ObjectReader objects, Clock clock) {
     this.objects = objects;
     this.clock = clock;
   }

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Authenticates users by the tokens of all configured issuers. Thread-safe.
-final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
+public final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
   private static final int MAX_ISSUERS = 64;
   private static final String INVALID = "invalid authentication configuration: ";
 
@@ -45,7 +45,7 @@ final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
     static final Loaded NONE = new Loaded(Map.of(), Optional.empty());
   }
 
-  OidcAuthenticator(OidcConfiguration configuration, PluginContext context) {
+  public OidcAuthenticator(OidcConfiguration configuration, PluginContext context) {
     this.configuration = configuration;
     this.context = context;
     this.configurationMetrics =

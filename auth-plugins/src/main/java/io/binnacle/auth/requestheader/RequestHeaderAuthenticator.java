@@ -12,6 +12,7 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.x509.DistinguishedName;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,10 +27,32 @@ import org.slf4j.LoggerFactory;
 
 /// Authenticates the user whom a front proxy names in request headers. Ignores these headers from
 /// clients without a certificate of the front proxies' CA. Thread-safe.
-final class RequestHeaderAuthenticator implements Authenticator, Lifecycle, Checkable {
+public final class RequestHeaderAuthenticator implements Authenticator, Lifecycle, Checkable {
   private static final Logger LOG = LoggerFactory.getLogger(RequestHeaderAuthenticator.class);
 
-  private final RequestHeaderPlugin.Configuration configuration;
+  /// @param clientCaFile the CA bundle for front proxy certificates
+  /// @param allowedNames the common names allowed in front proxy certificates; empty allows any
+  /// @param usernameHeaders the headers that contain the username; the first one present is used
+  /// @param uidHeaders the headers that contain the user's UID; the first one present is used
+  /// @param groupHeaders the headers that contain the user's groups; all are used
+  /// @param extraHeadersPrefix the prefixes of headers that contain extra user attributes
+  public record Configuration(
+      Path clientCaFile,
+      List<String> allowedNames,
+      List<String> usernameHeaders,
+      List<String> uidHeaders,
+      List<String> groupHeaders,
+      List<String> extraHeadersPrefix) {
+    public Configuration {
+      if (usernameHeaders.isEmpty()) {
+        throw new IllegalArgumentException(
+            "username-headers is required, for example X-Remote-User"
+                + " (--requestheader-username-headers)");
+      }
+    }
+  }
+
+  private final Configuration configuration;
   private final PluginContext context;
   private final List<String> usernameHeaders;
   private final List<String> uidHeaders;
@@ -40,8 +63,7 @@ final class RequestHeaderAuthenticator implements Authenticator, Lifecycle, Chec
         throw new IllegalStateException("the authenticator has not been started");
       };
 
-  RequestHeaderAuthenticator(
-      RequestHeaderPlugin.Configuration configuration, PluginContext context) {
+  public RequestHeaderAuthenticator(Configuration configuration, PluginContext context) {
     this.configuration = configuration;
     this.context = context;
     this.usernameHeaders = lowerCase(configuration.usernameHeaders());

@@ -3,13 +3,21 @@ package io.binnacle.auth.serviceaccount;
 import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.auth.TokenCache;
 import io.binnacle.auth.serviceaccount.TokenClaims.Reference;
+import io.binnacle.spi.Default;
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.authentication.TokenTrust;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,11 +26,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Authenticates service accounts by their tokens: signature, audience and time must be valid, and
 /// the objects that the token is bound to must still exist. As in kube-apiserver, a successful
 /// result is cached for ten seconds. Thread-safe.
-final class ServiceAccountAuthenticator implements Authenticator {
+public final class ServiceAccountAuthenticator implements Authenticator {
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceAccountAuthenticator.class);
   private static final String EXTRA_PREFIX = "authentication.kubernetes.io/";
 
   /// How far a time in a token may be off, because clocks differ.
@@ -39,6 +50,11 @@ final class ServiceAccountAuthenticator implements Authenticator {
         @Override
         public void annotateAudit(String key, String value) {}
       };
+
+  /// The configuration; issuers, public keys and audiences come from the server.
+  ///
+  /// @param lookup whether a legacy token is valid only while its Secret still contains it
+  public record Configuration(@Default("true") boolean lookup) {}
 
   private final TokenVerifier tokenVerifier;
   private final TokenBindingValidator bindingValidator;
@@ -64,6 +80,26 @@ final class ServiceAccountAuthenticator implements Authenticator {
     this.legacyValidator = legacyValidator;
     this.metrics = metrics;
     this.clock = clock;
+  }
+
+  public static ServiceAccountAuthenticator of(Configuration configuration, PluginContext context)
+      throws SpiException {
+    if (context.tokenTrust().isEmpty()) {
+      throw SpiException.misconfigured("this server does not issue service account tokens");
+    }
+    TokenMetrics metrics = TokenMetrics.of(context.kubernetesMeters());
+    LegacyTokenValidator legacyValidator =
+        new LegacyTokenValidator(
+            context.objects(),
+            context.clock(),
+            (secret, day) -> label(context.client(), secret, day),
+            metrics);
+    return new ServiceAccountAuthenticator(
+        new TokenVerifier(() -> context.tokenTrust().orElseThrow()),
+        new TokenBindingValidator(context.objects(), context.clock()),
+        configuration.lookup() ? Optional.of(legacyValidator) : Optional.empty(),
+        metrics,
+        context.clock());
   }
 
   @Override
@@ -178,6 +214,23 @@ final class ServiceAccountAuthenticator implements Authenticator {
     extra.put(EXTRA_PREFIX + kind + "-name", List.of(reference.name()));
     if (!reference.uid().isEmpty()) {
       extra.put(EXTRA_PREFIX + kind + "-uid", List.of(reference.uid()));
+    }
+  }
+
+  private static void label(ControllerClient client, ObjectKey secret, String day) {
+    ObjectValue labels = ObjectValue.of(LegacyTokenValidator.LAST_USED, Value.of(day));
+    try {
+      var _ =
+          client.patch(
+              GroupVersionResource.core("secrets"),
+              secret,
+              "",
+              Patch.merge(ObjectValue.of("metadata", ObjectValue.of("labels", labels))));
+    } catch (SpiException e) {
+      LOG.atWarn()
+          .addKeyValue("secret", secret)
+          .addKeyValue("reason", e.getMessage())
+          .log("cannot label a Secret with the date its token was last used");
     }
   }
 }

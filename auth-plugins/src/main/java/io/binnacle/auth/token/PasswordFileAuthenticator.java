@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /// Authenticates users by name and password (HTTP Basic) from a file. Only hashes of the passwords
 /// are kept. Thread-safe.
-final class PasswordFileAuthenticator implements Authenticator, Lifecycle, Checkable {
+public final class PasswordFileAuthenticator implements Authenticator, Lifecycle, Checkable {
   private static final Logger LOG = LoggerFactory.getLogger(PasswordFileAuthenticator.class);
 
   /// Stands for unknown names, so that the response time does not reveal which names exist. No
@@ -35,7 +35,7 @@ final class PasswordFileAuthenticator implements Authenticator, Lifecycle, Check
 
   private record Account(String passwordHash, UserInfo user) {}
 
-  PasswordFileAuthenticator(Path file, PluginContext context) {
+  public PasswordFileAuthenticator(Path file, PluginContext context) {
     this.file = new UserFile(file, UserFile.Secret.PASSWORD, warning -> LOG.atWarn().log(warning));
     this.context = context;
   }

@@ -18,8 +18,12 @@ import org.slf4j.LoggerFactory;
 
 /// Authenticates users by tokens from a file. Only hashes of the tokens are kept, so that a lookup
 /// takes the same time for every wrong token, and a heap dump contains no token.
-final class TokenFileAuthenticator implements Authenticator, Lifecycle, Checkable {
+public final class TokenFileAuthenticator implements Authenticator, Lifecycle, Checkable {
   private static final Logger LOG = LoggerFactory.getLogger(TokenFileAuthenticator.class);
+
+  /// @param file the credentials file. Each line is `token,user,uid,"group1,group2"`, with a
+  ///   password in place of the token for basic authentication
+  public record Configuration(Path file) {}
 
   private final UserFile file;
 
@@ -28,7 +32,7 @@ final class TokenFileAuthenticator implements Authenticator, Lifecycle, Checkabl
 
   private final PluginContext context;
 
-  TokenFileAuthenticator(Path file, PluginContext context) {
+  public TokenFileAuthenticator(Path file, PluginContext context) {
     this.file = new UserFile(file, UserFile.Secret.TOKEN, warning -> LOG.atWarn().log(warning));
     this.context = context;
   }

@@ -1,6 +1,7 @@
 package io.binnacle.auth.webhook;
 
 import io.binnacle.spi.Checkable;
+import io.binnacle.spi.Default;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -14,6 +15,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.spi.webhook.ReviewClient;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -25,10 +27,25 @@ import java.util.stream.Collectors;
 
 /// Authenticates users by sending their tokens to a webhook in TokenReviews. Caches the results,
 /// except errors. Thread-safe.
-final class TokenWebhookAuthenticator implements Authenticator, Lifecycle, Checkable {
+public final class TokenWebhookAuthenticator implements Authenticator, Lifecycle, Checkable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final TokenWebhookPlugin.Configuration configuration;
+  /// @param configFile a kubeconfig with the webhook's address and credentials
+  /// @param version the TokenReview version to send: `v1` or `v1beta1`
+  /// @param cacheTtl how long to cache responses
+  public record Configuration(
+      Path configFile, @Default("v1beta1") String version, @Default("2m") Duration cacheTtl) {
+    public Configuration {
+      if (!version.equals("v1") && !version.equals("v1beta1")) {
+        throw new IllegalArgumentException(
+            "unsupported authentication webhook version \""
+                + version
+                + "\", supported versions are \"v1\", \"v1beta1\"");
+      }
+    }
+  }
+
+  private final Configuration configuration;
   private final PluginContext context;
   private volatile Supplier<Webhook> webhook =
       () -> {
@@ -38,7 +55,7 @@ final class TokenWebhookAuthenticator implements Authenticator, Lifecycle, Check
   /// A webhook and its cached results. Both are replaced when the configuration file changes.
   private record Webhook(ReviewClient client, TokenReviewCache cache) {}
 
-  TokenWebhookAuthenticator(TokenWebhookPlugin.Configuration configuration, PluginContext context) {
+  public TokenWebhookAuthenticator(Configuration configuration, PluginContext context) {
     this.configuration = configuration;
     this.context = context;
   }

@@ -15,7 +15,7 @@ import java.util.WeakHashMap;
 
 /// Authenticates the user of a verified client certificate: the common name is the user name, the
 /// organizations are the groups, and an attribute defined by Kubernetes is the UID.
-final class ClientCertificateAuthenticator implements Authenticator {
+public final class ClientCertificateAuthenticator implements Authenticator {
   private static final String CREDENTIAL = "authentication.kubernetes.io/credential-id";
 
   /// The attribute that Kubernetes defines for the UID of a user.

@@ -12,10 +12,15 @@ import io.binnacle.spi.model.UserInfo;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Allows requests by the policies in a file (ABAC). Thread-safe.
-final class AbacAuthorizer implements Authorizer, Lifecycle, Checkable {
+public final class AbacAuthorizer implements Authorizer, Lifecycle, Checkable {
+
+  /// @param policyFile the policy file, with one policy per line; required
+  public record Configuration(Optional<Path> policyFile) {}
+
   private final PolicyFile file;
   private final PluginContext context;
   private volatile Supplier<List<Policy>> policies = List::of;
@@ -23,6 +28,19 @@ final class AbacAuthorizer implements Authorizer, Lifecycle, Checkable {
   AbacAuthorizer(Path file, PluginContext context) {
     this.file = new PolicyFile(file, context);
     this.context = context;
+  }
+
+  public static AbacAuthorizer of(Configuration configuration, PluginContext context)
+      throws SpiException {
+    Path file =
+        configuration
+            .policyFile()
+            .orElseThrow(
+                () ->
+                    SpiException.misconfigured(
+                        "authorization-mode ABAC's authorization policy file not passed; set"
+                            + " --authorization-policy-file"));
+    return new AbacAuthorizer(file, context);
   }
 
   @Override

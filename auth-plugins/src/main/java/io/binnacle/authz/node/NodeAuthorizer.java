@@ -19,7 +19,7 @@ import java.util.Set;
 /// Allows a kubelet to read the objects that the pods on its node use, and to write the objects of
 /// its node, as upstream's Node authorizer does. The admission plugin NodeRestriction checks the
 /// content of writes, such as the node of a new mirror pod. Thread-safe.
-final class NodeAuthorizer implements Authorizer, Lifecycle {
+public final class NodeAuthorizer implements Authorizer, Lifecycle {
   private static final String USER_PREFIX = "system:node:";
   private static final String NODES_GROUP = "system:nodes";
   private static final String LEASES_NAMESPACE = "kube-node-lease";
@@ -33,7 +33,7 @@ final class NodeAuthorizer implements Authorizer, Lifecycle {
   private final NodeRelations relations = new NodeRelations();
   private final AuthorizerWatches watches = new AuthorizerWatches("Node");
 
-  NodeAuthorizer(ObjectReader objects) {
+  public NodeAuthorizer(ObjectReader objects) {
     this.objects = objects;
   }
 

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /// Allows requests by the roles that are bound to the user. Roles and bindings are cached and kept
 /// up to date by watches. Thread-safe.
-final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
+public final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
   private static final String GROUP = "rbac.authorization.k8s.io";
 
   /// As in Kubernetes, a role's rules are listed once for each binding. Beyond this many verbs,
@@ -45,7 +45,7 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
   private final BindingIndex roleBindings = new BindingIndex();
   private final AuthorizerWatches watches = new AuthorizerWatches("RBAC");
 
-  RbacAuthorizer(ObjectReader objects) {
+  public RbacAuthorizer(ObjectReader objects) {
     this.objects = objects;
   }
 

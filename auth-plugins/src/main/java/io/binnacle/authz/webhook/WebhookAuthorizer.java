@@ -1,8 +1,7 @@
 package io.binnacle.authz.webhook;
 
-import io.binnacle.authz.webhook.WebhookPlugin.Configuration;
-import io.binnacle.authz.webhook.WebhookPlugin.FailurePolicy;
 import io.binnacle.spi.Checkable;
+import io.binnacle.spi.Default;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -23,8 +22,36 @@ import java.util.function.Supplier;
 
 /// Authorizes requests by sending SubjectAccessReviews to a webhook. Caches its decisions.
 /// Thread-safe; blocks.
-final class WebhookAuthorizer implements Authorizer, Lifecycle, Checkable {
+public final class WebhookAuthorizer implements Authorizer, Lifecycle, Checkable {
   private static final int GATEWAY_TIMEOUT = 504;
+
+  /// The effect of a failed call.
+  public enum FailurePolicy {
+    /// The next authorizer decides.
+    NO_OPINION,
+    /// The request is refused.
+    DENY
+  }
+
+  /// @param name the webhook's name in metrics
+  /// @param kubeconfig a kubeconfig with the webhook's address and credentials; required
+  /// @param version the SubjectAccessReview version to send: `v1` or `v1beta1`
+  /// @param timeout how long to wait for a response; at most 30 seconds
+  /// @param authorizedTtl how long to cache "authorized" responses; `0s` disables caching
+  /// @param unauthorizedTtl how long to cache "unauthorized" responses; `0s` disables caching
+  /// @param failurePolicy what to do if the webhook fails: consult the next authorizer, or deny the
+  ///   request
+  /// @param matchConditions CEL expressions on `request`; the webhook is called only if all are
+  ///   true
+  public record Configuration(
+      @Default("default") String name,
+      Optional<Path> kubeconfig,
+      @Default("v1beta1") String version,
+      @Default("30s") Duration timeout,
+      @Default("5m") Duration authorizedTtl,
+      @Default("30s") Duration unauthorizedTtl,
+      @Default("no-opinion") FailurePolicy failurePolicy,
+      List<String> matchConditions) {}
 
   private final Configuration configuration;
   private final Path kubeconfig;
@@ -45,6 +72,25 @@ final class WebhookAuthorizer implements Authorizer, Lifecycle, Checkable {
         new DecisionCache(
             context.clock(), configuration.authorizedTtl(), configuration.unauthorizedTtl());
     this.metrics = new WebhookMetrics(context.kubernetesMeters(), configuration.name());
+  }
+
+  public static WebhookAuthorizer of(Configuration configuration, PluginContext context)
+      throws SpiException {
+    Path kubeconfig =
+        configuration
+            .kubeconfig()
+            .orElseThrow(
+                () ->
+                    SpiException.misconfigured(
+                        "authorization-mode Webhook's authorization config file not passed; set"
+                            + " --authorization-webhook-config-file"));
+    if (!configuration.version().equals("v1") && !configuration.version().equals("v1beta1")) {
+      throw SpiException.misconfigured(
+          "unsupported webhook authorizer version \""
+              + configuration.version()
+              + "\", supported versions are \"v1\", \"v1beta1\"");
+    }
+    return new WebhookAuthorizer(configuration, kubeconfig, context);
   }
 
   @Override

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.authz.TestContext;
-import io.binnacle.authz.webhook.WebhookPlugin.Configuration;
-import io.binnacle.authz.webhook.WebhookPlugin.FailurePolicy;
+import io.binnacle.authz.webhook.WebhookAuthorizer.Configuration;
+import io.binnacle.authz.webhook.WebhookAuthorizer.FailurePolicy;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Decision;

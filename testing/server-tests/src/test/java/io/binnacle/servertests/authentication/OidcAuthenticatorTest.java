@@ -12,15 +12,14 @@ import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.auth.oidc.OidcAuthenticator;
 import io.binnacle.auth.oidc.OidcConfiguration;
-import io.binnacle.auth.oidc.OidcPlugin;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
-import io.binnacle.spi.authentication.AuthenticatorFactory;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ListValue;
@@ -120,10 +119,7 @@ class OidcAuthenticatorTest {
   }
 
   private Authenticator create(Path file) throws Exception {
-    @SuppressWarnings("unchecked") // the plugin has one factory
-    AuthenticatorFactory<OidcConfiguration> factory =
-        (AuthenticatorFactory<OidcConfiguration>) new OidcPlugin().authenticators().getFirst();
-    return factory.create(
+    return new OidcAuthenticator(
         new OidcConfiguration(
             Optional.of(file),
             Optional.empty(),

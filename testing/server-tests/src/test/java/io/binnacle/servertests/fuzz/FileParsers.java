@@ -8,6 +8,8 @@ import com.google.common.jimfs.Jimfs;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.codec.YamlWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.clients.webhook.WebhookUsers;
@@ -37,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -116,14 +119,16 @@ final class FileParsers {
   }
 
   private static Object authentication(byte[] input) throws Throwable {
-    Object parsed = call("auth.oidc.AuthenticationConfiguration.of", object(input));
-    Object errors = call("auth.oidc.FieldErrors.new");
-    Object compiler =
-        call("auth.oidc.JwtAuthenticatorCompiler.new", new Context(), List.of(), errors);
-    for (Object jwt : (List<?>) call("auth.oidc.AuthenticationConfiguration.jwt", parsed)) {
-      call("auth.oidc.JwtAuthenticatorCompiler.compile", compiler, jwt, "jwt");
+    ObjectValue parsed = object(input);
+    call("auth.oidc.AuthenticationConfiguration.checkFields", parsed);
+    List<FieldError> errors = new ArrayList<>();
+    Object compiler = call("auth.oidc.JwtAuthenticatorCompiler.new", new Context(), List.of());
+    for (ValidatedField jwt : ValidatedField.root(parsed, errors).field("jwt").items()) {
+      call("auth.oidc.JwtAuthenticatorCompiler.compile", compiler, jwt);
     }
-    call("auth.oidc.FieldErrors.throwIfAny", errors);
+    if (!errors.isEmpty()) {
+      throw SpiException.misconfigured(FieldError.aggregate(errors));
+    }
     return parsed;
   }
 

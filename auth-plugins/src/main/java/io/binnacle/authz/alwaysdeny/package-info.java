@@ -1,5 +1,0 @@
-/// Allows no request: for tests.
-@NullMarked
-package io.binnacle.authz.alwaysdeny;
-
-import org.jspecify.annotations.NullMarked;
