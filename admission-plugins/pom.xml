@@ -41,5 +41,10 @@
       <artifactId>spi-tck</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>apimachinery</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 </project>

@@ -45,5 +45,10 @@
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>apimachinery</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 </project>

@@ -45,6 +45,20 @@
     </resources>
     <plugins>
       <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <phase>package</phase>
+            <configuration>
+              <includes>
+                <include>**/FakePluginContext.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <!-- The descriptions of the API come from these artifacts and ship in the jar. Their classes do not. -->

@@ -48,6 +48,11 @@
       <artifactId>embedded-server</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>apimachinery</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -1,6 +1,7 @@
 package io.binnacle.authz;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
+import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// @param counters the counters by name and tags
 public record TestContext(
     Clock clock, ReviewClient webhook, Conditions conditions, Map<String, DoubleAdder> counters)
-    implements PluginContext {
+    implements FakePluginContext {
 
   /// Evaluates an expression.
   public interface Conditions {
@@ -135,30 +136,5 @@ public record TestContext(
       @Override
       public void gauge(String name, DoubleSupplier value, String... tags) {}
     };
-  }
-
-  @Override
-  public String instanceName() {
-    return "test";
-  }
-
-  @Override
-  public Path dataDirectory() {
-    return Path.of("unused");
-  }
-
-  @Override
-  public RandomGenerator random() {
-    return new SplittableRandom(1);
-  }
-
-  @Override
-  public ObjectReader objects() {
-    throw new UnsupportedOperationException("no objects here");
-  }
-
-  @Override
-  public void fail(String reason, Throwable cause) {
-    throw new AssertionError(reason, cause);
   }
 }

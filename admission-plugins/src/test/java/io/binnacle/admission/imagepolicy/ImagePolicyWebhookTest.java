@@ -7,6 +7,7 @@ import io.binnacle.admission.FakeAdmission;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
 import io.binnacle.admission.imagepolicy.ImagePolicySettings.ImagePolicy;
+import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
@@ -109,7 +110,7 @@ class ImagePolicyWebhookTest {
   }
 
   /// The server, whose webhook answers with `status`.
-  private final class Server implements PluginContext {
+  private final class Server implements FakePluginContext {
     @Override
     public ReviewClient reviewClient(Path kubeconfig, Duration firstPause) {
       assertThat(kubeconfig).isEqualTo(KUBECONFIG);
@@ -124,39 +125,9 @@ class ImagePolicyWebhookTest {
     }
 
     @Override
-    public String instanceName() {
-      return "image-policy-webhook";
-    }
-
-    @Override
-    public Path dataDirectory() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
     public Clock clock() {
       InstantSource time = () -> now;
       return time.withZone(ZoneOffset.UTC);
-    }
-
-    @Override
-    public RandomGenerator random() {
-      return new Random(1);
-    }
-
-    @Override
-    public Meters meters() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public ObjectReader objects() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void fail(String reason, Throwable cause) {
-      throw new AssertionError(reason, cause);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.admission.webhook;
 
 import io.binnacle.admission.Notation;
+import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
@@ -28,7 +29,7 @@ import java.util.random.RandomGenerator;
 
 /// Stored configurations, and the webhooks that they name: each is found by its `url` and answers
 /// what a test has it answer.
-final class FakeWebhooks implements PluginContext, ObjectReader, WebhookClient {
+final class FakeWebhooks implements FakePluginContext, ObjectReader, WebhookClient {
   private final Map<String, Answer> answers = new HashMap<>();
   private Optional<Observer> observer = Optional.empty();
 
@@ -159,35 +160,5 @@ final class FakeWebhooks implements PluginContext, ObjectReader, WebhookClient {
   @Override
   public List<ObjectValue> list(GroupVersionResource resource, String namespace) {
     throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public String instanceName() {
-    return "webhooks";
-  }
-
-  @Override
-  public Path dataDirectory() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public Clock clock() {
-    return Clock.systemUTC();
-  }
-
-  @Override
-  public RandomGenerator random() {
-    return new Random(1);
-  }
-
-  @Override
-  public Meters meters() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public void fail(String reason, Throwable cause) {
-    throw new AssertionError(reason, cause);
   }
 }

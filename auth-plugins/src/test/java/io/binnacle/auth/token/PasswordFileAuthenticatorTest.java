@@ -3,7 +3,7 @@ package io.binnacle.auth.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.auth.FakeContext;
+import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.AuthorizationHeader;
@@ -30,7 +30,7 @@ class PasswordFileAuthenticatorTest {
     Path file = directory.resolve("passwords.csv");
     Files.writeString(file, content);
     PasswordFileAuthenticator authenticator =
-        new PasswordFileAuthenticator(file, new FakeContext());
+        new PasswordFileAuthenticator(file, new FakePluginContext() {});
     authenticator.start();
     return authenticator;
   }

@@ -3,7 +3,7 @@ package io.binnacle.auth.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.binnacle.auth.FakeContext;
+import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Credentials;
@@ -33,7 +33,7 @@ class TokenFileAuthenticatorTest {
 
   private TokenFileAuthenticator reading(String... lines) throws Exception {
     Files.writeString(file(), String.join("\n", lines));
-    TokenFileAuthenticator authenticator = new TokenFileAuthenticator(file(), new FakeContext());
+    TokenFileAuthenticator authenticator = new TokenFileAuthenticator(file(), new FakePluginContext() {});
     authenticator.start();
     return authenticator;
   }
@@ -142,7 +142,7 @@ class TokenFileAuthenticatorTest {
   void aByteOrderMarkIsNoPartOfTheFirstToken(String encoding) throws Exception {
     Files.write(
         file(), "\uFEFFt1,j\u00FCrgen,1\r\nt2,bob,2\r\n".getBytes(Charset.forName(encoding)));
-    TokenFileAuthenticator authenticator = new TokenFileAuthenticator(file(), new FakeContext());
+    TokenFileAuthenticator authenticator = new TokenFileAuthenticator(file(), new FakePluginContext() {});
     authenticator.start();
     assertThat(user(authenticator, "t1").name()).isEqualTo("j\u00FCrgen");
     assertThat(user(authenticator, "t2").name()).isEqualTo("bob");
@@ -155,7 +155,7 @@ class TokenFileAuthenticatorTest {
       assertThat(
               catchThrowableOfType(
                   SpiException.class,
-                  () -> new TokenFileAuthenticator(file(), new FakeContext()).check()))
+                  () -> new TokenFileAuthenticator(file(), new FakePluginContext() {}).check()))
           .hasMessageStartingWith(file() + ":")
           .hasMessageEndingWith("save the file as UTF-8");
     }
@@ -166,7 +166,7 @@ class TokenFileAuthenticatorTest {
     SpiException failure =
         catchThrowableOfType(
             SpiException.class,
-            () -> new TokenFileAuthenticator(file(), new FakeContext()).start());
+            () -> new TokenFileAuthenticator(file(), new FakePluginContext() {}).start());
     assertThat(failure.getMessage())
         .startsWith(file() + ": the token file cannot be read (")
         .doesNotContain("\n");

@@ -3,6 +3,7 @@ package io.binnacle.kernel.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.SpiVersion;
@@ -86,7 +87,7 @@ class PluginRegistryTest {
 
   private static Authenticator make(PluginRegistry plugins, ExtensionChoice choice)
       throws SpiException {
-    return plugins.create(ExtensionPoint.AUTHENTICATION, choice, new FakeContext(choice.name()));
+    return plugins.create(ExtensionPoint.AUTHENTICATION, choice, new FakePluginContext() {});
   }
 
   @Test
@@ -260,7 +261,7 @@ class PluginRegistryTest {
           .containsExactly("store \"memory\" is offered by built-in too");
       ExtensionChoice memory = ExtensionChoice.of(ExtensionPoint.STORAGE, "memory", "--store");
       StorageBackend backend =
-          plugins.create(ExtensionPoint.STORAGE, memory, new FakeContext("memory"));
+          plugins.create(ExtensionPoint.STORAGE, memory, new FakePluginContext() {});
       assertThat(backend.getClass().getClassLoader()).isSameAs(getClass().getClassLoader());
     }
   }
@@ -339,7 +340,7 @@ class PluginRegistryTest {
           plugins.create(
               ExtensionPoint.ADMISSION,
               ExtensionChoice.of(ExtensionPoint.ADMISSION, "policy", "f"),
-              new FakeContext("policy"));
+              new FakePluginContext() {});
       AdmissionRequest request =
           new AdmissionRequest(
               Operation.CREATE,

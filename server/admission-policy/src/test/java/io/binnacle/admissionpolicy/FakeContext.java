@@ -1,5 +1,6 @@
 package io.binnacle.admissionpolicy;
 
+import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /// Gives plugins objects from a map, and reports changes on the thread that makes them.
-final class FakeContext implements PluginContext, ObjectReader {
+final class FakeContext implements FakePluginContext, ObjectReader {
   private final Map<GroupVersionResource, Map<ObjectKey, ObjectValue>> objects = new HashMap<>();
   private final Map<GroupVersionResource, List<Observer>> observers = new HashMap<>();
 
@@ -94,35 +95,5 @@ final class FakeContext implements PluginContext, ObjectReader {
   @Override
   public Authorizer authorizer() {
     return _ -> Decision.noOpinion();
-  }
-
-  @Override
-  public String instanceName() {
-    return "policies";
-  }
-
-  @Override
-  public Path dataDirectory() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public Clock clock() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public RandomGenerator random() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public Meters meters() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public void fail(String reason, Throwable cause) {
-    throw new AssertionError(reason, cause);
   }
 }

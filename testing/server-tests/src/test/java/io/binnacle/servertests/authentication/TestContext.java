@@ -1,5 +1,6 @@
 package io.binnacle.servertests.authentication;
 
+import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
@@ -26,25 +27,10 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /// What an authenticator gets from a server without objects, whose own issuer is `https://here`.
-record TestContext(Clock clock, Metrics metrics) implements PluginContext {
+record TestContext(Clock clock, Metrics metrics) implements FakePluginContext {
   @Override
   public JsonClient jsonClient(ClientTlsSettings tls) throws SpiException {
     return HttpJsonClient.of(tls);
-  }
-
-  @Override
-  public String instanceName() {
-    return "test";
-  }
-
-  @Override
-  public Path dataDirectory() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public RandomGenerator random() {
-    return new SplittableRandom(1);
   }
 
   @Override
@@ -55,11 +41,6 @@ record TestContext(Clock clock, Metrics metrics) implements PluginContext {
   @Override
   public Meters kubernetesMeters() {
     return metrics.kubernetesMeters();
-  }
-
-  @Override
-  public ObjectReader objects() {
-    throw new UnsupportedOperationException();
   }
 
   @Override
@@ -79,10 +60,5 @@ record TestContext(Clock clock, Metrics metrics) implements PluginContext {
     } catch (IOException | MalformedException e) {
       throw SpiException.misconfigured(file + ": " + e.getMessage());
     }
-  }
-
-  @Override
-  public void fail(String reason, Throwable cause) {
-    throw new AssertionError(reason, cause);
   }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.jimfs.Jimfs;
+import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.codec.YamlWriter;
@@ -211,7 +212,7 @@ final class FileParsers {
   }
 
   /// What plugins need to read their files.
-  private record Context() implements PluginContext {
+  private record Context() implements FakePluginContext {
     @Override
     public ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
       return new PluginExpressionCompiler(variables);
@@ -231,41 +232,6 @@ final class FileParsers {
       } catch (Throwable defect) {
         throw new AssertionError(defect);
       }
-    }
-
-    @Override
-    public String instanceName() {
-      return "fuzz";
-    }
-
-    @Override
-    public Path dataDirectory() {
-      return DIRECTORY;
-    }
-
-    @Override
-    public Clock clock() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public RandomGenerator random() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Meters meters() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public ObjectReader objects() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void fail(String reason, Throwable cause) {
-      throw new AssertionError(reason, cause);
     }
   }
 }
