@@ -3,8 +3,6 @@ package io.binnacle.authz;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.spi.Meters;
-import io.binnacle.spi.ObjectReader;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.Expression;
 import io.binnacle.spi.expression.ExpressionCompiler;
@@ -22,11 +20,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.function.DoubleSupplier;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// What authorizers get from a server, with a webhook and conditions that the test decides.

@@ -2,9 +2,7 @@ package io.binnacle.admission.webhook;
 
 import io.binnacle.admission.Notation;
 import io.binnacle.apimachinery.FakePluginContext;
-import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.MatchConditions;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -15,7 +13,6 @@ import io.binnacle.spi.value.Value;
 import io.binnacle.spi.webhook.WebhookClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -24,8 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.random.RandomGenerator;
 
 /// Stored configurations, and the webhooks that they name: each is found by its `url` and answers
 /// what a test has it answer.

@@ -33,7 +33,8 @@ class TokenFileAuthenticatorTest {
 
   private TokenFileAuthenticator reading(String... lines) throws Exception {
     Files.writeString(file(), String.join("\n", lines));
-    TokenFileAuthenticator authenticator = new TokenFileAuthenticator(file(), new FakePluginContext() {});
+    TokenFileAuthenticator authenticator =
+        new TokenFileAuthenticator(file(), new FakePluginContext() {});
     authenticator.start();
     return authenticator;
   }
@@ -142,7 +143,8 @@ class TokenFileAuthenticatorTest {
   void aByteOrderMarkIsNoPartOfTheFirstToken(String encoding) throws Exception {
     Files.write(
         file(), "\uFEFFt1,j\u00FCrgen,1\r\nt2,bob,2\r\n".getBytes(Charset.forName(encoding)));
-    TokenFileAuthenticator authenticator = new TokenFileAuthenticator(file(), new FakePluginContext() {});
+    TokenFileAuthenticator authenticator =
+        new TokenFileAuthenticator(file(), new FakePluginContext() {});
     authenticator.start();
     assertThat(user(authenticator, "t1").name()).isEqualTo("j\u00FCrgen");
     assertThat(user(authenticator, "t2").name()).isEqualTo("bob");

@@ -3,6 +3,7 @@ package io.binnacle.distribution.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.KubeconfigKey;
+import io.binnacle.testing.TestHttp;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.URI;
@@ -24,7 +25,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /// Talks to a server as its admin kubeconfig says: to that address, trusting that CA, with that
 /// client certificate.
@@ -52,9 +52,6 @@ final class AdminClient implements AutoCloseable {
 
   private static AdminClient of(Path kubeconfig, Optional<String> token) throws Exception {
     String text = Files.readString(kubeconfig);
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, NO_PASSWORD);
-    trusted.setCertificateEntry("ca", certificates(decoded(text, "certificate-authority-data"))[0]);
     KeyStore own = KeyStore.getInstance("PKCS12");
     own.load(null, NO_PASSWORD);
     own.setKeyEntry(
@@ -62,15 +59,12 @@ final class AdminClient implements AutoCloseable {
         KubeconfigKey.read(decoded(text, "client-key-data")),
         NO_PASSWORD,
         certificates(decoded(text, "client-certificate-data")));
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(own, NO_PASSWORD);
-    SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(token.isPresent() ? null : keys.getKeyManagers(), trust.getTrustManagers(), null);
+    byte[] ca = decoded(text, "certificate-authority-data");
     HttpClient http =
-        HttpClient.newBuilder().sslContext(tls).connectTimeout(Duration.ofSeconds(60)).build();
+        TestHttp.client(
+            token.isPresent() ? TestHttp.tls(ca) : TestHttp.tls(ca, keys.getKeyManagers()));
     return new AdminClient(http, value(text, "server"), token);
   }
 

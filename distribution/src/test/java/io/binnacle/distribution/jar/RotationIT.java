@@ -11,6 +11,7 @@ import io.binnacle.testing.Polling;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestHttp;
 import io.binnacle.testing.Tier;
 import io.binnacle.tls.CaHash;
 import io.binnacle.tls.ServingIdentity;
@@ -22,7 +23,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -30,9 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -341,17 +339,11 @@ class RotationIT {
 
   /// Returns the status with which a node answers a client certificate.
   private int status(String node, ServingIdentity client) throws Exception {
-    KeyStore authorities = KeyStore.getInstance("PKCS12");
-    authorities.load(null, null);
-    authorities.setCertificateEntry(
-        "ca", PemFile.read(folder.resolve("a/pki/ca.crt")).certificates().getFirst());
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(authorities);
-    SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(new KeyManager[] {new InsistentKeyManager(client)}, trust.getTrustManagers(), null);
+    byte[] ca = Files.readAllBytes(folder.resolve("a/pki/ca.crt"));
+    SSLContext tls = TestHttp.tls(ca, new InsistentKeyManager(client));
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(node(node).address() + ROOT_CA)).build();
-    try (HttpClient http = HttpClient.newBuilder().sslContext(tls).build()) {
+    try (HttpClient http = TestHttp.client(tls)) {
       return http.send(request, BodyHandlers.discarding()).statusCode();
     }
   }

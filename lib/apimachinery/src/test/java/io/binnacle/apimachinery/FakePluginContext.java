@@ -1,8 +1,8 @@
 package io.binnacle.apimachinery;
 
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.PluginContext;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.SplittableRandom;

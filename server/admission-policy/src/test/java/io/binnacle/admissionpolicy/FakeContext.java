@@ -1,23 +1,18 @@
 package io.binnacle.admissionpolicy;
 
 import io.binnacle.apimachinery.FakePluginContext;
-import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 
 /// Gives plugins objects from a map, and reports changes on the thread that makes them.
 final class FakeContext implements FakePluginContext, ObjectReader {

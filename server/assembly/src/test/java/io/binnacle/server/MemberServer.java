@@ -5,8 +5,8 @@ import io.binnacle.audit.AuditOptions;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.options.EncryptionOptions;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.TestHttp;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -20,13 +20,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /// One server over one member of a shared store, and a client of it.
 final class MemberServer implements AutoCloseable {
@@ -61,10 +56,8 @@ final class MemberServer implements AutoCloseable {
             SharedStorePlugin.options(directory, member, controllers, encryption, audit),
             SharedStorePlugin.registry(directory));
     this.client =
-        HttpClient.newBuilder()
+        TestHttp.builder(TestHttp.tls(Files.readAllBytes(directory.resolve("pki/ca.crt"))))
             .version(HttpClient.Version.HTTP_1_1)
-            .sslContext(trusting(directory.resolve("pki").resolve("ca.crt")))
-            .connectTimeout(Duration.ofSeconds(60))
             .build();
   }
 
@@ -74,21 +67,6 @@ final class MemberServer implements AutoCloseable {
       throw new AssertionError("the server was stopped");
     }
     return this;
-  }
-
-  private static SSLContext trusting(Path authority) throws Exception {
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, new char[0]);
-    try (InputStream in = Files.newInputStream(authority)) {
-      Certificate ca = CertificateFactory.getInstance("X.509").generateCertificate(in);
-      trusted.setCertificateEntry("ca", ca);
-    }
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
-    return context;
   }
 
   /// What came back.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.compatibility.cluster.Credentials;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestHttp;
 import io.binnacle.testing.Tier;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -49,7 +50,7 @@ class TellingRequestsIT extends EveryStoreTest {
   }
 
   private static HttpClient client(SSLContext tls) {
-    return HttpClient.newBuilder().sslContext(tls).connectTimeout(PATIENCE).build();
+    return TestHttp.client(tls);
   }
 
   /// One row's namespace, and what is known of it.

@@ -155,7 +155,7 @@ final class LibraryRules {
   static final ArchRule certificatesHaveOneParser =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.binnacle.x509..")
+          .resideOutsideOfPackages("io.binnacle.x509..", "io.binnacle.testing..")
           .should()
           .dependOnClassesThat(
               resideInAnyPackage(

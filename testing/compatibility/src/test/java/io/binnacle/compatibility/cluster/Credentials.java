@@ -1,6 +1,7 @@
 package io.binnacle.compatibility.cluster;
 
 import io.binnacle.distribution.server.KubeconfigKey;
+import io.binnacle.testing.TestHttp;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /// Reads the administrator's certificate and key from the kubeconfig that the server writes.
 public final class Credentials {
@@ -27,10 +27,7 @@ public final class Credentials {
 
   /// What trusts the server and shows nothing of itself.
   public static SSLContext anonymous(Path kubeconfig) throws IOException, GeneralSecurityException {
-    SSLContext context = SSLContext.getInstance("TLS");
-    byte[] authority = data(Files.readString(kubeconfig), "certificate-authority-data");
-    context.init(null, trust(authority).getTrustManagers(), null);
-    return context;
+    return TestHttp.tls(data(Files.readString(kubeconfig), "certificate-authority-data"));
   }
 
   public static SSLContext of(Path kubeconfig) throws IOException, GeneralSecurityException {
@@ -61,20 +58,7 @@ public final class Credentials {
     own.setKeyEntry("admin", key, NO_PASSWORD, new Certificate[] {certificate(certificate)});
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(own, NO_PASSWORD);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), trust(authority).getTrustManagers(), null);
-    return context;
-  }
-
-  private static TrustManagerFactory trust(byte[] authority)
-      throws IOException, GeneralSecurityException {
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, null);
-    trusted.setCertificateEntry("authority", certificate(authority));
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
-    return trust;
+    return TestHttp.tls(authority, keys.getKeyManagers());
   }
 
   private static byte[] data(String kubeconfig, String name) throws IOException {

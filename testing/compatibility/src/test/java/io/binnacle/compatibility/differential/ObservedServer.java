@@ -3,15 +3,11 @@ package io.binnacle.compatibility.differential;
 import com.google.gson.JsonElement;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.TestHttp;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -19,8 +15,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /// An API server with this test's webhooks and audit policy. Thread-safe.
 public final class ObservedServer implements AutoCloseable {
@@ -70,26 +64,10 @@ public final class ObservedServer implements AutoCloseable {
   /// @param folder the one that [#flags] was called with
   /// @param ca the certificates that the server's own is checked with
   public ObservedServer(Path folder, String address, Path ca) throws Exception {
-    HttpClient http = HttpClient.newBuilder().sslContext(trusting(ca)).build();
+    HttpClient http = TestHttp.client(ca);
     administrator = new ApiClient(http, address, ADMINISTRATOR);
     webhooks = new Webhooks(folder, administrator);
     auditLog = new AuditLog(folder.resolve(AUDIT_LOG));
-  }
-
-  private static SSLContext trusting(Path ca) throws IOException, GeneralSecurityException {
-    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-    trusted.load(null, null);
-    try (InputStream in = Files.newInputStream(ca)) {
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        trusted.setCertificateEntry("ca" + trusted.size(), each);
-      }
-    }
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
-    SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(null, trust.getTrustManagers(), null);
-    return tls;
   }
 
   ApiClient administrator() {

@@ -2,7 +2,7 @@ package io.binnacle.servertests.audit;
 
 import io.binnacle.embeddedserver.EmbeddedSettings;
 import io.binnacle.server.BinnacleServer;
-import io.binnacle.tls.ClientTls;
+import io.binnacle.testing.TestHttp;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// A server in this JVM with an audit log, whose administrator has the token `administrator`.
 final class AuditedServer implements AutoCloseable {
@@ -35,13 +34,7 @@ final class AuditedServer implements AutoCloseable {
     Path data = Files.createDirectories(folder.resolve("data"));
     settings = EmbeddedSettings.of(all, folder, data);
     server = BinnacleServer.start(settings.options(), settings.plugins());
-    client =
-        HttpClient.newBuilder()
-            .sslContext(
-                ClientTls.context(
-                    Optional.of(Files.readString(data.resolve("pki").resolve("ca.crt"))),
-                    Optional.empty()))
-            .build();
+    client = TestHttp.client(data.resolve("pki/ca.crt"));
   }
 
   HttpResponse<String> send(String method, String path, String body, String... headers)

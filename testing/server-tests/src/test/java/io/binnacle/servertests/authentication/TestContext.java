@@ -7,8 +7,6 @@ import io.binnacle.cel.plugin.PluginExpressionCompiler;
 import io.binnacle.clients.webhook.HttpJsonClient;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.Meters;
-import io.binnacle.spi.ObjectReader;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.expression.ExpressionCompiler;
@@ -23,8 +21,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.random.RandomGenerator;
 
 /// What an authenticator gets from a server without objects, whose own issuer is `https://here`.
 record TestContext(Clock clock, Metrics metrics) implements FakePluginContext {

@@ -22,9 +22,6 @@ import io.binnacle.observability.tracing.TracingConfiguration;
 import io.binnacle.options.authorization.AuthorizationConfiguration;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.ConfigurationFile;
-import io.binnacle.spi.Meters;
-import io.binnacle.spi.ObjectReader;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
@@ -39,14 +36,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /// The parsers of configuration files, certificates and keys.
 final class FileParsers {
