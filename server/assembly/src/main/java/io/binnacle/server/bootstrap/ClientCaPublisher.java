@@ -25,17 +25,17 @@ public final class ClientCaPublisher {
   private static final Duration PERIOD_AFTER_FAILURE = Duration.ofSeconds(10);
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
 
-  private final Supplier<List<X509Certificate>> authorities;
+  private final Supplier<List<X509Certificate>> cas;
   private final FrontProxyTls frontProxy;
   private final ObjectReconciler reconciler;
   private final CachedObjectReader objects;
 
   ClientCaPublisher(
-      Supplier<List<X509Certificate>> authorities,
+      Supplier<List<X509Certificate>> cas,
       FrontProxyTls frontProxy,
       ObjectReconciler reconciler,
       CachedObjectReader objects) {
-    this.authorities = authorities;
+    this.cas = cas;
     this.frontProxy = frontProxy;
     this.reconciler = reconciler;
     this.objects = objects;
@@ -49,8 +49,8 @@ public final class ClientCaPublisher {
 
   private ExtensionApiserverAuthentication wanted(Optional<String> dropped) throws SpiException {
     List<String> texts = new ArrayList<>();
-    for (X509Certificate authority : authorities.get()) {
-      texts.add(KeyPairFiles.pem(authority));
+    for (X509Certificate ca : cas.get()) {
+      texts.add(KeyPairFiles.pem(ca));
     }
     return new ExtensionApiserverAuthentication(texts, frontProxy.caPem(), dropped);
   }

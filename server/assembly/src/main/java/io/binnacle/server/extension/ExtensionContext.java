@@ -145,10 +145,10 @@ record ExtensionContext(
 
   @Override
   public ClientCertificateVerifier clientCertificateVerifier(Path file) throws SpiException {
-    Supplier<List<X509Certificate>> authorities =
+    Supplier<List<X509Certificate>> cas =
         fileWatcher.watch(List.of(file), () -> PemFile.read(file).certificates());
-    otherCas.accept(authorities);
-    ClientCertificates certificates = new ClientCertificates(authorities, clock(), _ -> {});
+    otherCas.accept(cas);
+    ClientCertificates certificates = new ClientCertificates(cas, clock(), _ -> {});
     return presented -> {
       if (presented.isEmpty()) {
         throw new SpiException(ErrorKind.CALLER, "CERTIFICATE", "there is no client certificate");

@@ -17,7 +17,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// The parts by which a server takes part in the rotation of the authorities. Thread-safe.
+/// The parts by which a server takes part in CA rotation. Thread-safe.
 public final class ServerRotation {
   private final StorageBackend storage;
   private final RotationStore store;

@@ -23,13 +23,13 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps a server with another authority away from a shared store. Such a server would refuse the
-/// clients and tokens of the others, and give its own authority to pods as soon as it leads.
-/// Members of a replicated store need no such check: without the keys they cannot connect.
+/// Keeps a server with another CA away from a shared store. Such a server would refuse the clients
+/// and tokens of the others, and give its own CA to pods as soon as it leads. Members of a
+/// replicated store need no such check: without the keys they cannot connect.
 ///
-/// The leader keeps the hashes of its authorities in the store, and every other server compares
-/// them with its own at its start. A server that starts alone leads, so a store remains usable
-/// after its keys are lost. Thread-safe.
+/// The leader keeps the hashes of its CAs in the store, and every other server compares them with
+/// its own at its start. A server that starts alone leads, so a store remains usable after its keys
+/// are lost. Thread-safe.
 public final class SharedStoreCa {
   private static final Logger LOG = LoggerFactory.getLogger(SharedStoreCa.class);
   private static final Bytes KEY = Bytes.utf8("/binnacle/authority-of-leader");
@@ -39,18 +39,18 @@ public final class SharedStoreCa {
   private final StorageBackend storage;
   private final Path file;
 
-  /// The authorities of a server. Stored as lines: the name, then the hashes.
-  private record Authorities(String server, List<String> hashes) {
-    static Authorities parse(Bytes value) {
+  /// The CAs of a server. Stored as lines: the name, then the hashes.
+  private record CaHashes(String server, List<String> hashes) {
+    static CaHashes parse(Bytes value) {
       List<String> lines = List.of(value.utf8().split("\n", -1));
-      return new Authorities(lines.getFirst(), lines.subList(1, lines.size()));
+      return new CaHashes(lines.getFirst(), lines.subList(1, lines.size()));
     }
 
     Bytes value() {
       return Bytes.utf8(server + "\n" + String.join("\n", hashes));
     }
 
-    boolean hasNoneOf(Authorities other) {
+    boolean hasNoneOf(CaHashes other) {
       return Collections.disjoint(hashes, other.hashes);
     }
   }
@@ -60,25 +60,25 @@ public final class SharedStoreCa {
     this.file = dataDirectory.resolve("pki").resolve("ca.crt");
   }
 
-  /// Checks this server's authority, and publishes it from then on whenever this server leads. Does
+  /// Checks this server's CA, and publishes it from then on whenever this server leads. Does
   /// nothing unless the started store is shared. Waits for a leader.
   ///
-  /// @throws StartException when the leader has another authority
+  /// @throws StartException when the leader has another CA
   public static void enforce(StorageBackend storage, Path dataDirectory, BackgroundTasks background)
       throws SpiException, InterruptedException {
     if (storage.leadership().isPresent() && storage.membership().isEmpty()) {
-      SharedStoreCa authority = new SharedStoreCa(storage, dataDirectory);
-      while (!authority.tryCheck()) {
+      SharedStoreCa check = new SharedStoreCa(storage, dataDirectory);
+      while (!check.tryCheck()) {
         Thread.sleep(POLL_INTERVAL);
       }
-      background.start("shared-store-authority", authority::publishWhileLeader);
+      background.start("shared-store-authority", check::publishWhileLeader);
     }
   }
 
-  /// Returns false while the leader or its authorities are unknown.
+  /// Returns false while the leader or its CAs are unknown.
   private boolean tryCheck() throws SpiException {
     Leadership leadership = storage.leadership().orElseThrow();
-    Authorities own = own(leadership);
+    CaHashes own = own(leadership);
     try {
       // While the store is full, there may be no leader, or one that cannot publish.
       StorageHealth health = storage.health();
@@ -89,7 +89,7 @@ public final class SharedStoreCa {
         publish(own);
         return true;
       }
-      Optional<Authorities> ofLeader =
+      Optional<CaHashes> ofLeader =
           published().filter(found -> leadership.leader().equals(Optional.of(found.server())));
       if (ofLeader.filter(own::hasNoneOf).isPresent()) {
         throw new StartException(
@@ -103,7 +103,7 @@ public final class SharedStoreCa {
       return ofLeader.isPresent();
     } catch (StorageException e) {
       if (e.reason() == StorageException.Code.NO_SPACE) {
-        // This server leads, and publishes its authorities when there is space again.
+        // This server leads, and publishes its CAs when there is space again.
         return true;
       }
       if (e.kind() != ErrorKind.UNAVAILABLE && e.kind() != ErrorKind.INDETERMINATE) {
@@ -127,8 +127,8 @@ public final class SharedStoreCa {
     }
   }
 
-  private void publish(Authorities own) throws StorageException {
-    Optional<Authorities> before = published();
+  private void publish(CaHashes own) throws StorageException {
+    Optional<CaHashes> before = published();
     if (before.equals(Optional.of(own))) {
       return;
     }
@@ -142,16 +142,16 @@ public final class SharedStoreCa {
     }
   }
 
-  private Optional<Authorities> published() throws StorageException {
+  private Optional<CaHashes> published() throws StorageException {
     return storage
         .store()
         .read(KEY, ReadOptions.latest())
         .entry()
-        .map(entry -> Authorities.parse(entry.value()));
+        .map(entry -> CaHashes.parse(entry.value()));
   }
 
   /// Reads the file each time, since it can be replaced while the server runs.
-  private Authorities own(Leadership leadership) throws SpiException {
-    return new Authorities(leadership.self(), CaHash.ofAll(PemFile.read(file).certificates()));
+  private CaHashes own(Leadership leadership) throws SpiException {
+    return new CaHashes(leadership.self(), CaHash.ofAll(PemFile.read(file).certificates()));
   }
 }

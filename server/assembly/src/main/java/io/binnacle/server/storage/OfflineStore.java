@@ -76,7 +76,7 @@ public final class OfflineStore implements AutoCloseable {
     return new OfflineStore(dataDirectory, choice, plugins, Optional.empty());
   }
 
-  /// Whether this kind of store is replicated or shared, so that a node can join others. Neither
+  /// Whether this kind of store is replicated or shared, so that a server can join others. Neither
   /// starts the store nor writes anything.
   ///
   /// @throws SpiException when no plugin provides the store that `choice` names, or its

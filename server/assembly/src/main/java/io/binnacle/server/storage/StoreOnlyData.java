@@ -20,18 +20,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
-/// Keeps the data of store-only nodes apart from that of nodes with the Kubernetes API.
+/// Keeps the data of store-only servers apart from that of servers with the Kubernetes API.
 ///
-/// A file marks the data directory of a store-only node. The mark is not in the store, since etcd's
-/// clients expect a new one to be at revision 1. So backups lack it, and the keys of a restored
-/// store tell whose it is.
+/// A file marks the data directory of a store-only server. The mark is not in the store, since
+/// etcd's clients expect a new one to be at revision 1. So backups lack it, and the keys of a
+/// restored store tell whose it is.
 public final class StoreOnlyData {
   private static final String MARK = "store-only";
   private static final String CLIENT_KEYS = "/etcd/keys/";
 
   private StoreOnlyData() {}
 
-  /// Whether a data directory is marked as that of a store-only node.
+  /// Whether a data directory is marked as that of a store-only server.
   public static boolean isMarked(Path data) {
     return Files.exists(data.resolve(MARK));
   }
@@ -61,7 +61,7 @@ public final class StoreOnlyData {
         cause);
   }
 
-  /// Returns the error for a start without `--store-only` on the data of a store-only node.
+  /// Returns the error for a start without `--store-only` on the data of a store-only server.
   public static StartException needsStoreOnly(Path data) {
     return new StartException(
         ErrorKind.CALLER,
@@ -90,7 +90,7 @@ public final class StoreOnlyData {
     }
   }
 
-  /// Checks that a started store is not that of a store-only node: with keys of etcd's clients or
+  /// Checks that a started store is not that of a store-only server: with keys of etcd's clients or
   /// join tokens, and without objects. Waits for a quorum.
   static void requireNotStoreOnly(Store store, Path data)
       throws SpiException, InterruptedException {

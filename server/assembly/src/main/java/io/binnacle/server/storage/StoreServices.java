@@ -75,7 +75,8 @@ public record StoreServices(
       StoredJoinTokens tokens = new StoredJoinTokens(storage.store(), runtime.clock());
       paths.add(tokens.routes());
       join =
-          JoinHandler.ofStoreOnlyNode(storage.membership(), cluster, tokens, pki, runtime.clock());
+          JoinHandler.ofStoreOnlyServer(
+              storage.membership(), cluster, tokens, pki, runtime.clock());
     } else {
       paths.add(maintenance.reencryptionHandler());
       join =

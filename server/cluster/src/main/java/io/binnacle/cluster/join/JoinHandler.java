@@ -89,7 +89,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
   }
 
   /// Returns the handler of a node without the Kubernetes API, which admits only such nodes.
-  public static JoinHandler ofStoreOnlyNode(
+  public static JoinHandler ofStoreOnlyServer(
       Optional<Membership> membership,
       Optional<String> cluster,
       StoredJoinTokens tokens,

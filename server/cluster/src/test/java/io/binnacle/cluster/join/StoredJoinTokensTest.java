@@ -79,7 +79,7 @@ class StoredJoinTokensTest {
 
   private int join(String token, String name, boolean storeOnly) {
     return post(
-        JoinHandler.ofStoreOnlyNode(
+        JoinHandler.ofStoreOnlyServer(
             Optional.of(new FakeMembership()),
             /* cluster= */ Optional.empty(),
             tokens,

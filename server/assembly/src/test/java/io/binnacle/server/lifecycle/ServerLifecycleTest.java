@@ -1,0 +1,45 @@
+package io.binnacle.server.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ServerLifecycleTest {
+  private final ServerLifecycle lifecycle = new ServerLifecycle();
+  private final List<String> closed = new ArrayList<>();
+
+  private void add(ShutdownStage stage, String name) {
+    lifecycle.closeAt(stage, () -> closed.add(name));
+  }
+
+  @Test
+  void closesPartsOnceByStageAndNewestFirst() {
+    add(ShutdownStage.EXTENSIONS, "store");
+    add(ShutdownStage.SERVICES, "etcd endpoint");
+    add(ShutdownStage.LISTENER, "port");
+    add(ShutdownStage.SERVICES, "audit log");
+    add(ShutdownStage.WATCHES, "watches");
+
+    lifecycle.stop();
+    lifecycle.stop();
+
+    assertThat(closed).containsExactly("port", "watches", "audit log", "etcd endpoint", "store");
+  }
+
+  @Test
+  void closesTheOtherPartsWhenOneFails() {
+    add(ShutdownStage.EXTENSIONS, "store");
+    lifecycle.closeAt(
+        ShutdownStage.SERVICES,
+        () -> {
+          throw new IOException("the disk is full");
+        });
+
+    lifecycle.stop();
+
+    assertThat(closed).containsExactly("store");
+  }
+}
