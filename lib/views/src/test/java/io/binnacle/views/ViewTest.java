@@ -138,6 +138,9 @@ class ViewTest {
     assertThat(IntOrString.of("25%").scaledDown(10)).isEqualTo(2);
     assertThat(IntOrString.of(7).scaledUp(10)).isEqualTo(7);
     assertThat(IntOrString.of("http").scaledUp(10)).isZero();
+    assertThat(IntOrString.of("100%").scaledUp(Integer.MAX_VALUE)).isEqualTo(Integer.MAX_VALUE);
+    assertThat(IntOrString.of("9".repeat(27) + "%").scaledUp(2)).isEqualTo(42_949_673);
+    assertThat(IntOrString.of("9".repeat(27) + "%").scaledDown(2)).isEqualTo(42_949_672);
     assertThat(IntOrString.of("9".repeat(400) + "%").scaledDown(1000)).isEqualTo(Integer.MAX_VALUE);
   }
 

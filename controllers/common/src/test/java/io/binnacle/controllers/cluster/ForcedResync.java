@@ -3,13 +3,13 @@ package io.binnacle.controllers.cluster;
 import static io.binnacle.controllers.cluster.TestCluster.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.kernel.time.ControlledTime;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.coordination.v1.Lease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +20,7 @@ import java.util.Optional;
 /// @param client waits until the controllers are idle before each request
 record ForcedResync(ControllerClient client, ControlledTime time, WriteRecorder recorder) {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final GroupVersionResource LEASES =
-      new GroupVersionResource("coordination.k8s.io", "v1", "leases");
+  private static final GroupVersionResource LEASES = Lease.TYPE.resource();
 
   /// A test can end while the scheduler's first backoff of one second is running. A restart would
   /// skip it, and the write of that retry would look like a missed trigger.
@@ -50,8 +49,9 @@ record ForcedResync(ControllerClient client, ControlledTime time, WriteRecorder 
 
   private List<ObjectKey> heldLeases() {
     return call(() -> client.fetchAll(LEASES, "kube-system", "")).stream()
-        .filter(lease -> lease.text("spec", "holderIdentity").orElse("").startsWith("binnacle_"))
-        .map(ObjectMeta::key)
+        .map(Lease::of)
+        .filter(lease -> lease.spec().holderIdentity().orElse("").startsWith("binnacle_"))
+        .map(Lease::key)
         .filter(key -> !key.name().equals(HOLLOW_NODES))
         .toList();
   }
