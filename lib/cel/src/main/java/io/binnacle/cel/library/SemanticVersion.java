@@ -1,23 +1,94 @@
 package io.binnacle.cel.library;
 
-import io.binnacle.apimachinery.error.FieldError;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import static io.binnacle.apimachinery.error.FieldError.quote;
 
-/// A semantic version as `github.com/blang/semver` parses it, with its error messages. Build
-/// metadata does not count when versions are compared. Immutable.
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A version as semver.org defines it, with kube-apiserver's error messages. Build metadata does
+/// not count when versions are compared. Immutable.
 ///
 /// @param major an unsigned number
 /// @param minor an unsigned number
 /// @param patch an unsigned number
 /// @param preRelease the parts of the pre-release version
-/// @param build the build metadata with the plus sign before it; empty if there is none
-record SemanticVersion(long major, long minor, long patch, List<String> preRelease, String build)
+/// @param build the parts of the build metadata
+record SemanticVersion(
+    long major, long minor, long patch, List<String> preRelease, List<String> build)
     implements Comparable<SemanticVersion> {
   private static final Pattern DIGITS = Pattern.compile("[0-9]*");
   private static final Pattern LETTERS_AND_DIGITS = Pattern.compile("[0-9A-Za-z-]*");
+
+  /// Splits a text that has at least two dots. [Identifier] checks the parts.
+  private static final Pattern PARTS =
+      Pattern.compile(
+          "(?s)([^.]*+)\\.([^.]*+)\\.([^+-]*+)(?:-(?<preRelease>[^+]*+))?(?:\\+(?<build>.*+))?");
+
+  /// A text with at most one dot, whose last number has a suffix.
+  private static final Pattern SHORT_WITH_SUFFIX =
+      Pattern.compile("(?:[^.]*+\\.)?+[^.+-]*+[+-][^.]*+");
+
+  private static final Pattern LEADING_ZEROS = Pattern.compile("^0*+(?<digit>[1-9])?");
+  private static final String EMPTY_NUMBER = "strconv.ParseUint: parsing \"\": invalid syntax";
+
+  /// The places of identifiers in a version, with the words of their errors.
+  private enum Identifier {
+    MAJOR("major number", "Major number", EMPTY_NUMBER),
+    MINOR("minor number", "Minor number", EMPTY_NUMBER),
+    PATCH("patch number", "Patch number", EMPTY_NUMBER),
+    PRE_RELEASE("prerelease", "Numeric PreRelease version", "Prerelease is empty"),
+    BUILD("build meta data", "", "Build meta data is empty");
+
+    private final String place;
+    private final String asNumber;
+    private final String ifEmpty;
+
+    Identifier(String place, String asNumber, String ifEmpty) {
+      this.place = place;
+      this.asNumber = asNumber;
+      this.ifEmpty = ifEmpty;
+    }
+
+    long number(String text) throws Malformed {
+      check(text);
+      return Long.parseUnsignedLong(text);
+    }
+
+    /// @param text identifiers with dots between them; null if there are none
+    List<String> list(@Nullable String text) throws Malformed {
+      List<String> identifiers = text == null ? List.of() : List.of(text.split("\\.", -1));
+      for (String identifier : identifiers) {
+        check(identifier);
+      }
+      return identifiers;
+    }
+
+    private void check(String text) throws Malformed {
+      Pattern allowed = this == PRE_RELEASE || this == BUILD ? LETTERS_AND_DIGITS : DIGITS;
+      if (text.isEmpty()) {
+        throw new Malformed(ifEmpty);
+      }
+      if (!allowed.matcher(text).matches()) {
+        throw new Malformed("Invalid character(s) found in " + place + " " + quote(text));
+      }
+      if (this == BUILD || !isNumber(text)) {
+        return;
+      }
+      if (text.length() > 1 && text.startsWith("0")) {
+        throw new Malformed(asNumber + " must not contain leading zeroes " + quote(text));
+      }
+      try {
+        var _ = Long.parseUnsignedLong(text);
+      } catch (NumberFormatException _) {
+        throw new Malformed("strconv.ParseUint: parsing " + quote(text) + ": value out of range");
+      }
+    }
+  }
 
   /// Thrown when a text is not a version.
   static final class Malformed extends Exception {
@@ -30,84 +101,17 @@ record SemanticVersion(long major, long minor, long patch, List<String> preRelea
 
   /// @throws Malformed with upstream's message
   static SemanticVersion parse(String text) throws Malformed {
-    if (text.isEmpty()) {
-      throw new Malformed("Version string empty");
-    }
-    String[] parts = text.split("\\.", 3);
-    if (parts.length != 3) {
-      throw new Malformed("No Major.Minor.Patch elements found");
-    }
-    long major = number(parts[0], "Major");
-    long minor = number(parts[1], "Minor");
-    int plus = parts[2].indexOf('+');
-    String build = plus < 0 ? "" : parts[2].substring(plus);
-    String rest = plus < 0 ? parts[2] : parts[2].substring(0, plus);
-    int dash = rest.indexOf('-');
-    long patch = number(dash < 0 ? rest : rest.substring(0, dash), "Patch");
-    List<String> preRelease = new ArrayList<>();
-    if (dash >= 0) {
-      for (String part : rest.substring(dash + 1).split("\\.", -1)) {
-        preRelease.add(checkPreRelease(part));
-      }
-    }
-    if (plus >= 0) {
-      for (String part : build.substring(1).split("\\.", -1)) {
-        if (part.isEmpty()) {
-          throw new Malformed("Build meta data is empty");
-        }
-        if (!LETTERS_AND_DIGITS.matcher(part).matches()) {
-          throw invalid("build meta data", part);
-        }
-      }
-    }
-    return new SemanticVersion(major, minor, patch, List.copyOf(preRelease), build);
-  }
-
-  private static Malformed invalid(String where, String text) {
-    return new Malformed("Invalid character(s) found in " + where + " " + FieldError.quote(text));
-  }
-
-  private static long number(String text, String name) throws Malformed {
-    if (!DIGITS.matcher(text).matches()) {
-      throw invalid(name.toLowerCase(Locale.ROOT) + " number", text);
-    }
-    if (hasLeadingZeros(text)) {
+    Matcher parts = PARTS.matcher(text);
+    if (!parts.matches()) {
       throw new Malformed(
-          name + " number must not contain leading zeroes " + FieldError.quote(text));
+          text.isEmpty() ? "Version string empty" : "No Major.Minor.Patch elements found");
     }
-    return number(text);
-  }
-
-  private static long number(String digits) throws Malformed {
-    try {
-      return Long.parseUnsignedLong(digits);
-    } catch (NumberFormatException e) {
-      throw new Malformed(
-          "strconv.ParseUint: parsing "
-              + FieldError.quote(digits)
-              + (digits.isEmpty() ? ": invalid syntax" : ": value out of range"));
-    }
-  }
-
-  private static boolean hasLeadingZeros(String digits) {
-    return digits.length() > 1 && digits.startsWith("0");
-  }
-
-  private static String checkPreRelease(String part) throws Malformed {
-    if (part.isEmpty()) {
-      throw new Malformed("Prerelease is empty");
-    }
-    if (isNumber(part)) {
-      if (hasLeadingZeros(part)) {
-        throw new Malformed(
-            "Numeric PreRelease version must not contain leading zeroes " + FieldError.quote(part));
-      }
-      // Throws if the number is too large.
-      number(part);
-    } else if (!LETTERS_AND_DIGITS.matcher(part).matches()) {
-      throw invalid("prerelease", part);
-    }
-    return part;
+    return new SemanticVersion(
+        Identifier.MAJOR.number(parts.group(1)),
+        Identifier.MINOR.number(parts.group(2)),
+        Identifier.PATCH.number(parts.group(3)),
+        Identifier.PRE_RELEASE.list(parts.group("preRelease")),
+        Identifier.BUILD.list(parts.group("build")));
   }
 
   private static boolean isNumber(String part) {
@@ -119,19 +123,22 @@ record SemanticVersion(long major, long minor, long patch, List<String> preRelea
   ///
   /// @throws Malformed with upstream's message
   static String normalize(String text) throws Malformed {
-    String[] parts = (text.startsWith("v") ? text.substring(1) : text).split("\\.", 3);
-    for (int i = 0; i < parts.length; i++) {
-      if (parts[i].length() > 1) {
-        String stripped = parts[i].replaceFirst("^0+", "");
-        boolean beginsWithDigit = !stripped.isEmpty() && isNumber(stripped.substring(0, 1));
-        parts[i] = beginsWithDigit ? stripped : "0" + stripped;
-      }
-    }
-    String last = parts[parts.length - 1];
-    if (parts.length < 3 && (last.indexOf('+') >= 0 || last.indexOf('-') >= 0)) {
+    if (SHORT_WITH_SUFFIX.matcher(text).matches()) {
       throw new Malformed("short version cannot contain PreRelease/Build meta data");
     }
-    return String.join(".", parts) + ".0".repeat(3 - parts.length);
+    Stream<String> given = Stream.of(text.replaceFirst("^v", "").split("\\.", 3));
+    return Stream.concat(given.map(SemanticVersion::withPlainNumber), Stream.of("0", "0"))
+        .limit(3)
+        .collect(Collectors.joining("."));
+  }
+
+  /// Makes a part start with a number without leading zeros. A single character stays as it is.
+  private static String withPlainNumber(String part) {
+    return part.length() < 2
+        ? part
+        : LEADING_ZEROS
+            .matcher(part)
+            .replaceFirst(zeros -> Objects.requireNonNullElse(zeros.group("digit"), "0"));
   }
 
   @Override
@@ -170,6 +177,6 @@ record SemanticVersion(long major, long minor, long patch, List<String> preRelea
         + "."
         + Long.toUnsignedString(patch)
         + (preRelease.isEmpty() ? "" : "-" + String.join(".", preRelease))
-        + build;
+        + (build.isEmpty() ? "" : "+" + String.join(".", build));
   }
 }
