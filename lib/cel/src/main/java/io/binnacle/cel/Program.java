@@ -111,7 +111,7 @@ public final class Program {
 
   private long cost(String variable, Optional<String> onlyVariable) {
     DeclaredType root = variables.getOrDefault(variable, ScalarTypes.DYN);
-    return ExpressionCostEstimator.estimate(tree, new SizeEstimates(root, onlyVariable)).max();
+    return ExpressionCostEstimator.highestCost(tree, new SizeEstimates(root, onlyVariable)).bits();
   }
 
   /// The result of preparing a program for evaluation.

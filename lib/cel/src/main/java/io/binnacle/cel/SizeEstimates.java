@@ -12,9 +12,9 @@ import java.util.Optional;
 record SizeEstimates(DeclaredType root, Optional<String> onlyVariable) {
   /// Returns the size of the value at a path; empty if unknown.
   ///
-  /// @param path the name of a variable, then names of fields, or `@items`, `@keys` and `@values`
+  /// @param path the name of a variable, then names of fields, or `@indices`, `@keys` and `@values`
   ///   for parts of a list or a map
-  Optional<Range> of(List<String> path) {
+  Optional<Size> of(List<String> path) {
     if (path.isEmpty() || onlyVariable.filter(name -> !name.equals(path.getFirst())).isPresent()) {
       return Optional.empty();
     }
@@ -22,15 +22,13 @@ record SizeEstimates(DeclaredType root, Optional<String> onlyVariable) {
     for (String step : path.subList(1, path.size())) {
       type = type.flatMap(outer -> part(outer, step));
     }
-    return type.map(t -> new Range(0, t.maxElements()));
+    return type.map(t -> Size.of(0, t.maxElements()));
   }
 
   private static Optional<DeclaredType> part(DeclaredType outer, String step) {
     return switch (outer) {
-      case DeclaredType.ListType list when step.equals("@items") || step.equals("@values") ->
-          Optional.of(list.element());
-      case DeclaredType.MapType map when step.equals("@items") || step.equals("@values") ->
-          Optional.of(map.value());
+      case DeclaredType.ListType list when step.equals("@values") -> Optional.of(list.element());
+      case DeclaredType.MapType map when step.equals("@values") -> Optional.of(map.value());
       case DeclaredType.MapType map when step.equals("@keys") -> Optional.of(map.key());
       // All attributes of a device have the same limit, whatever their name.
       case DeclaredType.MapType map

@@ -19,7 +19,7 @@ import java.util.Map;
 
 /// The costs of function calls at run time. If several of these define a cost for a function, the
 /// first counts: cel-go's extensions, Kubernetes' `CostEstimator`, cel-go itself. All other
-/// functions cost 1. The estimates before an evaluation are in `CallCostEstimator`.
+/// functions cost 1. The estimates before an evaluation are in `EstimatedCall`.
 public final class ActualCallCosts {
   /// The cost of reading one character or byte (`StringTraversalCostFactor` in cel-go).
   private static final double TRAVERSAL_FACTOR = 0.1;
