@@ -38,7 +38,7 @@ public final class LabelSelector {
   ///
   /// @throws ApiException 400 with apimachinery's message if it is malformed
   public static LabelSelector parse(String text) {
-    return text.isEmpty() ? EVERYTHING : new LabelSelector(new LabelSelectorParser(text).parse());
+    return text.isEmpty() ? EVERYTHING : new LabelSelector(LabelSelectorParser.parse(text));
   }
 
   /// Converts a `metav1.LabelSelector`. An empty one selects everything, and one with an unknown

@@ -2,224 +2,162 @@ package io.binnacle.apimachinery.selector;
 
 import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.selector.LabelRequirement.Operator;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// Parses label selectors with apimachinery's grammar and error messages. Confined to one thread.
+/// Parses label selectors with kube-apiserver's error messages. The grammar is regular, so a finite
+/// automaton checks the tokens and cuts them into requirements.
 final class LabelSelectorParser {
-  private static final String OPERATORS = "in, notin, =, ==, !=, gt, lt";
+  /// A symbol, a word, or the empty token at the end.
+  private static final Pattern TOKEN =
+      Pattern.compile("[!=]=|[!=<>(),]|(?<word>[^!=<>(), \t\r\n]+)|\\z");
 
-  private final List<SelectorToken> tokens;
-  private int position;
+  private static final Map<String, Operator> OPERATORS =
+      Map.of(
+          "in", Operator.IN,
+          "notin", Operator.NOT_IN,
+          "=", Operator.EQUALS,
+          "==", Operator.DOUBLE_EQUALS,
+          "!=", Operator.NOT_EQUALS,
+          ">", Operator.GREATER,
+          "<", Operator.LESS);
 
-  LabelSelectorParser(String text) {
-    this.tokens = SelectorToken.scan(text);
-  }
+  private static final String IN_REQUIREMENT = "unable to parse requirement: ";
 
-  List<LabelRequirement> parse() {
-    List<LabelRequirement> requirements = new ArrayList<>();
-    while (true) {
-      SelectorToken token = lookAhead();
-      switch (token.kindAsValue()) {
-        case IDENTIFIER, NOT -> {
-          requirements.add(requirement());
-          SelectorToken next = take();
-          switch (next.kindAsValue()) {
-            case END -> {
-              return requirements;
-            }
-            case COMMA -> {
-              SelectorToken after = lookAhead();
-              if (after.kindAsValue() != SelectorToken.Kind.IDENTIFIER
-                  && after.kind() != SelectorToken.Kind.NOT) {
-                throw failure("found '" + after.text() + "', expected: identifier after ','");
+  /// What was read last, with the error for a token that cannot follow it.
+  private enum State {
+    NOTHING("found '%s', expected: !, identifier, or 'end of string'"),
+    NEGATION(IN_REQUIREMENT + "found '%s', expected: identifier"),
+    KEY(IN_REQUIREMENT + "found '%s', expected: in, notin, =, ==, !=, gt, lt"),
+    COMPARISON(IN_REQUIREMENT + "found '%s', expected: identifier"),
+    SET_OPERATOR(IN_REQUIREMENT + "found '%s' expected: '('"),
+    SET_START(IN_REQUIREMENT + "found '%s', expected: ',', ')' or identifier"),
+    SET_VALUE(IN_REQUIREMENT + "found '%s', expected: ',' or ')'"),
+    SET_COMMA(IN_REQUIREMENT + "found '%s', expected: ',', or identifier"),
+    REQUIREMENT("found '%s', expected: ',' or 'end of string'"),
+    SEPARATOR("found '%s', expected: identifier after ','");
+
+    private final String error;
+
+    State(String error) {
+      this.error = error;
+    }
+
+    /// The transitions. The end of the text counts as a separator.
+    State after(String token, boolean isWord) {
+      State next =
+          isWord
+              ? switch (this) {
+                case NOTHING, SEPARATOR -> KEY;
+                case NEGATION, COMPARISON -> REQUIREMENT;
+                case KEY -> OPERATORS.containsKey(token) ? SET_OPERATOR : null;
+                case SET_START, SET_COMMA -> SET_VALUE;
+                case SET_OPERATOR, SET_VALUE, REQUIREMENT -> null;
               }
-            }
-            default ->
-                throw failure("found '" + next.text() + "', expected: ',' or 'end of string'");
-          }
-        }
-        case END -> {
-          return requirements;
-        }
-        default ->
-            throw failure(
-                "found '" + token.text() + "', expected: !, identifier, or 'end of string'");
+              : switch (token) {
+                case "!" -> startsRequirement() ? NEGATION : null;
+                case "(" -> this == SET_OPERATOR ? SET_START : null;
+                case ")" -> isInSet() ? REQUIREMENT : null;
+                case "," -> isInSet() ? SET_COMMA : endsRequirement() ? SEPARATOR : null;
+                case "" -> this == NOTHING || endsRequirement() ? SEPARATOR : null;
+                default -> this == KEY ? COMPARISON : null;
+              };
+      if (next == null) {
+        throw ApiErrors.badRequest(error.replace("%s", token));
+      }
+      return next;
+    }
+
+    private boolean endsRequirement() {
+      return this == KEY || this == COMPARISON || this == REQUIREMENT;
+    }
+
+    boolean startsRequirement() {
+      return this == NOTHING || this == SEPARATOR;
+    }
+
+    private boolean isInSet() {
+      return this == SET_START || this == SET_VALUE || this == SET_COMMA;
+    }
+  }
+
+  private LabelSelectorParser() {}
+
+  static List<LabelRequirement> parse(String text) {
+    List<LabelRequirement> requirements = new ArrayList<>();
+    List<String> pending = new ArrayList<>();
+    State state = State.NOTHING;
+    for (Matcher token = TOKEN.matcher(text); token.find(); ) {
+      boolean isWord = token.start("word") >= 0;
+      boolean isKey = isWord && (state.startsRequirement() || state == State.NEGATION);
+      state = state.after(token.group(), isWord);
+      if (isKey) {
+        // The error has no field path, which kube-apiserver prints as `<nil>`.
+        reject(invalid("<nil>", token.group(), NameRules.labelKey(token.group())));
+      }
+      if (state != State.SEPARATOR) {
+        pending.add(token.group());
+      }
+      if ((state == State.REQUIREMENT || state == State.SEPARATOR) && !pending.isEmpty()) {
+        requirements.add(validated(toRequirement(pending)));
+        pending.clear();
       }
     }
+    return requirements;
   }
 
-  private LabelRequirement requirement() {
-    boolean isNegated = lookAhead().kind() == SelectorToken.Kind.NOT;
-    if (isNegated) {
-      take();
+  /// @param tokens `key`, `! key`, or a key, an operator and its values, any of which can be empty
+  private static LabelRequirement toRequirement(List<String> tokens) {
+    if (tokens.size() == 1 || tokens.getFirst().equals("!")) {
+      Operator operator = tokens.size() == 1 ? Operator.EXISTS : Operator.DOES_NOT_EXIST;
+      return new LabelRequirement(tokens.getLast(), operator, List.of());
     }
-    SelectorToken key = take();
-    if (key.kindAsValue() != SelectorToken.Kind.IDENTIFIER) {
-      throw invalidRequirement("found '" + key.text() + "', expected: identifier");
-    }
-    List<String> keyErrors = NameRules.labelKey(key.text());
-    if (!keyErrors.isEmpty()) {
-      // Upstream has a nil path here, which Go prints as `<nil>`.
-      throw invalidRequirement(
-          FieldError.invalid("<nil>", FieldError.quote(key.text()), String.join("; ", keyErrors))
-              .toString());
-    }
-    SelectorToken.Kind next = lookAhead().kind();
-    if (isNegated || next == SelectorToken.Kind.END || next == SelectorToken.Kind.COMMA) {
-      Operator operator = isNegated ? Operator.DOES_NOT_EXIST : Operator.EXISTS;
-      return new LabelRequirement(key.text(), operator, List.of());
-    }
-    Operator operator = operator();
-    boolean takesList = operator == Operator.IN || operator == Operator.NOT_IN;
-    return checkValues(key.text(), operator, takesList ? values() : exactValue());
+    String values = String.join("", tokens.subList(2, tokens.size()));
+    return new LabelRequirement(
+        tokens.getFirst(),
+        Objects.requireNonNull(OPERATORS.get(tokens.get(1))),
+        List.of(values.replace("(", "").replace(")", "").split(",", -1)));
   }
 
-  private Operator operator() {
-    SelectorToken token = take();
-    return switch (token.kind()) {
-      case IN -> Operator.IN;
-      case NOT_IN -> Operator.NOT_IN;
-      case EQUALS -> Operator.EQUALS;
-      case DOUBLE_EQUALS -> Operator.DOUBLE_EQUALS;
-      case NOT_EQUALS -> Operator.NOT_EQUALS;
-      case GREATER -> Operator.GREATER;
-      case LESS -> Operator.LESS;
-      case CLOSE, COMMA, NOT, OPEN, IDENTIFIER, END ->
-          throw invalidRequirement("found '" + token.text() + "', expected: " + OPERATORS);
-    };
-  }
-
-  /// Parses the values in parentheses after `in` or `notin`.
-  private SortedSet<String> values() {
-    SelectorToken open = take();
-    if (open.kind() != SelectorToken.Kind.OPEN) {
-      throw invalidRequirement("found '" + open.text() + "' expected: '('");
-    }
-    SelectorToken first = lookAhead();
-    return switch (first.kindAsValue()) {
-      case IDENTIFIER, COMMA -> {
-        SortedSet<String> values = listedValues();
-        take();
-        yield values;
-      }
-      case CLOSE -> {
-        take();
-        yield new TreeSet<>(List.of(""));
-      }
-      default ->
-          throw invalidRequirement(
-              "found '" + first.text() + "', expected: ',', ')' or identifier");
-    };
-  }
-
-  /// Parses values up to the closing parenthesis, which is not consumed. Two commas in a row have
-  /// an empty value between them.
-  private SortedSet<String> listedValues() {
-    SortedSet<String> values = new TreeSet<>();
-    while (true) {
-      SelectorToken token = take();
-      switch (token.kindAsValue()) {
-        case IDENTIFIER -> {
-          values.add(token.text());
-          SelectorToken next = lookAhead();
-          if (next.kind() == SelectorToken.Kind.CLOSE) {
-            return values;
-          }
-          if (next.kind() != SelectorToken.Kind.COMMA) {
-            throw invalidRequirement("found '" + next.text() + "', expected: ',' or ')'");
-          }
-        }
-        case COMMA -> {
-          if (values.isEmpty()) {
-            values.add("");
-          }
-          SelectorToken next = lookAhead();
-          if (next.kind() == SelectorToken.Kind.CLOSE) {
-            values.add("");
-            return values;
-          }
-          if (next.kind() == SelectorToken.Kind.COMMA) {
-            values.add("");
-          }
-        }
-        default ->
-            throw invalidRequirement("found '" + token.text() + "', expected: ',', or identifier");
-      }
-    }
-  }
-
-  /// Parses the single value after an operator such as `=`.
-  private SortedSet<String> exactValue() {
-    SelectorToken.Kind next = lookAhead().kind();
-    if (next == SelectorToken.Kind.END || next == SelectorToken.Kind.COMMA) {
-      return new TreeSet<>(List.of(""));
-    }
-    SelectorToken value = take();
-    if (value.kindAsValue() != SelectorToken.Kind.IDENTIFIER) {
-      throw invalidRequirement("found '" + value.text() + "', expected: identifier");
-    }
-    return new TreeSet<>(List.of(value.text()));
-  }
-
-  /// Returns the requirement if its values are valid.
-  private static LabelRequirement checkValues(
-      String key, Operator operator, SortedSet<String> values) {
+  private static LabelRequirement validated(LabelRequirement requirement) {
     List<String> errors = new ArrayList<>();
-    if (operator == Operator.GREATER || operator == Operator.LESS) {
-      String value = values.getFirst();
-      if (GoInteger.parse(value).isEmpty()) {
-        errors.add(
-            FieldError.invalid(
-                    "values[0]",
-                    FieldError.quote(value),
-                    "for 'Gt', 'Lt' operators, the value must be an integer")
-                .toString());
+    boolean isNumeric =
+        requirement.operator() == Operator.GREATER || requirement.operator() == Operator.LESS;
+    for (int i = 0; i < requirement.values().size(); i++) {
+      String value = requirement.values().get(i);
+      String path = "values[" + i + "]";
+      if (isNumeric && GoInteger.parse(value).isEmpty()) {
+        errors.addAll(
+            invalid(
+                path, value, List.of("for 'Gt', 'Lt' operators, the value must be an integer")));
       }
+      errors.addAll(
+          invalid(path + "[" + requirement.key() + "]", value, NameRules.labelValue(value)));
     }
-    int index = 0;
-    for (String value : values) {
-      List<String> valueErrors = NameRules.labelValue(value);
-      if (!valueErrors.isEmpty()) {
-        errors.add(
-            FieldError.invalid(
-                    "values[" + index + "][" + key + "]",
-                    FieldError.quote(value),
-                    String.join("; ", valueErrors))
+    reject(errors);
+    return requirement;
+  }
+
+  /// Returns one error with all the reasons, or none if there are no reasons.
+  private static List<String> invalid(String path, String value, List<String> reasons) {
+    return reasons.isEmpty()
+        ? List.of()
+        : List.of(
+            FieldError.invalid(path, FieldError.quote(value), String.join("; ", reasons))
                 .toString());
-      }
-      index++;
-    }
+  }
+
+  private static void reject(List<String> errors) {
     if (!errors.isEmpty()) {
-      throw invalidRequirement(AggregateError.message(errors));
+      throw ApiErrors.badRequest(IN_REQUIREMENT + AggregateError.message(errors));
     }
-    return new LabelRequirement(key, operator, List.copyOf(values));
-  }
-
-  private SelectorToken lookAhead() {
-    return tokens.get(position);
-  }
-
-  private SelectorToken take() {
-    SelectorToken token = tokens.get(position);
-    if (token.kind() != SelectorToken.Kind.END) {
-      position++;
-    }
-    return token;
-  }
-
-  private static ApiException invalidRequirement(String why) {
-    return failure("unable to parse requirement: " + why);
-  }
-
-  private static ApiException failure(String message) {
-    return ApiErrors.badRequest(message);
   }
 }
