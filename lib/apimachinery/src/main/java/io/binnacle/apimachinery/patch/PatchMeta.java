@@ -8,7 +8,7 @@ import io.binnacle.apimachinery.schema.ScalarSchema;
 import io.binnacle.apimachinery.schema.Schema;
 import io.binnacle.apimachinery.schema.StructSchema;
 
-/// How strategic merge patch merges a field, as `strategicpatch.PatchMeta`.
+/// How strategic merge patch merges a field.
 ///
 /// @param schema the type of the field, or of the items for a list
 /// @param strategy `merge`, `replace`, or empty for the default of the type

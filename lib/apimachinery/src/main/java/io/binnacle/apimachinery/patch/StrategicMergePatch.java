@@ -2,6 +2,7 @@ package io.binnacle.apimachinery.patch;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.patch.PatchInstruction.Kind;
 import io.binnacle.apimachinery.schema.JsonTypeName;
 import io.binnacle.apimachinery.schema.Schema;
 import io.binnacle.apimachinery.schema.StructSchema;
@@ -10,23 +11,34 @@ import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Applies strategic merge patches. They merge lists by the merge keys of the schema, and can
 /// contain directives: `$patch`, `$retainKeys`, `$setElementOrder/x` and
-/// `$deleteFromPrimitiveList/x`.
+/// `$deleteFromPrimitiveList/x`. An instance carries out the [PatchInstruction]s for one object.
 public final class StrategicMergePatch {
   static final String DIRECTIVE = "$patch";
-  private static final String RETAIN_KEYS = "$retainKeys";
-  private static final String DELETE_FROM_LIST = "$deleteFromPrimitiveList";
-  private static final String SET_ELEMENT_ORDER = "$setElementOrder";
+  private static final Value NO_ITEMS = new ListValue(List.of());
 
-  private StrategicMergePatch() {}
+  private final ObjectValue patch;
+  private final Schema schema;
+
+  /// The fields of the object, as the instructions so far have left them.
+  private final Map<String, Value> fields = new LinkedHashMap<>();
+
+  private StrategicMergePatch(ObjectValue stored, ObjectValue patch, Schema schema) {
+    this.patch = patch;
+    this.schema = schema;
+    for (int i = 0; i < stored.size(); i++) {
+      fields.put(stored.nameAt(i), stored.valueAt(i));
+    }
+  }
 
   /// Applies a patch to an object.
   ///
@@ -51,206 +63,120 @@ public final class StrategicMergePatch {
     };
   }
 
-  static ObjectValue merge(ObjectValue original, ObjectValue patch, Schema schema) {
-    if (patch.has(DIRECTIVE)) {
-      return applyDirective(patch);
-    }
-    Map<String, Value> changes = members(patch);
-    Map<String, Value> result = members(original);
-    retainKeys(result, changes);
-    setElementOrders(result, changes, schema);
-    for (Map.Entry<String, Value> change : changes.entrySet()) {
-      String name = change.getKey();
-      boolean deleteFromPrimitiveList = name.startsWith(DELETE_FROM_LIST);
-      if (deleteFromPrimitiveList) {
-        name = fieldName(name, DELETE_FROM_LIST, "invalid patch format of primitive list");
-      }
-      mergeMember(result, name, change.getValue(), deleteFromPrimitiveList, schema);
-    }
-    return ObjectValue.of(result);
+  static ObjectValue merge(ObjectValue stored, ObjectValue patch, Schema schema) {
+    return switch (patch.get(DIRECTIVE).orElse(null)) {
+      case null -> new StrategicMergePatch(stored, patch, schema).run();
+      case TextValue word when word.text().equals("replace") -> patch.without(DIRECTIVE);
+      case TextValue word when word.text().equals("delete") -> ObjectValue.empty();
+      default -> throw unknownDirective(patch);
+    };
   }
 
-  private static ObjectValue applyDirective(ObjectValue patch) {
-    Value directive = patch.get(DIRECTIVE).orElseThrow();
-    if (isDirective(directive, "replace")) {
-      return patch.without(DIRECTIVE);
-    }
-    if (isDirective(directive, "delete")) {
-      return ObjectValue.empty();
-    }
-    throw unknownDirective(directive, patch);
-  }
-
-  static boolean isDirective(Value directive, String name) {
-    return directive instanceof TextValue text && text.text().equals(name);
-  }
-
-  static ApiException unknownDirective(Value directive, ObjectValue patch) {
-    return PatchErrors.internalError(
-        "unknown patch type: "
-            + GoValueFormatter.asText(directive)
-            + " in map: "
-            + GoValueFormatter.of(patch));
-  }
-
-  private static void mergeMember(
-      Map<String, Value> result,
-      String name,
-      Value change,
-      boolean deleteFromPrimitiveList,
-      Schema schema) {
-    if (change == NullValue.NULL) {
-      result.remove(name);
-      return;
-    }
-    Value current = result.getOrDefault(name, NullValue.NULL);
-    if (current instanceof ObjectValue before && change instanceof ObjectValue changes) {
-      PatchMeta meta = PatchMeta.ofObject(schema, name);
-      result.put(
-          name,
-          meta.strategy().equals("replace") ? changes : merge(before, changes, meta.schema()));
-    } else if (current instanceof ListValue before && change instanceof ListValue changes) {
-      PatchMeta meta = PatchMeta.ofList(schema, name);
-      result.put(
-          name,
-          new ListValue(mergeList(before.items(), changes.items(), meta, deleteFromPrimitiveList)));
-    } else if (!deleteFromPrimitiveList) {
-      Value plain = withoutNulls(change);
-      if (hasDirective(plain)) {
-        result.remove(name);
-      } else {
-        result.put(name, withoutDirectives(plain));
-      }
-    }
-  }
-
-  private static List<Value> mergeList(
-      List<Value> original, List<Value> patch, PatchMeta meta, boolean deleteFromPrimitiveList) {
-    return meta.strategy().equals("merge") || deleteFromPrimitiveList
-        ? ListMerge.merge(original, patch, meta, deleteFromPrimitiveList)
-        : patch;
-  }
-
-  /// Removes the fields that `$retainKeys` does not list.
-  private static void retainKeys(Map<String, Value> result, Map<String, Value> changes) {
-    Value retained = changes.remove(RETAIN_KEYS);
-    if (retained == null) {
-      return;
-    }
-    if (!(retained instanceof ListValue names)) {
-      throw badRetainKeys();
-    }
-    Set<Value> kept = new HashSet<>(names.items());
-    changes.forEach(
-        (name, change) -> {
-          boolean exempt =
-              change == NullValue.NULL
-                  || name.startsWith(DELETE_FROM_LIST)
-                  || name.startsWith(SET_ELEMENT_ORDER);
-          if (!exempt && !kept.contains(Value.of(name))) {
-            throw badRetainKeys();
-          }
-        });
-    result.keySet().removeIf(name -> !kept.contains(Value.of(name)));
-  }
-
-  private static ApiException badRetainKeys() {
-    return ApiErrors.badRequest("invalid patch format of retainKeys");
-  }
-
-  /// Merges the lists that have a `$setElementOrder`, and orders them by it.
-  private static void setElementOrders(
-      Map<String, Value> result, Map<String, Value> changes, Schema schema) {
-    for (String key : List.copyOf(changes.keySet())) {
-      if (key.startsWith(SET_ELEMENT_ORDER)) {
-        List<Value> order = items(changes, key);
-        changes.remove(key);
-        String name =
-            fieldName(key, SET_ELEMENT_ORDER, "invalid patch format of setElementOrder list");
-        boolean inOriginal = result.containsKey(name);
-        boolean inPatch = changes.containsKey(name);
-        List<Value> original = inOriginal ? items(result, name) : List.of();
-        List<Value> patch = inPatch ? items(changes, name) : List.of();
-        PatchMeta meta = PatchMeta.ofList(schema, name);
-        ListMerge.checkOrder(patch, order, meta.mergeKey());
-        if (inOriginal || inPatch) {
-          List<Value> merged = original;
-          if (inPatch) {
-            merged =
-                inOriginal
-                    ? mergeList(original, patch, meta, /* deleteFromPrimitiveList= */ false)
-                    : withoutDirectives(patch);
-          }
-          result.put(
-              name,
-              new ListValue(ListMerge.sortBySetElementOrder(merged, original, patch, order, meta)));
-          changes.remove(name);
+  private ObjectValue run() {
+    List<PatchInstruction> instructions = PatchInstruction.allOf(patch);
+    for (PatchInstruction instruction : instructions) {
+      if (!instruction.isPartOfOrder(patch)) {
+        switch (instruction.kind()) {
+          case RETAIN -> retain(instruction.argument(), instructions);
+          case ORDER -> order(items(instruction.argument()), instruction.field());
+          case SUBTRACT, CHANGE ->
+              fields.compute(instruction.field(), (_, stored) -> changed(stored, instruction));
         }
       }
     }
+    return ObjectValue.of(fields);
   }
 
-  private static List<Value> items(Map<String, Value> members, String name) {
-    Value value = members.getOrDefault(name, NullValue.NULL);
+  /// The names must include each field that the patch sets.
+  private void retain(Value names, List<PatchInstruction> instructions) {
+    Set<Value> retained = new HashSet<>(names instanceof ListValue list ? list.items() : List.of());
+    Predicate<String> isDropped = name -> !retained.contains(Value.of(name));
+    if (!(names instanceof ListValue)
+        || instructions.stream()
+            .filter(other -> other.kind() == Kind.CHANGE && other.argument() != NullValue.NULL)
+            .map(PatchInstruction::key)
+            .anyMatch(isDropped)) {
+      throw ApiErrors.badRequest("invalid patch format of retainKeys");
+    }
+    fields.keySet().removeIf(isDropped);
+  }
+
+  private void order(List<Value> order, String name) {
+    ListPatch list =
+        new ListPatch(
+            items(fields.getOrDefault(name, NO_ITEMS)),
+            items(patch.get(name).orElse(NO_ITEMS)),
+            PatchMeta.ofList(schema, name));
+    boolean isNew = !fields.containsKey(name);
+    if (!isNew || patch.has(name)) {
+      fields.put(name, new ListValue(list.applyInOrder(order, isNew, patch.has(name))));
+    }
+  }
+
+  /// Returns the new value of a field. Null stands for a missing field.
+  private @Nullable Value changed(@Nullable Value stored, PatchInstruction instruction) {
+    boolean subtracts = instruction.kind() == Kind.SUBTRACT;
+    return switch (instruction.argument()) {
+      case NullValue _ -> null;
+      case ObjectValue change when stored instanceof ObjectValue object -> {
+        PatchMeta meta = PatchMeta.ofObject(schema, instruction.field());
+        yield meta.strategy().equals("replace") ? change : merge(object, change, meta.schema());
+      }
+      case ListValue change when stored instanceof ListValue items -> {
+        PatchMeta meta = PatchMeta.ofList(schema, instruction.field());
+        ListPatch list = new ListPatch(items.items(), change.items(), meta);
+        yield new ListValue(subtracts ? list.subtract() : list.apply());
+      }
+      case Value _ when subtracts -> stored;
+      case Value change -> {
+        // There is nothing that the nulls and directives of a new value could apply to.
+        Value plain = prune(change, NullValue.NULL::equals, _ -> false);
+        yield hasDirective(plain) ? null : dropDirectives(plain);
+      }
+    };
+  }
+
+  /// Removes the objects within a value that have a `$patch` directive.
+  static Value dropDirectives(Value value) {
+    return prune(value, StrategicMergePatch::hasDirective, StrategicMergePatch::hasDirective);
+  }
+
+  /// Removes members of objects and items of lists, at any depth.
+  private static Value prune(Value value, Predicate<Value> members, Predicate<Value> items) {
+    return switch (value) {
+      case ObjectValue object -> {
+        ObjectValue.Builder kept = ObjectValue.builder(object.size());
+        for (int i = 0; i < object.size(); i++) {
+          if (!members.test(object.valueAt(i))) {
+            kept.put(object.nameAt(i), prune(object.valueAt(i), members, items));
+          }
+        }
+        yield kept.build();
+      }
+      case ListValue list ->
+          MergePatch.mapItems(
+              new ListValue(list.items().stream().filter(items.negate()).toList()),
+              item -> prune(item, members, items));
+      default -> value;
+    };
+  }
+
+  static List<Value> items(Value value) {
     if (value instanceof ListValue list) {
       return list.items();
     }
-    throw ListMerge.badType("[]interface {}", value);
+    throw PatchErrors.wrongType(NO_ITEMS, value);
   }
 
-  private static String fieldName(String key, String prefix, String failure) {
-    if (!key.startsWith(prefix + "/")) {
-      throw ApiErrors.badRequest(failure);
-    }
-    return key.substring(prefix.length() + 1);
-  }
-
-  /// Removes the nulls from a new value: they mean deletion, and there is nothing to delete.
-  private static Value withoutNulls(Value value) {
-    return switch (value) {
-      case ObjectValue object -> {
-        Map<String, Value> kept = members(object);
-        kept.values().removeIf(member -> member == NullValue.NULL);
-        kept.replaceAll((name, member) -> withoutNulls(member));
-        yield ObjectValue.of(kept);
-      }
-      case ListValue list -> MergePatch.mapItems(list, StrategicMergePatch::withoutNulls);
-      default -> value;
-    };
-  }
-
-  private static Value withoutDirectives(Value value) {
-    return switch (value) {
-      case ObjectValue object -> {
-        Map<String, Value> kept = members(object);
-        kept.values().removeIf(StrategicMergePatch::hasDirective);
-        kept.replaceAll((name, member) -> withoutDirectives(member));
-        yield ObjectValue.of(kept);
-      }
-      case ListValue list -> new ListValue(withoutDirectives(list.items()));
-      default -> value;
-    };
-  }
-
-  private static List<Value> withoutDirectives(List<Value> items) {
-    List<Value> kept = new ArrayList<>();
-    for (Value item : items) {
-      if (!hasDirective(item)) {
-        kept.add(withoutDirectives(item));
-      }
-    }
-    return kept;
-  }
-
-  private static boolean hasDirective(Value value) {
+  static boolean hasDirective(Value value) {
     return value instanceof ObjectValue object && object.has(DIRECTIVE);
   }
 
-  private static Map<String, Value> members(ObjectValue object) {
-    Map<String, Value> members = LinkedHashMap.newLinkedHashMap(object.size());
-    for (int i = 0; i < object.size(); i++) {
-      members.put(object.nameAt(i), object.valueAt(i));
-    }
-    return members;
+  static ApiException unknownDirective(ObjectValue patch) {
+    return PatchErrors.internalError(
+        "unknown patch type: %s in map: %s"
+            .formatted(
+                GoValueFormatter.asText(patch.get(DIRECTIVE).orElseThrow()),
+                GoValueFormatter.of(patch)));
   }
 }
