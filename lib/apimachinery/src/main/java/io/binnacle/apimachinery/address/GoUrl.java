@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /// A URL as Go's `net/url` reads it: more texts are valid than for [java.net.URI], and the errors
 /// are Go's. Immutable.
 public final class GoUrl {
   private static final String UNRESERVED = "-_.~";
-  private static final String ALLOWED_IN_HOST = UNRESERVED + "!$&'()*+,;=:[]<>\"";
-  private static final String ALLOWED_IN_USER = "-._:~!$&'()*+,;=%@";
+  static final String ALLOWED_IN_HOST = UNRESERVED + "!$&'()*+,;=:[]<>\"";
   private static final String UNESCAPED_IN_USER = UNRESERVED + "$&+,;=";
   private static final String UNESCAPED_IN_PATH = UNRESERVED + "$&+,/:;=@";
   private static final String UNESCAPED_IN_FRAGMENT = UNESCAPED_IN_PATH + "?!()*";
@@ -22,225 +23,86 @@ public final class GoUrl {
   /// What Go accepts in a path or a fragment without escaping it again.
   private static final String VALID_ESCAPED = "!$&'()*+,;=:@[]%";
 
-  private static final String HEXADECIMAL = "0123456789abcdefABCDEF";
+  /// Splits any text without a fragment, like the expression in appendix B of RFC 3986. The
+  /// placeholder says where `//` does not start an authority.
+  private static final String PARTS =
+      "(?s)(?:(?<scheme>[A-Za-z][A-Za-z0-9+.-]*+):)?(?:(?!%s)//(?:(?<user>[^/?]*)@)?(?<host>[^/?]*))?"
+          + "(?<path>[^?]*)(?:\\?(?<query>.*))?";
+
+  private static final Pattern REFERENCE = Pattern.compile(PARTS.formatted("^///"));
+  private static final Pattern REQUEST_TARGET = Pattern.compile(PARTS.formatted("^"));
 
   private final String scheme;
-  private final String opaque;
   private final Optional<String> user;
   private final String host;
   private final String path;
   private final Optional<String> query;
   private final String fragment;
+  private final boolean hasAuthority;
 
-  /// Whether no `//` follows the scheme: Go's `OmitHost`.
-  private final boolean omitsHost;
+  /// What follows the scheme if that is not a slash, as in `mailto:a@b`. The path is then empty.
+  private final String opaque;
 
-  private GoUrl(
-      String scheme,
-      String opaque,
-      Optional<String> user,
-      String host,
-      String path,
-      Optional<String> query,
-      String fragment,
-      boolean omitsHost) {
-    this.scheme = scheme;
-    this.opaque = opaque;
-    this.user = user;
-    this.host = host;
-    this.path = path;
-    this.query = query;
+  private GoUrl(MatchResult parts, String fragment) {
+    scheme = UrlSyntaxErrors.scheme(parts);
+    user = Optional.ofNullable(parts.group("user"));
+    hasAuthority = parts.group("host") != null;
+    host = hasAuthority ? decode(parts.group("host"), /* plus= */ false) : "";
+    opaque = UrlSyntaxErrors.isOpaque(parts) ? parts.group("path") : "";
+    path = opaque.isEmpty() ? parts.group("path") : "";
+    query = Optional.ofNullable(parts.group("query"));
     this.fragment = fragment;
-    this.omitsHost = omitsHost;
   }
 
   /// Thrown when a text is not a valid URL.
   public static final class Malformed extends Exception {
     private static final long serialVersionUID = 1;
 
-    Malformed(String message) {
-      super(message);
+    private Malformed(String text, String error) {
+      super("parse " + FieldError.quote(text) + ": " + error);
     }
   }
 
-  /// Parses a URL or a reference relative to one, as `url.Parse` does.
+  /// Parses a URL or a reference relative to one.
   ///
   /// @throws Malformed with Go's message
   public static GoUrl parse(String text) throws Malformed {
-    int hash = text.indexOf('#');
-    String withoutFragment = hash < 0 ? text : text.substring(0, hash);
-    String fragment = hash < 0 ? "" : text.substring(hash + 1);
-    // Go quotes the URL without its fragment, unless the error is in the fragment.
-    String quotedText = withoutFragment;
-    try {
-      GoUrl parsed = parseParts(withoutFragment, fragment, /* absolute= */ false);
-      quotedText = text;
-      checkEscapes(fragment, /* host= */ false);
-      return parsed;
-    } catch (Malformed malformed) {
-      throw malformed(quotedText, malformed);
-    }
+    String[] halves = text.split("#", 2);
+    String fragment = halves.length > 1 ? halves[1] : "";
+    MatchResult parts = split(REFERENCE, halves[0]);
+    // The message quotes the fragment only if the error is in it.
+    reject(halves[0], UrlSyntaxErrors.ofReference(parts));
+    reject(text, UrlSyntaxErrors.ofEscapes(fragment));
+    return new GoUrl(parts, fragment);
   }
 
-  /// Parses an absolute URL or an absolute path, in which a `#` has no meaning, as
-  /// `url.ParseRequestURI` does.
+  /// Parses an absolute URL, an absolute path or `*`. A `#` has no meaning in them.
   ///
   /// @throws Malformed with Go's message
   public static GoUrl parseRequestUri(String text) throws Malformed {
-    try {
-      return parseParts(text, "", /* absolute= */ true);
-    } catch (Malformed malformed) {
-      throw malformed(text, malformed);
-    }
+    MatchResult parts = split(REQUEST_TARGET, text);
+    reject(text, UrlSyntaxErrors.ofRequestTarget(parts));
+    return new GoUrl(parts, "");
   }
 
-  private static Malformed malformed(String text, Malformed cause) {
-    return new Malformed("parse " + FieldError.quote(text) + ": " + cause.getMessage());
+  private static MatchResult split(Pattern grammar, String text) {
+    return grammar.matcher(text).results().findFirst().orElseThrow();
   }
 
-  private static GoUrl parseParts(String text, String fragment, boolean absolute) throws Malformed {
-    if (text.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
-      throw new Malformed("net/url: invalid control character in URL");
+  private static void reject(String text, Optional<String> error) throws Malformed {
+    if (error.isPresent()) {
+      throw new Malformed(text, error.get());
     }
-    if (text.isEmpty() && absolute) {
-      throw new Malformed("empty url");
-    }
-    int colon = text.equals("*") ? -1 : schemeLength(text);
-    String scheme = colon < 0 ? "" : text.substring(0, colon).toLowerCase(Locale.ROOT);
-    String rest = text.substring(colon + 1);
-    int mark = rest.indexOf('?');
-    Optional<String> query = mark < 0 ? Optional.empty() : Optional.of(rest.substring(mark + 1));
-    rest = mark < 0 ? rest : rest.substring(0, mark);
-    if (!rest.startsWith("/") && !text.equals("*")) {
-      if (!scheme.isEmpty()) {
-        return new GoUrl(
-            scheme, rest, Optional.empty(), "", "", query, fragment, /* omitsHost= */ false);
-      }
-      if (absolute) {
-        throw new Malformed("invalid URI for request");
-      }
-      if (rest.split("/", 2)[0].indexOf(':') >= 0) {
-        throw new Malformed("first path segment in URL cannot contain colon");
-      }
-    }
-    Optional<String> user = Optional.empty();
-    String host = "";
-    boolean hasAuthority =
-        rest.startsWith("//") && (!scheme.isEmpty() || (!absolute && !rest.startsWith("///")));
-    if (hasAuthority) {
-      int slash = rest.indexOf('/', 2);
-      String authority = slash < 0 ? rest.substring(2) : rest.substring(2, slash);
-      rest = slash < 0 ? "" : rest.substring(slash);
-      int at = authority.lastIndexOf('@');
-      host = parseHost(authority.substring(at + 1), scheme.matches("https?"));
-      user = at < 0 ? Optional.empty() : Optional.of(parseUser(authority.substring(0, at)));
-    }
-    checkEscapes(rest, /* host= */ false);
-    boolean omitsHost = !hasAuthority && !scheme.isEmpty();
-    return new GoUrl(scheme, "", user, host, rest, query, fragment, omitsHost);
-  }
-
-  /// The position of the colon after the scheme; -1 when there is none.
-  private static int schemeLength(String text) throws Malformed {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      boolean letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-      if (c == ':') {
-        if (i == 0) {
-          throw new Malformed("missing protocol scheme");
-        }
-        return i;
-      }
-      if (!letter && (i == 0 || "0123456789+-.".indexOf(c) < 0)) {
-        return -1;
-      }
-    }
-    return -1;
-  }
-
-  private static String parseUser(String text) throws Malformed {
-    if (!text.chars().allMatch(c -> isAlphanumeric(c) || ALLOWED_IN_USER.indexOf(c) >= 0)) {
-      throw new Malformed("net/url: invalid userinfo");
-    }
-    checkEscapes(text, /* host= */ false);
-    return text;
   }
 
   private static boolean isAlphanumeric(int c) {
     return c < 0x80 && Character.isLetterOrDigit(c);
   }
 
-  /// @param strict whether to refuse more than one colon outside an IPv6 address
-  private static String parseHost(String host, boolean strict) throws Malformed {
-    int open = host.lastIndexOf('[');
-    if (open > 0) {
-      throw new Malformed("invalid IP-literal");
-    }
-    int portStart;
-    if (open == 0) {
-      int close = host.lastIndexOf(']');
-      if (close < 0) {
-        throw new Malformed("missing ']' in host");
-      }
-      portStart = close + 1;
-    } else {
-      int colon = strict ? host.indexOf(':') : host.lastIndexOf(':');
-      portStart = colon < 0 ? host.length() : colon;
-    }
-    String portPart = host.substring(portStart);
-    if (!portPart.matches("(:[0-9]*)?")) {
-      throw new Malformed("invalid port " + FieldError.quote(portPart) + " after host");
-    }
-    if (open < 0) {
-      checkEscapes(host, /* host= */ true);
-      return decode(host, /* plus= */ false);
-    }
-    String literal = host.substring(1, portStart - 1);
-    int zone = literal.indexOf("%25");
-    checkEscapes(zone < 0 ? literal : literal.substring(0, zone), /* host= */ true);
-    checkEscapes(zone < 0 ? "" : literal.substring(zone), /* host= */ false);
-    String decoded = decode(literal, /* plus= */ false);
-    try {
-      if (NetipAddress.parse(decoded).address().form() == IpAddress.Form.PLAIN
-          && decoded.indexOf(':') < 0) {
-        throw new Malformed("invalid IP-literal");
-      }
-    } catch (NetipAddress.Malformed malformed) {
-      throw new Malformed("invalid host: " + malformed.getMessage());
-    }
-    return "[" + decoded + "]" + portPart;
-  }
-
-  /// Checks that percent escapes are valid and, in a host, that all other characters are allowed
-  /// unescaped.
-  private static void checkEscapes(String text, boolean host) throws Malformed {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c == '%') {
-        String escape = text.substring(i, Math.min(i + 3, text.length()));
-        if (!isEscape(escape)
-            || (host && Character.digit(escape.charAt(1), 16) < 8 && !escape.equals("%25"))) {
-          throw new Malformed("invalid URL escape " + FieldError.quote(escape));
-        }
-        i += 2;
-      } else if (host && c < 0x80 && !isAlphanumeric(c) && ALLOWED_IN_HOST.indexOf(c) < 0) {
-        throw new Malformed(
-            "invalid character " + FieldError.quote(String.valueOf(c)) + " in host name");
-      }
-    }
-  }
-
-  private static boolean isEscape(String text) {
-    return text.length() == 3
-        && text.charAt(0) == '%'
-        && HEXADECIMAL.indexOf(text.charAt(1)) >= 0
-        && HEXADECIMAL.indexOf(text.charAt(2)) >= 0;
-  }
-
   /// Replaces percent escapes, which must be valid.
   ///
   /// @param plus whether a plus stands for a blank
-  private static String decode(String text, boolean plus) {
+  static String decode(String text, boolean plus) {
     if (text.indexOf('%') < 0 && !(plus && text.indexOf('+') >= 0)) {
       return text;
     }
@@ -318,7 +180,7 @@ public final class GoUrl {
   }
 
   public String escapedPath() {
-    return path.equals("*") ? path : escapeOnce(path, UNESCAPED_IN_PATH);
+    return escapeOnce(path, UNESCAPED_IN_PATH);
   }
 
   /// The query as it was written; empty if there is none.
@@ -339,8 +201,7 @@ public final class GoUrl {
       String value = equals < 0 ? "" : parameter.substring(equals + 1);
       if (!parameter.isEmpty()
           && parameter.indexOf(';') < 0
-          && hasValidEscapes(name)
-          && hasValidEscapes(value)) {
+          && UrlSyntaxErrors.ofEscapes(parameter).isEmpty()) {
         parameters
             .computeIfAbsent(decode(name, /* plus= */ true), _ -> new ArrayList<>())
             .add(decode(value, /* plus= */ true));
@@ -349,22 +210,12 @@ public final class GoUrl {
     return parameters;
   }
 
-  private static boolean hasValidEscapes(String text) {
-    try {
-      checkEscapes(text, /* host= */ false);
-      return true;
-    } catch (Malformed malformed) {
-      return false;
-    }
-  }
-
   /// Returns the URL in the form that Go writes.
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder(scheme.isEmpty() ? "" : scheme + ":").append(opaque);
     if (opaque.isEmpty()) {
-      boolean hasAuthority = !host.isEmpty() || user.isPresent();
-      if (hasAuthority || (!scheme.isEmpty() && !omitsHost && !path.isEmpty())) {
+      if (!host.isEmpty() || user.isPresent() || (hasAuthority && !path.isEmpty())) {
         text.append("//");
       }
       user.ifPresent(given -> text.append(escapeUser(given)).append('@'));

@@ -67,4 +67,31 @@ class GoUrlTest {
     assertThatThrownBy(() -> GoUrl.parse("https://a/\u0000"))
         .hasMessage("parse \"https://a/\\x00\": net/url: invalid control character in URL");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = "=>",
+      quoteCharacter = '`',
+      textBlock =
+          """
+          x://a b@c:d/%zz => invalid port ":d" after host
+          x://a b@c/%zz => net/url: invalid userinfo
+          x://%z@c/%yy => invalid URL escape "%z"
+          x://[::1%25%z]/ => invalid URL escape "%z"
+          x://[::1]a/ => invalid port "a" after host
+          a/b => invalid URI for request
+          *?a => invalid URI for request
+          /a#%zz => invalid URL escape "%zz"
+          `` => empty url
+          """)
+  void reportsTheFirstMistakeInARequestUri(String text, String error) {
+    assertThatThrownBy(() -> GoUrl.parseRequestUri(text))
+        .hasMessage("parse \"%s\": %s", text, error);
+  }
+
+  @Test
+  void twoSlashesWithoutASchemeStartAHostOnlyInAReference() throws Exception {
+    assertThat(GoUrl.parse("//a/b").host()).isEqualTo("a");
+    assertThat(GoUrl.parseRequestUri("//a/b").escapedPath()).isEqualTo("//a/b");
+  }
 }
