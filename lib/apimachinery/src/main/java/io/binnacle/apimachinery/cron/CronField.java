@@ -6,6 +6,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// The numbers that a field of a cron schedule allows.
 ///
@@ -41,7 +44,7 @@ record CronField(BitSet numbers, boolean isAny) {
   private static long number(String text) throws ParseException {
     Optional<String> error = GoInteger.error(text);
     if (error.isPresent()) {
-      // robfig/cron calls Atoi, whose errors differ from those of ParseInt only in that name.
+      // The message differs from the usual one for integers only in this name.
       throw malformed(
           "failed to parse int from " + text, error.get().replaceFirst("ParseInt", "Atoi"));
     }
@@ -62,53 +65,65 @@ record CronField(BitSet numbers, boolean isAny) {
     boolean isAny = false;
     for (String part : text.split(",", -1)) {
       if (!part.isEmpty()) {
-        isAny |= addRange(part, kind, numbers);
+        Term term = Term.parse(part, kind);
+        Optional<String> error = term.error(kind);
+        if (error.isPresent()) {
+          throw malformed(error.get(), part);
+        }
+        term.numbers().forEach(numbers::set);
+        isAny |= term.isStar && term.step == 1;
       }
     }
     return new CronField(numbers, isAny);
   }
 
-  /// @return whether the range is a star without steps
-  private static boolean addRange(String text, Kind kind, BitSet numbers) throws ParseException {
-    String[] rangeAndStep = text.split("/", -1);
-    String[] limits = rangeAndStep[0].split("-", -1);
-    // What follows a star up to the step has no meaning, and upstream allows anything there.
-    boolean isStar = limits[0].equals("*") || limits[0].equals("?");
-    long first = isStar ? kind.first : kind.parse(limits[0]);
-    if (!isStar && limits.length > 2) {
-      throw malformed("too many hyphens", text);
+  /// Every `step`th number from `first` to `last`.
+  private record Term(long first, long last, long step, boolean isStar) {
+    /// Splits any text. What follows a star and a hyphen has no meaning.
+    private static final Pattern PARTS =
+        Pattern.compile(
+            "(?s)(?:[*?](?:-[^/]*+)?|(?<first>[^-/]*+)(?:-(?<last>[^/]*+))?)(?:/(?<step>.*+))?\\z");
+
+    static Term parse(String text, Kind kind) throws ParseException {
+      MatchResult parts = PARTS.matcher(text).results().findFirst().orElseThrow();
+      boolean isStar = parts.group("first") == null;
+      String last = parts.group("last");
+      String step = parts.group("step");
+      long first = isStar ? kind.first : kind.parse(parts.group("first"));
+      // `5` is a single number, but `5/10` continues to the maximum.
+      long impliedLast = isStar || step != null ? kind.last : first;
+      return new Term(
+          first,
+          last == null ? impliedLast : kind.parse(without("-", last, "too many hyphens", text)),
+          step == null ? 1 : number(without("/", step, "too many slashes", text)),
+          isStar);
     }
-    boolean hasStep = rangeAndStep.length > 1;
-    long last;
-    if (isStar || (hasStep && limits.length == 1)) {
-      last = kind.last;
-    } else {
-      last = limits.length == 1 ? first : kind.parse(limits[1]);
-    }
-    if (rangeAndStep.length > 2) {
-      throw malformed("too many slashes", text);
-    }
-    long step = hasStep ? number(rangeAndStep[1]) : 1;
-    if (first < kind.first) {
-      throw malformed(
-          "beginning of range (" + first + ") below minimum (" + kind.first + ")", text);
-    }
-    if (last > kind.last) {
-      throw malformed("end of range (" + last + ") above maximum (" + kind.last + ")", text);
-    }
-    if (first > last) {
-      throw malformed(
-          "beginning of range (" + first + ") beyond end of range (" + last + ")", text);
-    }
-    if (step == 0) {
-      throw malformed("step of range should be a positive number", text);
-    }
-    for (int number = (int) first; number <= last; number++) {
-      if ((number - first) % step == 0) {
-        numbers.set(number);
+
+    private static String without(String separator, String part, String error, String text)
+        throws ParseException {
+      if (part.contains(separator)) {
+        throw malformed(error, text);
       }
+      return part;
     }
-    return isStar && step == 1;
+
+    Optional<String> error(Kind kind) {
+      String beginning = "beginning of range (" + first + ")";
+      if (first < kind.first) {
+        return Optional.of(beginning + " below minimum (" + kind.first + ")");
+      }
+      if (last > kind.last) {
+        return Optional.of("end of range (" + last + ") above maximum (" + kind.last + ")");
+      }
+      if (first > last) {
+        return Optional.of(beginning + " beyond end of range (" + last + ")");
+      }
+      return Optional.of("step of range should be a positive number").filter(_ -> step == 0);
+    }
+
+    IntStream numbers() {
+      return IntStream.rangeClosed((int) first, (int) last).filter(n -> (n - first) % step == 0);
+    }
   }
 
   boolean allows(int number) {
