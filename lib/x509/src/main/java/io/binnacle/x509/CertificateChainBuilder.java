@@ -6,14 +6,16 @@ import io.binnacle.x509.CertificateExtensions.BasicConstraints;
 import java.security.cert.CertificateException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/// One search for the chains from a certificate to trusted CAs, with the rules and errors of Go's
-/// `Certificate.Verify`. Not thread-safe.
+/// Finds the chains from a certificate to trusted CAs, with the rules and errors of Go's TLS
+/// client.
 final class CertificateChainBuilder {
   /// Limits the work that a server can cause with many certificates of the same name.
   private static final int MAX_SIGNATURE_CHECKS = 100;
@@ -21,8 +23,21 @@ final class CertificateChainBuilder {
   private final CertificatePool roots;
   private final CertificatePool intermediates;
   private final Instant now;
-  private final List<List<ParsedCertificate>> found = new ArrayList<>();
-  private int signatureChecks;
+
+  /// An incomplete chain, and a certificate that has the name of its next issuer.
+  private record Link(List<ParsedCertificate> chain, ParsedCertificate issuer, boolean isRoot) {
+    boolean isCandidate() {
+      return issuer.publicKey().isPresent() && chain.stream().noneMatch(one -> isSame(one, issuer));
+    }
+
+    Optional<String> signatureError() {
+      return CertificateChainBuilder.signatureError(chain.getLast(), issuer);
+    }
+
+    List<ParsedCertificate> joined() {
+      return Stream.concat(chain.stream(), Stream.of(issuer)).toList();
+    }
+  }
 
   private CertificateChainBuilder(
       CertificatePool roots, CertificatePool intermediates, Instant now) {
@@ -38,12 +53,7 @@ final class CertificateChainBuilder {
     if (roots.contains(leaf)) {
       return List.of(List.of(leaf));
     }
-    CertificateChainBuilder search = new CertificateChainBuilder(roots, intermediates, now);
-    String error = search.extend(List.of(leaf));
-    if (search.found.isEmpty()) {
-      throw new CertificateException(error);
-    }
-    return search.found;
+    return new CertificateChainBuilder(roots, intermediates, now).search(List.of(leaf));
   }
 
   /// Returns why a certificate is invalid at any position in a chain; empty if it is not.
@@ -63,46 +73,54 @@ final class CertificateChainBuilder {
                 : " is after " + certificate.notAfter()));
   }
 
-  /// Collects the complete chains that start with these certificates.
-  ///
-  /// @return the error to report if there is none
-  private String extend(List<ParsedCertificate> chain) {
-    ParsedCertificate child = chain.getLast();
-    List<ParsedCertificate> trusted = roots.possibleIssuers(child);
-    List<ParsedCertificate> candidates = concat(trusted, intermediates.possibleIssuers(child));
-    Optional<String> lastError = Optional.empty();
-    String hint = "";
-    for (int i = 0; i < candidates.size(); i++) {
-      if (++signatureChecks > MAX_SIGNATURE_CHECKS) {
-        return "x509: signature check attempts limit reached while verifying certificate chain";
-      }
-      ParsedCertificate issuer = candidates.get(i);
-      if (issuer.publicKey().isEmpty() || chain.stream().anyMatch(one -> isSame(one, issuer))) {
-        continue;
-      }
-      Optional<String> signatureError = signatureError(child, issuer);
-      if (signatureError.isPresent()) {
-        hint = hint.isEmpty() ? hint(signatureError.get(), issuer) : hint;
-        continue;
-      }
-      boolean isRoot = i < trusted.size();
-      lastError = issuerError(issuer, isRoot, chain.size() - 1);
-      if (lastError.isPresent()) {
-        continue;
-      }
-      List<ParsedCertificate> longer = concat(chain, List.of(issuer));
-      if (isRoot) {
-        found.add(longer);
-      } else {
-        lastError = Optional.of(extend(longer));
+  /// Searches depth first, and returns the chains that it finds within the limit.
+  private List<List<ParsedCertificate>> search(List<ParsedCertificate> start)
+      throws CertificateException {
+    List<List<ParsedCertificate>> complete = new ArrayList<>();
+    Deque<Link> pending = new ArrayDeque<>(links(start));
+    for (int i = 0; i < MAX_SIGNATURE_CHECKS && !pending.isEmpty(); i++) {
+      Link link = pending.pop();
+      if (link.isCandidate() && issuerError(link).or(link::signatureError).isEmpty()) {
+        if (link.isRoot) {
+          complete.add(link.joined());
+        } else {
+          links(link.joined()).reversed().forEach(pending::push);
+        }
       }
     }
-    return lastError.orElse("x509: certificate signed by unknown authority" + hint);
+    if (complete.isEmpty()) {
+      throw new CertificateException(
+          pending.isEmpty()
+              ? explainFailure(start)
+              : "x509: signature check attempts limit reached while verifying certificate chain");
+    }
+    return complete;
   }
 
-  private static List<ParsedCertificate> concat(
-      List<ParsedCertificate> first, List<ParsedCertificate> second) {
-    return Stream.concat(first.stream(), second.stream()).toList();
+  /// Returns the ways to continue a chain, with the roots first.
+  private List<Link> links(List<ParsedCertificate> chain) {
+    return Stream.concat(
+            roots.possibleIssuers(chain.getLast()).stream()
+                .map(issuer -> new Link(chain, issuer, /* isRoot= */ true)),
+            intermediates.possibleIssuers(chain.getLast()).stream()
+                .map(issuer -> new Link(chain, issuer, /* isRoot= */ false)))
+        .toList();
+  }
+
+  /// Returns why a chain cannot be completed, by following the last valid signature at each level.
+  /// Visits only links that the search has visited, so its limit holds here too.
+  private String explainFailure(List<ParsedCertificate> chain) {
+    List<Link> candidates = links(chain).stream().filter(Link::isCandidate).toList();
+    for (Link link : candidates.reversed()) {
+      if (link.signatureError().isEmpty()) {
+        return issuerError(link).orElseGet(() -> explainFailure(link.joined()));
+      }
+    }
+    return "x509: certificate signed by unknown authority"
+        + candidates.stream()
+            .findFirst()
+            .map(link -> hint(link.signatureError().orElseThrow(), link.issuer))
+            .orElse("");
   }
 
   /// Detects loops among CAs that have signed each other.
@@ -126,13 +144,13 @@ final class CertificateChainBuilder {
     return certificate.extensions().basicConstraints().filter(BasicConstraints::isCa).isPresent();
   }
 
-  /// @param pathLength the number of intermediate CAs below the issuer
-  private Optional<String> issuerError(ParsedCertificate issuer, boolean isRoot, int pathLength) {
+  private Optional<String> issuerError(Link link) {
+    ParsedCertificate issuer = link.issuer;
     Optional<String> invalid = validityError(issuer, now);
     if (invalid.isPresent()) {
       return invalid;
     }
-    if (!isRoot && !isCa(issuer)) {
+    if (!link.isRoot && !isCa(issuer)) {
       return Optional.of("x509: certificate is not authorized to sign other certificates");
     }
     OptionalInt limit =
@@ -141,7 +159,8 @@ final class CertificateChainBuilder {
             .basicConstraints()
             .map(BasicConstraints::maxPathLength)
             .orElse(OptionalInt.empty());
-    return pathLength > limit.orElse(Integer.MAX_VALUE)
+    int intermediatesBelow = link.chain.size() - 1;
+    return intermediatesBelow > limit.orElse(Integer.MAX_VALUE)
         ? Optional.of("x509: too many intermediates for path length constraint")
         : Optional.empty();
   }
