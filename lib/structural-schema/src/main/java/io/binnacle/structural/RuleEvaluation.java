@@ -6,13 +6,10 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.cel.step.Evaluation;
 import io.binnacle.cel.step.Evaluator;
-import io.binnacle.cel.step.Variables;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelError;
-import io.binnacle.cel.value.CelOptional;
 import io.binnacle.cel.value.CelString;
 import io.binnacle.cel.value.CelValue;
-import io.binnacle.cel.value.ValueSchema;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -54,26 +51,6 @@ final class RuleEvaluation {
   ///   more rules may be evaluated
   record DefaultResult(List<FieldError> errors, long budget) {}
 
-  /// The value that rules are evaluated for.
-  ///
-  /// @param value the value, which is not null
-  /// @param old the old value; null if there is none
-  private record Subject(RuleNode node, Value value, @Nullable Value old, Ratcheting ratcheting) {
-    Variables variables(boolean hasOptionalOldSelf) {
-      ValueSchema schema = node.valueSchema().orElseThrow();
-      return name -> {
-        if (name.equals("self")) {
-          return Optional.of(schema.toCelValue(value));
-        }
-        Optional<CelValue> oldSelf =
-            Optional.ofNullable(old).filter(_ -> node.usesOldSelf()).map(schema::toCelValue);
-        return hasOptionalOldSelf
-            ? Optional.of(oldSelf.<CelValue>map(CelOptional::of).orElse(CelOptional.NONE))
-            : oldSelf;
-      };
-    }
-  }
-
   private RuleEvaluation(long budget, Consumer<String> warnings) {
     this.budget = budget;
     this.warnings = warnings;
@@ -86,11 +63,7 @@ final class RuleEvaluation {
   static List<FieldError> errors(
       RuleNode rules, ObjectValue object, @Nullable ObjectValue old, Consumer<String> warnings) {
     RuleEvaluation evaluation = new RuleEvaluation(OBJECT_COST_LIMIT, warnings);
-    evaluation.check(
-        rules,
-        object,
-        old,
-        old == null ? Ratcheting.NONE : Ratcheting.of(object, old, rules.schema()));
+    evaluation.check(new RuleSubject(rules, object, old, null, /* isCorrelated= */ old != null));
     return evaluation.errors;
   }
 
@@ -109,75 +82,71 @@ final class RuleEvaluation {
   }
 
   private DefaultResult defaultErrors(RuleNode rules, Value value, @Nullable Value old) {
-    boolean isWithinLimits = check(rules, value, old, Ratcheting.NONE);
+    boolean isWithinLimits =
+        check(new RuleSubject(rules, value, old, null, /* isCorrelated= */ false));
     return new DefaultResult(errors, isWithinLimits ? budget : -1);
   }
 
   /// Evaluates the rules for a value and for all values within it.
   ///
   /// @return false if a cost limit was exceeded, so that no more rules may be evaluated
-  private boolean check(RuleNode node, Value value, @Nullable Value old, Ratcheting ratcheting) {
-    if (value == NullValue.NULL) {
+  private boolean check(RuleSubject subject) {
+    if (subject.value() == NullValue.NULL) {
       return true;
     }
-    Value before = old == NullValue.NULL ? null : old;
-    if (!node.rules().isEmpty() && !checkRules(new Subject(node, value, before, ratcheting))) {
+    if (!subject.node().rules().isEmpty() && !checkRules(subject)) {
       return false;
     }
-    for (RuleNode inner : node.allOf()) {
-      if (!check(inner, value, before, ratcheting.allOf())) {
+    for (RuleNode inner : subject.node().allOf()) {
+      if (!check(subject.inAllOf(inner))) {
         return false;
       }
     }
-    return switch (value) {
-      case ListValue list -> checkItems(node, list, before, ratcheting);
-      case ObjectValue object -> checkMembers(node, object, before, ratcheting);
+    return switch (subject.value()) {
+      case ListValue list -> checkItems(subject, list);
+      case ObjectValue object -> checkMembers(subject, object);
       default -> true;
     };
   }
 
-  private boolean checkItems(
-      RuleNode node, ListValue list, @Nullable Value old, Ratcheting ratcheting) {
+  private boolean checkItems(RuleSubject subject, ListValue list) {
+    RuleNode node = subject.node();
     RuleNode items = node.items();
     if (items == null) {
       return true;
     }
-    Correlation.OldItems oldItems = Correlation.oldItems(node.schema(), old);
+    Correlation.OldItems oldItems = Correlation.oldItems(node.schema(), subject.old());
     boolean isWithinLimits = true;
     for (int i = 0; isWithinLimits && i < list.size(); i++) {
       Value item = list.get(i);
-      Value oldItem = oldItems.matching(item);
       path.enterItem(i);
-      isWithinLimits = check(items, item, oldItem, ratcheting.item(item, oldItem, items.schema()));
+      isWithinLimits = check(subject.part(items, item, oldItems.matching(item)));
       path.leave();
     }
     return isWithinLimits;
   }
 
-  private boolean checkMembers(
-      RuleNode node, ObjectValue object, @Nullable Value old, Ratcheting ratcheting) {
+  private boolean checkMembers(RuleSubject subject, ObjectValue object) {
+    RuleNode node = subject.node();
     boolean isWithinLimits = true;
     for (int i = 0; isWithinLimits && i < object.size(); i++) {
       String name = object.nameAt(i);
       RuleNode additional = node.additional();
       RuleNode inner = additional == null ? node.properties().get(name) : additional;
       if (inner != null) {
-        Value member = object.valueAt(i);
-        Value oldMember = Correlation.oldMember(old, name, inner.schema());
         if (additional == null) {
           path.enterProperty(name);
         } else {
           path.enterEntry(name);
         }
-        isWithinLimits =
-            check(inner, member, oldMember, ratcheting.member(name, member, inner.schema()));
+        isWithinLimits = check(subject.member(name, inner, object.valueAt(i)));
         path.leave();
       }
     }
     return isWithinLimits;
   }
 
-  private boolean checkRules(Subject subject) {
+  private boolean checkRules(RuleSubject subject) {
     if (budget <= 0) {
       addOutOfBudget(subject);
       return false;
@@ -201,7 +170,7 @@ final class RuleEvaluation {
     return true;
   }
 
-  private boolean checkRule(Subject subject, ValidationRule rule, Evaluator evaluator) {
+  private boolean checkRule(RuleSubject subject, ValidationRule rule, Evaluator evaluator) {
     Evaluation evaluation =
         evaluator.evaluate(subject.variables(rule.hasOptionalOldSelf()), RULE_COST_LIMIT);
     if (evaluation.cost() > budget) {
@@ -235,14 +204,14 @@ final class RuleEvaluation {
     return evaluation.value() == CelBool.TRUE || addViolation(subject, rule);
   }
 
-  private void addOutOfBudget(Subject subject) {
+  private void addOutOfBudget(RuleSubject subject) {
     addEvaluationError(
         subject,
         "validation failed due to running out of cost budget, no further validation rules will be"
             + " run");
   }
 
-  private void addEvaluationError(Subject subject, String detail) {
+  private void addEvaluationError(RuleSubject subject, String detail) {
     errors.add(
         FieldError.invalid(path(VALUE_ITSELF), FieldError.quote(subject.node().type()), detail));
   }
@@ -261,8 +230,8 @@ final class RuleEvaluation {
   /// Reports that a value violates a rule.
   ///
   /// @return false if a cost limit was exceeded
-  private boolean addViolation(Subject subject, ValidationRule rule) {
-    boolean isKept = !rule.usesOldSelf() && subject.ratcheting().isUnchanged();
+  private boolean addViolation(RuleSubject subject, ValidationRule rule) {
+    boolean isKept = !rule.usesOldSelf() && subject.isUnchanged();
     String message = rule.message();
     if (rule.messageExpression().isPresent()) {
       // Here `oldSelf` is never an optional value, whatever the rule says.
@@ -318,7 +287,7 @@ final class RuleEvaluation {
         .filter(text -> NameRules.bytes(text) <= MAX_MESSAGE_BYTES);
   }
 
-  private FieldError violation(Subject subject, ValidationRule rule, String message) {
+  private FieldError violation(RuleSubject subject, ValidationRule rule, String message) {
     String at = path(rule.fieldPath());
     String type = subject.node().type();
     boolean omitsValue = type.equals("object") || type.equals("array");
