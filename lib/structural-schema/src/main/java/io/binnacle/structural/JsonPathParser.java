@@ -2,248 +2,194 @@ package io.binnacle.structural;
 
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.structural.JsonPathNode.Filter;
-import io.binnacle.structural.JsonPathNode.Literal;
-import io.binnacle.structural.JsonPathNode.Member;
-import io.binnacle.structural.JsonPathNode.Sequence;
-import io.binnacle.structural.JsonPathNode.Slice;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Parses JSONPath templates as client-go's `jsonpath.Parser` does. Confined to one call.
+/// Translates a [JsonPath] to steps, by a table of its tokens.
 final class JsonPathParser {
-  private static final Pattern QUOTED_KEY = Pattern.compile("'([^']*)'");
-  private static final Pattern SLICE = Pattern.compile("(-?\\d*)(:-?\\d*)?(:-?\\d*)?");
-  private static final Pattern COMPARISON = Pattern.compile("([^!<>=]+)([!<>=]+)(.+?)");
+  private static final String IN_NAME = "[^ \\t\\r\\n.,\\[\\]$@{}]";
+  private static final String NAME = "((?:\\\\.|" + IN_NAME + ")*+)";
+  private static final String WORD_START = "[_\\p{javaLetterOrDigit}]";
 
-  private final String input;
-  private int position;
+  /// The rest of a string whose opening quote is group 2.
+  private static final String TO_QUOTE = "(?<!\\\\)\\2";
 
-  private JsonPathParser(String input) {
-    this.input = input;
+  /// A filter ends at the first `)` outside its first string.
+  private static final String FILTER =
+      "\\[\\?\\(([^\"')\\n]*+(?:([\"'])[^\\n]*?" + TO_QUOTE + "[^)\\n]*+)?+)\\)";
+
+  /// The first token that matches applies.
+  private static final List<Token> TOKENS =
+      List.of(
+          new Token("[ @$]+", (_, _) -> {}),
+          new Token("\\.\\.(?:(?=" + WORD_START + ")" + NAME + ")?", JsonPathParser::descendants),
+          new Token("\\." + NAME, (match, steps) -> steps.add(name(match.group(1)))),
+          new Token(FILTER + "]", (match, steps) -> steps.add(filter(match.group(1)))),
+          Token.error(FILTER, "unclosed array expect ]"),
+          Token.error("\\[\\?\\(", "unterminated filter"),
+          new Token("\\[([^]\\n]*+)]", (match, steps) -> steps.addAll(subscript(match.group(1)))),
+          Token.error("\\[", "unterminated array"),
+          new Token(
+              "(([\"'])[^\\n]*?\\n??)" + TO_QUOTE,
+              (match, steps) -> steps.add(string(match.group(1)))),
+          Token.error("[\"']", "unterminated quoted string"),
+          new Token("[-+\\p{Nd}][.\\p{Nd}]*", (match, steps) -> steps.add(number(match.group()))),
+          new Token(WORD_START + IN_NAME + "*", (match, steps) -> steps.add(word(match.group()))),
+          Token.error("[\\r\\n]|\\z", "unclosed action"));
+
+  private static final Pattern COMPARISON =
+      Pattern.compile("(?<left>[^!<>=]++)(?<operator>(?>[!<>=]+(?=.)))(?<right>.++)");
+  private static final Pattern POSITION = Pattern.compile("-?\\d*");
+
+  @FunctionalInterface
+  private interface Translation {
+    void add(Matcher match, List<JsonPathStep> steps) throws JsonPathException;
   }
 
-  /// Parses a template such as `{.status.phase}`: the parts in braces, and the texts between them.
-  static List<JsonPathNode> parse(String template) throws JsonPathException {
-    return new JsonPathParser(template).template();
-  }
-
-  private List<JsonPathNode> template() throws JsonPathException {
-    List<JsonPathNode> nodes = new ArrayList<>();
-    while (position < input.length()) {
-      int brace = input.indexOf('{', position);
-      int end = brace < 0 ? input.length() : brace;
-      if (end > position) {
-        nodes.add(new Literal(Value.of(input.substring(position, end))));
-      }
-      position = end + 1;
-      if (brace >= 0) {
-        nodes.add(expression());
-      }
+  private record Token(Pattern pattern, Translation translation) {
+    Token(String regex, Translation translation) {
+      this(Pattern.compile(regex, Pattern.DOTALL), translation);
     }
-    return List.copyOf(nodes);
+
+    static Token error(String regex, String message) {
+      return new Token(
+          regex,
+          (_, _) -> {
+            throw new JsonPathException(message);
+          });
+    }
   }
 
-  /// Parses a text as if it stood in braces.
-  private static Sequence expression(String text) throws JsonPathException {
-    return (Sequence) parse("{" + text + "}").getFirst();
-  }
+  private JsonPathParser() {}
 
-  /// Parses up to the closing brace.
-  private Sequence expression() throws JsonPathException {
-    List<JsonPathNode> nodes = new ArrayList<>();
-    while (!skipIfPresent("}")) {
-      if (skipIfPresent("[?(")) {
-        nodes.add(filter());
-      } else if (skipIfPresent("..")) {
-        if (!nodes.isEmpty() && nodes.getLast() instanceof JsonPathNode.Descendants) {
-          throw new JsonPathException("invalid multiple recursive descent");
+  /// Returns the steps of each part of the template `{path}`. Text between parts is a constant.
+  static List<List<JsonPathStep>> parse(String path) throws JsonPathException {
+    String template = "{" + path + "}";
+    List<List<JsonPathStep>> parts = new ArrayList<>();
+    for (int at = 0; at < template.length(); ) {
+      List<JsonPathStep> steps = new ArrayList<>();
+      if (template.charAt(at) == '{') {
+        at++;
+        while (!template.startsWith("}", at)) {
+          at = translateToken(template, at, steps);
         }
-        nodes.add(new JsonPathNode.Descendants());
-        if (position < input.length() && isNameCharacter(input.codePointAt(position))) {
-          nodes.add(member());
-        }
+        at++;
       } else {
-        addPart(nodes);
+        int brace = template.indexOf('{', at);
+        String text = template.substring(at, brace < 0 ? template.length() : brace);
+        steps.add(JsonPathStep.constant(Value.of(text)));
+        at += text.length();
+      }
+      parts.add(steps);
+    }
+    return parts;
+  }
+
+  /// @return the position after the token
+  private static int translateToken(String template, int at, List<JsonPathStep> steps)
+      throws JsonPathException {
+    for (Token token : TOKENS) {
+      Matcher match = token.pattern.matcher(template).region(at, template.length());
+      if (match.lookingAt()) {
+        token.translation.add(match, steps);
+        return match.end();
       }
     }
-    return new Sequence(List.copyOf(nodes));
+    int c = template.codePointAt(at);
+    throw new JsonPathException(
+        "unrecognized character in action: U+%04X '%s'".formatted(c, Character.toString(c)));
   }
 
-  private boolean skipIfPresent(String prefix) {
-    boolean found = input.startsWith(prefix, position);
-    position += found ? prefix.length() : 0;
-    return found;
+  private static JsonPathStep nested(String path) throws JsonPathException {
+    return JsonPathStep.chain(parse(path).getFirst());
   }
 
-  private void addPart(List<JsonPathNode> nodes) throws JsonPathException {
-    int c = position < input.length() ? input.codePointAt(position) : '\n';
-    switch (c) {
-      case '\n', '\r' -> throw new JsonPathException("unclosed action");
-      case ' ', '@', '$' -> position++;
-      case '[' -> addBrackets(nodes);
-      case '"', '\'' -> nodes.add(new Literal(Value.of(quoted((char) c))));
-      case '.' -> {
-        position++;
-        nodes.add(member());
-      }
-      default -> {
-        if (c == '+' || c == '-' || Character.isDigit(c)) {
-          nodes.add(new Literal(number()));
-        } else if (isNameCharacter(c)) {
-          nodes.add(word());
-        } else {
-          throw new JsonPathException(
-              "unrecognized character in action: U+%04X '%s'".formatted(c, Character.toString(c)));
-        }
-      }
+  private static void descendants(Matcher match, List<JsonPathStep> steps)
+      throws JsonPathException {
+    if (!steps.isEmpty() && steps.getLast().equals(JsonPathStep.DESCENDANTS)) {
+      throw new JsonPathException("invalid multiple recursive descent");
+    }
+    steps.add(JsonPathStep.DESCENDANTS);
+    if (match.group(1) != null) {
+      steps.add(name(match.group(1)));
     }
   }
 
-  private static boolean isNameCharacter(int c) {
-    return c == '_' || Character.isLetterOrDigit(c);
+  private static JsonPathStep name(String text) {
+    return text.equals("*") ? JsonPathStep.CHILDREN : JsonPathStep.member(text.replace("\\", ""));
   }
 
-  private static boolean endsName(char c) {
-    return " \t\r\n.,[]$@{}".indexOf(c) >= 0;
+  private static JsonPathStep word(String text) {
+    return text.equals("true") || text.equals("false")
+        ? JsonPathStep.constant(Value.of(text.equals("true")))
+        : new JsonPathStep.Word(text);
   }
 
-  private JsonPathNode member() {
-    int start = position;
-    while (position < input.length() && !endsName(input.charAt(position))) {
-      position += input.charAt(position) == '\\' && position + 1 < input.length() ? 2 : 1;
-    }
-    String name = input.substring(start, position);
-    return name.equals("*") ? new JsonPathNode.Wildcard() : new Member(name.replace("\\", ""));
+  /// @param text a string without its closing quote
+  private static JsonPathStep string(String text) throws JsonPathException {
+    return JsonPathStep.constant(
+        Value.of(JsonPathStringLiteral.unescape(text.substring(1), text.charAt(0))));
   }
 
-  private JsonPathNode word() {
-    int start = position;
-    while (position < input.length() && !endsName(input.charAt(position))) {
-      position++;
-    }
-    String word = input.substring(start, position);
-    return switch (word) {
-      case "true" -> new Literal(Value.of(true));
-      case "false" -> new Literal(Value.of(false));
-      default -> new JsonPathNode.Keyword(word);
-    };
-  }
-
-  private Value number() throws JsonPathException {
-    int start = position++;
-    while (position < input.length()
-        && (input.charAt(position) == '.' || Character.isDigit(input.charAt(position)))) {
-      position++;
-    }
-    String text = input.substring(start, position);
+  private static JsonPathStep number(String text) throws JsonPathException {
     try {
-      return text.contains(".")
-          ? NumberValue.of(Double.parseDouble(text))
-          : NumberValue.of(Long.parseLong(text));
+      return JsonPathStep.constant(
+          text.contains(".")
+              ? NumberValue.of(Double.parseDouble(text))
+              : NumberValue.of(Long.parseLong(text)));
     } catch (IllegalArgumentException malformedOrInfinite) {
       throw new JsonPathException("cannot parse number " + text);
     }
   }
 
-  /// Parses a string in single or double quotes.
-  private String quoted(char quote) throws JsonPathException {
-    int start = ++position;
-    while (position < input.length()
-        && (input.charAt(position) != quote || input.charAt(position - 1) == '\\')) {
-      if (input.charAt(position++) == '\n') {
-        break;
-      }
-    }
-    if (position >= input.length() || input.charAt(position) != quote) {
-      throw new JsonPathException("unterminated quoted string");
-    }
-    return JsonPathStringLiteral.unescape(input.substring(start, position++), quote);
+  private static JsonPathStep filter(String text) throws JsonPathException {
+    Matcher sides = COMPARISON.matcher(text);
+    return sides.matches()
+        ? JsonPathStep.comparing(
+            nested(sides.group("left")), sides.group("operator"), nested(sides.group("right")))
+        : JsonPathStep.having(nested(text));
   }
 
-  /// Parses what follows a bracket: an index, a slice, a quoted key, or several of them.
-  private void addBrackets(List<JsonPathNode> nodes) throws JsonPathException {
-    int start = position + 1;
-    int end = input.indexOf(']', start);
-    if (end < 0 || input.indexOf('\n', start, end) >= 0) {
-      throw new JsonPathException("unterminated array");
-    }
-    String text = input.substring(start, end);
-    position = end + 1;
-    if (text.indexOf(',') >= 0) {
-      List<Sequence> parts = new ArrayList<>();
-      for (String part : text.split(",", -1)) {
-        parts.add(expression("[" + part.strip() + "]"));
+  /// Translates what stands in brackets: a quoted key, an index, a slice, or several of them.
+  private static List<JsonPathStep> subscript(String text) throws JsonPathException {
+    if (text.contains(",")) {
+      List<JsonPathStep> alternatives = new ArrayList<>();
+      for (String alternative : text.split(",", -1)) {
+        String inner = alternative.strip();
+        alternatives.add(
+            inner.startsWith("?(")
+                ? nested("[" + inner + "]")
+                : JsonPathStep.chain(subscript(inner)));
       }
-      nodes.add(new JsonPathNode.Union(List.copyOf(parts)));
-      return;
+      return List.of(JsonPathStep.union(alternatives));
     }
-    Matcher key = QUOTED_KEY.matcher(text);
-    if (key.matches()) {
-      // Upstream parses the key again, so that dots in it must be escaped.
-      nodes.addAll(expression("." + key.group(1)).nodes());
-    } else {
-      nodes.add(slice(text.equals("*") ? ":" : text));
+    if (text.startsWith("'") && text.indexOf('\'', 1) == text.length() - 1) {
+      // `['a.b']` means `.a.b`, so dots in a key must be escaped even here.
+      return parse("." + text.substring(1, text.length() - 1)).getFirst();
     }
-  }
-
-  private static Slice slice(String text) throws JsonPathException {
-    Matcher parts = SLICE.matcher(text);
-    if (!parts.matches()) {
+    String[] numbers = (text.equals("*") ? ":" : text).split(":", -1);
+    if (numbers.length > 3 || !Arrays.stream(numbers).allMatch(POSITION.asMatchPredicate())) {
       throw new JsonPathException("invalid array index " + text);
     }
-    OptionalInt start = index(parts.group(1));
-    return parts.group(2) == null
-        ? new Slice(start.orElse(0), OptionalInt.empty(), OptionalInt.empty(), /* single= */ true)
-        : new Slice(
-            start.orElse(0),
-            index(parts.group(2).substring(1)),
-            parts.group(3) == null ? OptionalInt.empty() : index(parts.group(3).substring(1)),
-            /* single= */ false);
+    return List.of(
+        JsonPathStep.slice(
+            integer(numbers, 0).orElse(0),
+            integer(numbers, 1),
+            integer(numbers, 2).orElse(1),
+            /* isIndex= */ numbers.length == 1));
   }
 
-  private static OptionalInt index(String text) throws JsonPathException {
+  private static OptionalInt integer(String[] numbers, int i) throws JsonPathException {
     try {
-      return text.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(text));
+      return i < numbers.length && !numbers[i].isEmpty()
+          ? OptionalInt.of(Integer.parseInt(numbers[i]))
+          : OptionalInt.empty();
     } catch (NumberFormatException malformed) {
-      throw new JsonPathException("array index " + text + " is not a number");
+      throw new JsonPathException("array index " + numbers[i] + " is not a number");
     }
-  }
-
-  /// Parses a filter after its `[?(`. Like upstream, expects at most one string in quotes: after it
-  /// every `)` ends the filter.
-  private Filter filter() throws JsonPathException {
-    int start = position;
-    char quote = 0;
-    boolean closed = false;
-    while (position < input.length()) {
-      char c = input.charAt(position++);
-      if (c == '\n') {
-        break;
-      }
-      if ((c == '"' || c == '\'') && quote == 0) {
-        quote = c;
-      } else if (c == quote && input.charAt(position - 2) != '\\') {
-        closed = true;
-      } else if (c == ')' && (quote == 0 || closed)) {
-        String text = input.substring(start, position - 1);
-        if (!skipIfPresent("]")) {
-          throw new JsonPathException("unclosed array expect ]");
-        }
-        return filter(text);
-      }
-    }
-    throw new JsonPathException("unterminated filter");
-  }
-
-  private static Filter filter(String text) throws JsonPathException {
-    Matcher comparison = COMPARISON.matcher(text);
-    return comparison.matches()
-        ? new Filter(
-            expression(comparison.group(1)), comparison.group(2), expression(comparison.group(3)))
-        : new Filter(expression(text), "", new Sequence(List.of()));
   }
 }

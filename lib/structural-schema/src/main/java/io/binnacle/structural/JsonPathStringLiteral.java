@@ -3,8 +3,7 @@ package io.binnacle.structural;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/// Replaces the escapes of a quoted string, as client-go's `jsonpath.UnquoteExtend`. Confined to
-/// one call.
+/// Replaces the escapes of a quoted string in a JSONPath. Confined to one call.
 final class JsonPathStringLiteral {
   private final String text;
   private final char quote;
