@@ -1,28 +1,43 @@
 package io.binnacle.cli.command.dashboard;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.kernel.exchange.Headers;
+import io.javalin.Javalin;
+import io.javalin.compression.CompressionStrategy;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
 
 /// Passes the requests of one browser on to the API server, with the user's credentials.
 /// Thread-safe.
@@ -33,11 +48,26 @@ final class UiProxy implements AutoCloseable {
   private static final String POLICY = "Content-Security-Policy";
   private static final int HTTP_PORT = 80;
   private static final int MAX_BODY_BYTES = 4 << 20;
-  private static final Set<String> METHODS = Set.of("GET", "POST", "PUT", "PATCH", "DELETE");
+
+  /// Browsers send the cookies of all servers on 127.0.0.1, which Jetty's default may not hold.
+  private static final int MAX_HEADER_BYTES = 256 << 10;
+
+  private static final List<HandlerType> METHODS =
+      List.of(
+          HandlerType.GET,
+          HandlerType.POST,
+          HandlerType.PUT,
+          HandlerType.PATCH,
+          HandlerType.DELETE);
+  private static final String FORBIDDEN =
+      "Forbidden. Restart binnacle ui, and open the URL that it prints.";
+
+  /// The status with which Jetty closes the connection instead of completing the response.
+  private static final int ABORT = -1;
 
   /// A browser that has left is noticed only by the next write, which a quiet log may never cause.
   /// Browsers keep six connections, so the oldest of this many responses has no reader.
-  private static final int MAX_OPEN_RESPONSES = 100;
+  static final int MAX_OPEN_RESPONSES = 100;
 
   /// Pods can return any content through the API server. It must not run with the user's rights.
   private static final String SANDBOX = "sandbox; default-src 'none'; frame-ancestors 'none'";
@@ -47,67 +77,105 @@ final class UiProxy implements AutoCloseable {
   private static final String TEXT = "text/plain; charset=utf-8";
 
   private final ApiClient client;
-  private final HttpServer server;
+  private final Javalin javalin;
   private final UiSession session;
   private final Deque<InputStream> openResponses = new ConcurrentLinkedDeque<>();
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  private UiProxy(ApiClient client, HttpServer server, RandomGenerator random) {
+  private UiProxy(ApiClient client, ServerSocketChannel socket, RandomGenerator random) {
     this.client = client;
-    this.server = server;
-    int port = server.getAddress().getPort();
+    int port = socket.socket().getLocalPort();
     this.session = new UiSession(LOOPBACK + (port == HTTP_PORT ? "" : ":" + port), random);
+    this.javalin =
+        Javalin.create(
+            config -> {
+              config.startup.showJavalinBanner = false;
+              config.startup.showOldJavalinVersionWarning = false;
+              config.concurrency.useVirtualThreads = true;
+              config.http.compressionStrategy = CompressionStrategy.NONE;
+              config.jetty.addConnector((server, http) -> connector(server, http, socket));
+              config.jetty.modifyServletContextHandler(
+                  context ->
+                      context.addFilter(UiProxy::guard, "/*", EnumSet.of(DispatcherType.REQUEST)));
+              config.routes.get("/", this::logIn);
+              METHODS.forEach(method -> config.routes.addHttpHandler(method, "*", this::forward));
+            });
   }
 
   /// @param random must be unpredictable
   static UiProxy start(ApiClient client, int port, RandomGenerator random) throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port), 0);
-    UiProxy proxy = new UiProxy(client, server, random);
-    server.setExecutor(proxy.threads);
-    server.createContext("/", proxy::handle);
-    server.start();
-    return proxy;
+    // The session needs the port before the first request, also if the system chooses it.
+    ServerSocketChannel socket = ServerSocketChannel.open();
+    try {
+      socket.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port));
+      UiProxy proxy = new UiProxy(client, socket, random);
+      proxy.javalin.start();
+      return proxy;
+    } catch (IOException | RuntimeException e) {
+      socket.close();
+      throw e;
+    }
+  }
+
+  private static ServerConnector connector(
+      Server server, HttpConfiguration http, ServerSocketChannel socket) {
+    http.setSendServerVersion(false);
+    http.setRequestHeaderSize(MAX_HEADER_BYTES);
+    // The path is passed on as it is, and names of objects may contain any character.
+    http.setUriCompliance(UriCompliance.UNSAFE);
+    ServerConnector connector = new ServerConnector(server, new HttpConnectionFactory(http));
+    try {
+      connector.open(socket);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return connector;
   }
 
   String loginUrl() {
     return session.loginUrl();
   }
 
-  /// An exception leaves the exchange open, so that the browser sees a broken connection instead of
-  /// a complete response.
-  private void handle(HttpExchange exchange) throws IOException {
-    exchange.getResponseHeaders().set(POLICY, SANDBOX);
-    exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-    exchange.getResponseHeaders().set("Referrer-Policy", "same-origin");
-    exchange.getResponseHeaders().set("Cache-Control", "no-store");
-    String method = exchange.getRequestMethod();
-    String target = exchange.getRequestURI().toString();
-    Headers headers = new Headers(exchange.getRequestHeaders());
-    Optional<String> path =
-        session.admit(method, target, headers).filter(_ -> METHODS.contains(method));
-    if (path.isPresent()) {
-      forward(exchange, path.get(), headers);
-    } else if (session.logIn(method, target, headers)) {
-      logIn(exchange);
+  /// Protects every response, and keeps other methods from Javalin, which remembers each method
+  /// that it sees and responds to `HEAD` by itself.
+  private static void guard(
+      ServletRequest request, ServletResponse servletResponse, FilterChain routes)
+      throws IOException, ServletException {
+    HttpServletResponse response = (HttpServletResponse) servletResponse;
+    response.setHeader(POLICY, SANDBOX);
+    response.setHeader("X-Content-Type-Options", "nosniff");
+    response.setHeader("Referrer-Policy", "same-origin");
+    response.setHeader("Cache-Control", "no-store");
+    String method = ((HttpServletRequest) request).getMethod();
+    if (METHODS.stream().anyMatch(allowed -> allowed.name().equals(method))) {
+      routes.doFilter(request, response);
     } else {
-      respond(exchange, 403, "Forbidden. Restart binnacle ui, and open the URL that it prints.");
+      respond(response, 403, FORBIDDEN);
     }
-    exchange.close();
   }
 
   /// After a redirect, a browser would withhold the cookie if the link was on another site.
-  private void logIn(HttpExchange exchange) throws IOException {
-    exchange.getResponseHeaders().set(POLICY, "default-src 'none'; frame-ancestors 'none'");
-    exchange.getResponseHeaders().set("Set-Cookie", session.setCookieHeader());
-    exchange.getResponseHeaders().set("Refresh", "0; url=" + session.prefix() + PAGE);
-    respond(exchange, 200, "Opening the dashboard");
+  private void logIn(Context context) throws IOException {
+    if (!session.logIn(context.method().name(), target(context), headers(context))) {
+      respond(context.res(), 403, FORBIDDEN);
+      return;
+    }
+    context.header(POLICY, "default-src 'none'; frame-ancestors 'none'");
+    context.header("Set-Cookie", session.setCookieHeader());
+    context.header("Refresh", "0; url=" + session.prefix() + PAGE);
+    respond(context.res(), 200, "Opening the dashboard");
   }
 
-  private void forward(HttpExchange exchange, String path, Headers headers) throws IOException {
-    byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+  private void forward(Context context) throws IOException {
+    String method = context.method().name();
+    Headers headers = headers(context);
+    Optional<String> path = session.admit(method, target(context), headers);
+    if (path.isEmpty()) {
+      respond(context.res(), 403, FORBIDDEN);
+      return;
+    }
+    byte[] body = context.bodyInputStream().readNBytes(MAX_BODY_BYTES + 1);
     if (body.length > MAX_BODY_BYTES) {
-      respond(exchange, 413, "the request is larger than " + MAX_BODY_BYTES + " bytes");
+      respond(context.res(), 413, "the request is larger than " + MAX_BODY_BYTES + " bytes");
       return;
     }
     Map<String, String> forwarded = new HashMap<>();
@@ -116,19 +184,34 @@ final class UiProxy implements AutoCloseable {
     }
     HttpResponse<InputStream> response;
     try {
-      response = client.exchange(exchange.getRequestMethod(), path, forwarded, body);
+      response = client.exchange(method, path.get(), forwarded, body);
+    } catch (IllegalArgumentException e) {
+      respond(context.res(), 400, "the URL or a header contains an invalid character");
+      return;
     } catch (ClientException e) {
-      respond(exchange, 502, String.valueOf(e.getMessage()));
+      respond(context.res(), 502, String.valueOf(e.getMessage()));
       return;
     }
     String type = response.headers().firstValue("Content-Type").orElse(TEXT);
-    exchange.getResponseHeaders().set("Content-Type", contentType(path, type));
-    if (path.equals(PAGE)) {
-      exchange
-          .getResponseHeaders()
-          .set(POLICY, response.headers().firstValue(POLICY).orElse(SANDBOX));
+    context.status(response.statusCode()).contentType(contentType(path.get(), type));
+    if (path.get().equals(PAGE)) {
+      context.header(POLICY, response.headers().firstValue(POLICY).orElse(SANDBOX));
     }
-    stream(response, exchange);
+    stream(response.body(), context.res());
+  }
+
+  /// Returns the path and query as the browser has sent them.
+  private static String target(Context context) {
+    String query = context.queryString();
+    return context.path() + (query == null ? "" : "?" + query);
+  }
+
+  private static Headers headers(Context context) {
+    Map<String, List<String>> headers = new HashMap<>();
+    for (String name : Collections.list(context.req().getHeaderNames())) {
+      headers.put(name, Collections.list(context.req().getHeaders(name)));
+    }
+    return new Headers(headers);
   }
 
   /// A Pod's HTML could leak the secret path prefix as a referrer, even in a sandbox, and its
@@ -140,38 +223,43 @@ final class UiProxy implements AutoCloseable {
     return fromServer.startsWith(JSON) ? JSON : TEXT;
   }
 
-  private void stream(HttpResponse<InputStream> response, HttpExchange exchange)
-      throws IOException {
-    try (InputStream in = response.body()) {
-      openResponses.addLast(in);
+  /// Passes on each part as it arrives. If the server's response breaks off, the browser sees a
+  /// broken connection instead of a complete response.
+  private void stream(InputStream body, HttpServletResponse response) throws IOException {
+    try (body) {
+      openResponses.addLast(body);
       InputStream oldest =
           openResponses.size() > MAX_OPEN_RESPONSES ? openResponses.pollFirst() : null;
       if (oldest != null) {
         oldest.close();
       }
-      exchange.sendResponseHeaders(response.statusCode(), 0);
-      OutputStream out = exchange.getResponseBody();
+      OutputStream out = response.getOutputStream();
       out.flush();
       byte[] buffer = new byte[64 << 10];
-      for (int read; (read = in.read(buffer)) >= 0; ) {
+      for (int read; (read = body.read(buffer)) >= 0; ) {
         out.write(buffer, 0, read);
         out.flush();
       }
+    } catch (IOException e) {
+      response.sendError(ABORT);
     } finally {
-      openResponses.remove(response.body());
+      openResponses.remove(body);
     }
   }
 
-  private static void respond(HttpExchange exchange, int status, String text) throws IOException {
-    byte[] body = (text + "\n").getBytes(StandardCharsets.UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", TEXT);
-    exchange.sendResponseHeaders(status, body.length);
-    exchange.getResponseBody().write(body);
+  private static void respond(HttpServletResponse response, int status, String text)
+      throws IOException {
+    response.setStatus(status);
+    response.setContentType(TEXT);
+    response.getOutputStream().write((text + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
+  /// Also ends the open responses, for which closing the client would wait.
   @Override
-  public void close() {
-    server.stop(0);
-    threads.shutdownNow();
+  public void close() throws IOException {
+    javalin.stop();
+    for (InputStream response : openResponses) {
+      response.close();
+    }
   }
 }
