@@ -61,10 +61,6 @@ public final class TargetServer {
     if (configuration.isSet(Setting.CONTEXT)) {
       return withContext(configuration, environment);
     }
-    if (configuration.isFlag(Setting.CONTEXT)) {
-      // An unset shell variable must not select the current context.
-      throw new ConfigurationException(Setting.CONTEXT.flag(), "must not be empty");
-    }
     Optional<Path> file = configuration.path(Setting.KUBECONFIG);
     if (file.isPresent()) {
       return KubeconfigFiles.read(file.get());

@@ -16,7 +16,14 @@ final class ClusterFlagCheck {
       Invocation invocation, Configuration configuration, CommandEnvironment environment)
       throws SpiException {
     CommandSettings used = invocation.listedSettings();
+    boolean configuresServer = used.lists(Setting.BIND_ADDRESS);
     if (used.lists(Setting.CONTEXT)) {
+      if (!configuresServer
+          && configuration.isFlag(Setting.CONTEXT)
+          && !configuration.isSet(Setting.CONTEXT)) {
+        // An unset shell variable must not select the current context.
+        throw configuration.error(Setting.CONTEXT, "must not be empty");
+      }
       return;
     }
     if (configuration.isFlag(Setting.CONTEXT)) {
@@ -25,8 +32,7 @@ final class ClusterFlagCheck {
           "has no effect here; select the cluster with "
               + (used.lists(Setting.DATA_DIR) ? Setting.DATA_DIR : Setting.NAME).flag());
     }
-    boolean startsServer = used.lists(Setting.BIND_ADDRESS);
-    if (used.lists(Setting.DATA_DIR) && !startsServer) {
+    if (used.lists(Setting.DATA_DIR) && !configuresServer) {
       NamedClusters.rejectNameFlag(configuration, environment);
     }
   }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TargetServerTest {
   @TempDir private Path folder;
@@ -76,6 +77,18 @@ class TargetServerTest {
     CommandRun run = CommandRun.of(folder, Map.of("HOME", "" + folder), command.split(" ", -1));
 
     assertThat(run.err()).contains(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ui --context=", "history pod/a --context=", "doctor --context="})
+  void rejectsEmptyContextWhenKubeconfigVariableIsSet(String command) throws Exception {
+    writeKubeconfig("config", "current");
+    Map<String, String> variables =
+        Map.of("HOME", "" + folder, "KUBECONFIG", "" + folder.resolve("config"));
+
+    CommandRun run = CommandRun.of(folder, variables, command.split(" ", -1));
+
+    assertThat(run.err()).contains("--context: must not be empty");
   }
 
   @Test
