@@ -214,7 +214,7 @@ public final class ServerJvm {
    * Returns whether the JVM compiles the methods that its cache records while it starts. That
    * delays startup unless a CPU core is free for it, which only a production server makes up for.
    */
-  static boolean compilesAtStartup(int processors, String... arguments) {
+  public static boolean compilesAtStartup(int processors, String... arguments) {
     return processors > FEW_PROCESSORS || (arguments.length > 0 && arguments[0].equals("server"));
   }
 

@@ -4,7 +4,7 @@ import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import java.nio.file.Path;
 
-/// The data directory of a control plane within a program: a file system in memory, which is
+/// The data directory of a server that leaves no files behind: a file system in memory, which is
 /// garbage collected after its last use. The server reads and writes its certificates there as on a
 /// disk.
 public final class MemoryDirectory {

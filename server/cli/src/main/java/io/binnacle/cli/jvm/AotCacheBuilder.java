@@ -23,7 +23,6 @@ final class AotCacheBuilder {
   // A name instead of a class literal: envtest depends on the command line, which uses this class.
   private static final String SHORT_LIVED_TRAINING = "io.binnacle.cli.envtest.EnvtestAotTraining";
 
-  private static final int FEW_PROCESSORS = 2;
   private static final int STATUS_AFTER_SIGTERM = 143;
   private static final int REPORTED_LINES = 10;
 
@@ -100,10 +99,10 @@ final class AotCacheBuilder {
     return options;
   }
 
-  /// A JVM compiles the methods that its cache records while it starts, which delays a short-lived
-  /// server unless a CPU core is free for that.
+  /// envtest's scripts have no launcher that would keep the JVM from compiling the recorded
+  /// methods, so the cache of short-lived servers records them only if that does not delay startup.
   static boolean recordsMethods(boolean isShortLived, int processors) {
-    return !isShortLived || processors > FEW_PROCESSORS;
+    return !isShortLived || ServerJvm.compilesAtStartup(processors);
   }
 
   /// Returns the modifiable command that runs a class of this jar with this Java.

@@ -1,8 +1,7 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.cli.datadirectory.DataDirectory;
-import io.binnacle.files.DurableDirectory;
-import io.binnacle.files.FileErrors;
+import io.binnacle.embeddedserver.MemoryDirectory;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.ControllerOptions;
@@ -16,12 +15,8 @@ import io.binnacle.settings.ConfigurationFile;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.ServerSettings;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,24 +60,18 @@ final class ManifestDryRun {
       ErrorStreamLogging.setLevel("warn");
     }
     Configuration temporary = temporaryConfiguration(configuration, options);
+    EnabledExtensions extensions = EnabledExtensions.of(temporary);
+    ServerOptions dryRun =
+        ServerSettings.of(
+            temporary,
+            MemoryDirectory.create(),
+            Optional.empty(),
+            extensions,
+            plugins,
+            options.manifests());
     try {
-      Path data = Files.createTempDirectory("binnacle-");
-      try {
-        EnabledExtensions extensions = EnabledExtensions.of(temporary);
-        BinnacleServer.start(
-                ServerSettings.of(
-                    temporary, data, Optional.empty(), extensions, plugins, options.manifests()),
-                plugins,
-                ServerEnvironment.ofProcess().withoutListening())
-            .close();
-      } finally {
-        DurableDirectory.deleteTree(data);
-      }
-    } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
-          "cannot use a temporary directory to check the manifests: " + FileErrors.reason(e),
-          e);
+      BinnacleServer.start(dryRun, plugins, ServerEnvironment.ofProcess().withoutListening())
+          .close();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw StartException.stopped();
