@@ -44,7 +44,7 @@ public final class StartCheck {
       FrontProxyTls.check(options.dataDirectory().resolve("pki"));
       if (options.etcd().isPresent()) {
         EtcdPki.check(options.dataDirectory().resolve("pki"));
-        DerivedKey.ETCD_AUTHORITY.requireAvailable(options.dataDirectory().resolve("pki"));
+        DerivedKey.ETCD_CA.requireAvailable(options.dataDirectory().resolve("pki"));
       }
       if (options.encryption().encryptsSecrets()) {
         DerivedKey.SECRETS.requireAvailable(options.dataDirectory().resolve("pki"));

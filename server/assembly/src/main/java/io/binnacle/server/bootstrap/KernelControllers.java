@@ -149,7 +149,7 @@ final class KernelControllers {
     tasks.start(
         "identity-leases",
         new IdentityLeaseController(
-                storage.leadership().identity().node(),
+                storage.leadership().identity().name(),
                 reconciler,
                 leaderReconciler,
                 objects,

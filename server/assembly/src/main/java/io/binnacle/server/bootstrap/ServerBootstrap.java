@@ -103,7 +103,7 @@ public final class ServerBootstrap {
       if (options.controllers().includes(ServerAddresses.READER)) {
         reconciler.reconcile(
             new ServerAddresses(
-                storage.leadership().identity().node(), runtime.names().certificateNames()));
+                storage.leadership().identity().name(), runtime.names().certificateNames()));
       }
       for (BootstrapObjects wanted : extensions.bootstrapObjects()) {
         progress.enter("creating the objects of plugins");
@@ -183,7 +183,7 @@ public final class ServerBootstrap {
             options.controllers(),
             storage,
             dependencies,
-            storage.leadership().identity().node()
+            storage.leadership().identity().name()
                 + "_"
                 + Integer.toHexString(components.keys().pki().clientCaPem().hashCode()));
   }

@@ -53,7 +53,7 @@ public final class EtcdEndpointLifecycle implements AutoCloseable {
     EtcdEndpointOptions options = server.etcd().orElseThrow();
     ServerNames names = new ServerNames(server);
     Path directory = server.dataDirectory().resolve("pki");
-    DerivedKey.ETCD_AUTHORITY.requireAvailable(directory);
+    DerivedKey.ETCD_CA.requireAvailable(directory);
     EtcdPki pki = EtcdPki.open(directory, names.etcdCertificateNames(options.bindAddress()), clock);
     return new EtcdEndpointLifecycle(
         options,

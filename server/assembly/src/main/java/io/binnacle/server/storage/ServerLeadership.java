@@ -36,7 +36,7 @@ public final class ServerLeadership implements StoreLeadership {
 
   /// This server as a candidate for leadership terms.
   public TermKey.Candidate candidate() {
-    return new TermKey.Candidate(identity().node(), storage.store(), this::isLeader);
+    return new TermKey.Candidate(identity().name(), storage.store(), this::isLeader);
   }
 
   /// The master leases of the servers that share the store.

@@ -71,10 +71,10 @@ public final class StoreMaintenance {
     this.clock = clock;
     this.metrics = metrics;
     this.identity = identity;
-    this.historyPurge = new HistoryPurge(storage, identity.node());
+    this.historyPurge = new HistoryPurge(storage, identity.name());
     this.encryption = encryption;
     this.writeKeys =
-        new EncryptionKeyConsistencyCheck(storage, identity.node(), encryption, KEY_REPORT_TIMEOUT);
+        new EncryptionKeyConsistencyCheck(storage, identity.name(), encryption, KEY_REPORT_TIMEOUT);
     this.backup = new StoreBackup(storage, identity, clock, random);
     StoreMetrics.register(
         storage, quota, metrics.meters("storage"), metrics.kubernetesMeters(), System::nanoTime);

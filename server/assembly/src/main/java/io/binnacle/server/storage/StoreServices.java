@@ -56,7 +56,7 @@ public record StoreServices(
             runtime.metrics());
     ServerDoctor doctor =
         new ServerDoctor(
-            identity.node(),
+            identity.name(),
             maintenance.resourceChecks(options, runtime.process().isShortOfMemory()),
             api.objects(),
             plugins,

@@ -1,7 +1,7 @@
 package io.binnacle.cli.client;
 
-import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
@@ -62,9 +62,9 @@ public final class ApiClient implements AutoCloseable {
   /// A client without credentials.
   ///
   /// @param server the URL
-  /// @param authority the only trusted CA, as PEM
-  public static ApiClient withoutCredentials(String server, String authority) throws SpiException {
-    return of(Kubeconfig.withoutCredentials(server, authority));
+  /// @param ca the only trusted CA, as PEM
+  public static ApiClient withoutCredentials(String server, String ca) throws SpiException {
+    return of(Kubeconfig.withoutCredentials(server, ca));
   }
 
   private static ApiClient of(Kubeconfig kubeconfig) {
@@ -85,14 +85,14 @@ public final class ApiClient implements AutoCloseable {
             server,
             kubeconfig.proxy(),
             kubeconfig.tls(),
-            kubeconfig.authority(),
+            kubeconfig.ca(),
             kubeconfig.credentials(),
             kubeconfig.namespace()));
   }
 
   /// The trusted CA as PEM; empty when the Java runtime's CAs, or all servers, are trusted.
-  public Optional<String> authority() {
-    return kubeconfig.authority();
+  public Optional<String> ca() {
+    return kubeconfig.ca();
   }
 
   /// The namespace of the kubeconfig's context.

@@ -16,13 +16,12 @@ import javax.net.ssl.SSLContext;
 /// @param server the server's URL without a trailing slash
 /// @param proxy the HTTP proxy
 /// @param tls the trusted CA and the client certificate
-/// @param authority the trusted CA as PEM; empty when the Java runtime's CAs, or all servers, are
-///   trusted
+/// @param ca the trusted CA as PEM; empty when the Java runtime's CAs, or all servers, are trusted
 record Kubeconfig(
     String server,
     Optional<InetSocketAddress> proxy,
     SSLContext tls,
-    Optional<String> authority,
+    Optional<String> ca,
     RequestCredentials credentials,
     String namespace) {
   private static final String DEFAULT_NAMESPACE = "default";
@@ -30,13 +29,13 @@ record Kubeconfig(
   private static final int MAX_PORT = 65_535;
 
   /// Returns the settings for a server with the given CA, without credentials.
-  static Kubeconfig withoutCredentials(String server, String authority) throws SpiException {
+  static Kubeconfig withoutCredentials(String server, String ca) throws SpiException {
     return new Kubeconfig(
         server,
         Optional.empty(),
         ServerNameSslContext.forOwnCertificate(
-            ClientTls.context(Optional.of(authority), Optional.empty())),
-        Optional.of(authority),
+            ClientTls.context(Optional.of(ca), Optional.empty())),
+        Optional.of(ca),
         RequestCredentials.NONE,
         DEFAULT_NAMESPACE);
   }
@@ -48,7 +47,7 @@ record Kubeconfig(
     KubeconfigEntry user = files.currentUser();
     String server = server(cluster);
     Optional<InetSocketAddress> proxy = proxy(cluster);
-    Optional<String> authority = cluster.data("certificate-authority");
+    Optional<String> ca = cluster.data("certificate-authority");
     if (user.content().object("auth-provider").isPresent()) {
       throw user.error("auth-provider is not supported; use exec");
     }
@@ -62,8 +61,8 @@ record Kubeconfig(
     return new Kubeconfig(
         server,
         proxy,
-        tls(cluster, authority, clientCertificate.or(pluginCredentials::certificate)),
-        authority,
+        tls(cluster, ca, clientCertificate.or(pluginCredentials::certificate)),
+        ca,
         RequestCredentials.of(
             user,
             authorization
@@ -121,11 +120,11 @@ record Kubeconfig(
 
   private static SSLContext tls(
       KubeconfigEntry cluster,
-      Optional<String> authority,
+      Optional<String> ca,
       Optional<ClientTls.Credentials> clientCertificate)
       throws SpiException {
     boolean unverified = cluster.flag("insecure-skip-tls-verify");
-    if (unverified && authority.isPresent()) {
+    if (unverified && ca.isPresent()) {
       throw cluster.error(
           "certificate-authority is not allowed together with insecure-skip-tls-verify");
     }
@@ -134,7 +133,7 @@ record Kubeconfig(
       SSLContext context =
           unverified
               ? ClientTls.unverifiedContext(clientCertificate)
-              : ClientTls.context(authority, clientCertificate);
+              : ClientTls.context(ca, clientCertificate);
       return name.isPresent() ? ServerNameSslContext.of(context, name.get()) : context;
     } catch (IllegalArgumentException e) {
       throw cluster.error("tls-server-name \"" + name.orElse("") + "\" is not a host name");

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// Adds a context for each node to a kubeconfig. Each is a copy of the current context, whose
-/// cluster has another `server`; both get `/NODE` after their names. Immutable.
+/// Adds a context for each server to a kubeconfig. Each is a copy of the current context, whose
+/// cluster has another `server`; both get `/SERVER` after their names. Immutable.
 public final class ServerContexts {
   private static final String SEPARATOR = "/";
 
@@ -28,7 +28,7 @@ public final class ServerContexts {
     this.cluster = cluster;
   }
 
-  /// The text of a kubeconfig with the nodes.
+  /// The text of a kubeconfig with the servers.
   ///
   /// @param contexts the URL that each of their contexts leads to, by its name
   public record Result(String text, List<Map.Entry<String, String>> contexts) {
@@ -48,27 +48,28 @@ public final class ServerContexts {
 
   /// Replaces the contexts and clusters of an earlier call, and keeps all others.
   ///
-  /// @param nodes the URL of each node, by its name
-  public Result add(SequencedMap<String, String> nodes) {
-    String contextName = withoutNode(kubeconfig.text("current-context").orElse(""), nodes.keySet());
-    String clusterName = withoutNode(context.text("cluster").orElse(""), nodes.keySet());
+  /// @param servers the URL of each server, by its name
+  public Result add(SequencedMap<String, String> servers) {
+    String contextName =
+        withoutServer(kubeconfig.text("current-context").orElse(""), servers.keySet());
+    String clusterName = withoutServer(context.text("cluster").orElse(""), servers.keySet());
     ObjectValue result = kubeconfig;
     List<Map.Entry<String, String>> added = new ArrayList<>();
-    for (Map.Entry<String, String> node : nodes.entrySet()) {
-      String suffix = SEPARATOR + node.getKey();
-      ObjectValue nodeCluster = cluster.with("server", Value.of(node.getValue()));
-      ObjectValue nodeContext = context.with("cluster", Value.of(clusterName + suffix));
-      result = put(result, "clusters", "cluster", clusterName + suffix, nodeCluster);
-      result = put(result, "contexts", "context", contextName + suffix, nodeContext);
-      added.add(Map.entry(contextName + suffix, node.getValue()));
+    for (Map.Entry<String, String> server : servers.entrySet()) {
+      String suffix = SEPARATOR + server.getKey();
+      ObjectValue serverCluster = cluster.with("server", Value.of(server.getValue()));
+      ObjectValue serverContext = context.with("cluster", Value.of(clusterName + suffix));
+      result = put(result, "clusters", "cluster", clusterName + suffix, serverCluster);
+      result = put(result, "contexts", "context", contextName + suffix, serverContext);
+      added.add(Map.entry(contextName + suffix, server.getValue()));
     }
     return new Result(YamlWriter.text(result), List.copyOf(added));
   }
 
-  /// The current context may be that of a node already.
-  private static String withoutNode(String name, Set<String> nodes) {
+  /// The current context may be that of a server already.
+  private static String withoutServer(String name, Set<String> servers) {
     int separator = name.lastIndexOf(SEPARATOR);
-    return separator >= 0 && nodes.contains(name.substring(separator + 1))
+    return separator >= 0 && servers.contains(name.substring(separator + 1))
         ? name.substring(0, separator)
         : name;
   }

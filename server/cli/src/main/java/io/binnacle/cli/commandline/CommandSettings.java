@@ -26,8 +26,8 @@ record CommandSettings(Set<Setting<?>> listed) {
           Setting.KUBECONFIG,
           Setting.CONTEXT);
 
-  /// For a server that is a node of a cluster.
-  static final CommandSettings CLUSTER_NODE =
+  /// For a member of a cluster.
+  static final CommandSettings MEMBER =
       allExcept(Setting.EPHEMERAL, Setting.KUBECONFIG, Setting.CONTEXT);
 
   /// For commands that send requests to a server.

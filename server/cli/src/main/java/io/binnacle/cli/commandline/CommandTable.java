@@ -73,7 +73,7 @@ final class CommandTable {
         command(
                 "server",
                 "Run a member of a highly available (HA) cluster.",
-                CommandSettings.CLUSTER_NODE,
+                CommandSettings.MEMBER,
                 new ServerCommand(starter))
             .withExample(
                 "Create a cluster", "binnacle server --name a --init --bind-address 10.0.0.1")

@@ -262,9 +262,9 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /// Records in a new directory whether its node is store-only, and rejects a start with the
-  /// Kubernetes API on the data of such a node. A store-only server itself checks data that is not
-  /// marked, since only the keys tell what a restored store is.
+  /// Records in a new directory whether its server is store-only, and rejects a start with the
+  /// Kubernetes API on the data of such a server. A store-only server itself checks data that is
+  /// not marked, since only the keys tell what a restored store is.
   public void recordSort(boolean storeOnly) throws StartException {
     if (isInUse(path)) {
       requireSort(path, storeOnly);
@@ -275,7 +275,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /// Checks that a node with the Kubernetes API does not get the data of a store-only node. The
+  /// Checks that a server with the Kubernetes API does not get the data of a store-only server. The
   /// directory need not be locked.
   static void requireSort(Path path, boolean storeOnly) throws StartException {
     if (!storeOnly && StoreOnlyData.isMarked(path) && isInUse(path)) {

@@ -34,11 +34,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/// Makes a node a member of a cluster at its first start.
+/// Makes a server a member of a cluster at its first start.
 ///
-/// The response of the server that accepted the node is kept in a file. If the node stops before it
-/// has received the cluster's data, it reads the members from that file at its next start, because
-/// its token may have expired by then.
+/// The response of the member that accepted this server is kept in a file. If this server stops
+/// before it has received the cluster's data, it reads the members from that file at its next
+/// start, because its token may have expired by then.
 public final class ClusterJoin {
   private static final String FILE = "entrance.json";
   private static final String KEY_FILE = "join.key";
@@ -59,7 +59,7 @@ public final class ClusterJoin {
     this.random = random;
   }
 
-  /// The node that wants to join.
+  /// The server that wants to join.
   ///
   /// @param learner whether it stays a learner
   /// @param storeOnly whether it runs without the Kubernetes API
@@ -72,17 +72,17 @@ public final class ClusterJoin {
     }
   }
 
-  /// Whether the store has files, so that the node has joined or started a cluster before.
+  /// Whether the store has files, so that the server has joined or started a cluster before.
   public boolean isMember() throws StartException {
     return OfflineStore.exists(data);
   }
 
-  /// Whether a cluster has accepted the node of a data directory, whose store may still be empty.
+  /// Whether a cluster has accepted the server of a data directory, whose store may still be empty.
   public static boolean hasRecord(Path data) {
     return Files.exists(data.resolve(FILE));
   }
 
-  /// Returns how this node became a member: by joining, if there is a record of that, or by
+  /// Returns how this server became a member: by joining, if there is a record of that, or by
   /// starting the cluster.
   public Entrance recordedEntrance() throws JoinException {
     Path file = data.resolve(FILE);
@@ -101,34 +101,33 @@ public final class ClusterJoin {
     }
   }
 
-  /// Joins the cluster of a server with the expected CA: stores the files that all nodes share, and
-  /// returns the members. If the server refuses the token of a node that it has accepted before,
+  /// Joins the cluster of a server with the expected CA: stores the files that all servers share,
+  /// and returns the members. If the cluster rejects the token but has accepted this server before,
   /// returns the members from the earlier response.
   ///
-  /// @param authorityHash the hash of the expected CA
-  /// @throws SpiException when the server has another CA or rejects the node
-  public Entrance join(JoinTarget target, String authorityHash, Applicant applicant)
-      throws SpiException {
-    String authority = CaDiscovery.fetchCa(target.host(), target.port(), authorityHash, TIMEOUT);
-    ApiResponse response = sendRequest(target, authority, applicant, nodeKey());
-    if (refusesToken(response) && wasAccepted(authorityHash)) {
+  /// @param caHash the hash of the expected CA
+  /// @throws SpiException when the cluster has another CA or rejects this server
+  public Entrance join(JoinTarget target, String caHash, Applicant applicant) throws SpiException {
+    String ca = CaDiscovery.fetchCa(target.host(), target.port(), caHash, TIMEOUT);
+    ApiResponse response = sendRequest(target, ca, applicant, serverKey());
+    if (refusesToken(response) && wasAccepted(caHash)) {
       return recordedEntrance();
     }
     ObjectValue responseBody = requireAccepted(response, target);
     Map<String, String> files = texts(responseBody, "files");
-    if (!CaHash.ofAll(files.getOrDefault("pki/ca.crt", "")).contains(authorityHash)) {
+    if (!CaHash.ofAll(files.getOrDefault("pki/ca.crt", "")).contains(caHash)) {
       throw new JoinException(
           "--join: "
               + target.url()
               + " returned a CA that differs from the one in its TLS handshake");
     }
     if (responseBody.flag("storeOnly") != applicant.storeOnly()) {
-      // Servers of earlier releases do not refuse store-only nodes.
+      // Servers of earlier releases do not refuse store-only servers.
       throw new JoinException("--join: " + JoinHandler.otherSort(!applicant.storeOnly()));
     }
     Entrance.Join entrance = entrance(responseBody, applicant.learner());
     SharedPkiFiles.write(data.resolve("pki"), files);
-    // The cluster already enforces the objects that this node receives.
+    // The cluster already enforces the objects that this server receives.
     NewlyEnforcedObjects.skip(data);
     saveRecord(
         ObjectValue.builder()
@@ -139,9 +138,9 @@ public final class ClusterJoin {
     return entrance;
   }
 
-  /// Returns a random key that only this node has. With it, the server accepts a token that this
-  /// node has used before, in case the first attempt failed halfway.
-  private String nodeKey() throws JoinException {
+  /// Returns a random key that only this server has. With it, the cluster accepts a token that this
+  /// server has used before, in case the first attempt failed halfway.
+  private String serverKey() throws JoinException {
     Path file = data.resolve(KEY_FILE);
     try {
       if (Files.exists(file)) {
@@ -161,29 +160,27 @@ public final class ClusterJoin {
     return response.status() == 401 || response.status() == 403;
   }
 
-  /// Returns whether a server of the cluster with this CA has accepted this node.
-  private boolean wasAccepted(String authorityHash) throws SpiException {
-    Path authority = data.resolve("pki").resolve("ca.crt");
+  /// Returns whether a member of the cluster with this CA has accepted this server.
+  private boolean wasAccepted(String caHash) throws SpiException {
+    Path ca = data.resolve("pki").resolve("ca.crt");
     try {
       return Files.exists(data.resolve(FILE))
-          && CaHash.ofAll(Files.readString(authority, StandardCharsets.ISO_8859_1))
-              .contains(authorityHash);
+          && CaHash.ofAll(Files.readString(ca, StandardCharsets.ISO_8859_1)).contains(caHash);
     } catch (IOException e) {
-      throw new JoinException(authority + ": cannot be read: " + FileErrors.reason(e), e);
+      throw new JoinException(ca + ": cannot be read: " + FileErrors.reason(e), e);
     }
   }
 
   private static ApiResponse sendRequest(
-      JoinTarget target, String authority, Applicant applicant, String nodeKey)
-      throws SpiException {
-    try (ApiClient client = ApiClient.withoutCredentials(target.url(), authority)) {
+      JoinTarget target, String ca, Applicant applicant, String serverKey) throws SpiException {
+    try (ApiClient client = ApiClient.withoutCredentials(target.url(), ca)) {
       return client.post(
           JoinHandler.PATH,
           ObjectValue.builder()
               .put("token", applicant.token())
               .put("name", applicant.name())
               .put("peerAddress", applicant.peerAddress())
-              .put("nodeKey", nodeKey)
+              .put("nodeKey", serverKey)
               .put("storeOnly", applicant.storeOnly())
               .put(
                   "features",
@@ -195,7 +192,7 @@ public final class ClusterJoin {
     }
   }
 
-  /// Returns the response of a server that accepts the node.
+  /// Returns the response of a member that accepts this server.
   private static ObjectValue requireAccepted(ApiResponse response, JoinTarget target)
       throws JoinException {
     if (refusesToken(response)) {

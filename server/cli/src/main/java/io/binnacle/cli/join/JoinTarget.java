@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.address.HostAndPort;
 import java.net.URI;
 import java.util.Optional;
 
-/// The API server that a node joins through.
+/// The member that a server joins through.
 ///
 /// @param host a host name or IP address; an IPv6 address without brackets
 public record JoinTarget(String host, int port) {

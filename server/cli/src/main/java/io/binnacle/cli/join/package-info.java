@@ -1,4 +1,4 @@
-/// Makes a new node a member of a cluster.
+/// Makes a new server a member of a cluster.
 @NullMarked
 package io.binnacle.cli.join;
 

@@ -112,7 +112,7 @@ final class AotTrainingRequests {
 
   /// The server itself stands in for the webhooks. Its response is no review, and is ignored.
   private static void callWebhooks(ApiClient client) throws ClientException {
-    byte[] authority = client.authority().orElse("").getBytes(StandardCharsets.UTF_8);
+    byte[] ca = client.ca().orElse("").getBytes(StandardCharsets.UTF_8);
     String webhooks =
         """
         'webhooks': [{'name': 'a.example.com', 'sideEffects': 'None', 'failurePolicy': 'Ignore',
@@ -120,7 +120,7 @@ final class AotTrainingRequests {
           'rules': [{'apiGroups': ['example.com'], 'apiVersions': ['*'], 'resources': ['*'],
             'operations': ['*']}]}]
         """
-            .formatted(client.server(), Base64.getEncoder().encodeToString(authority));
+            .formatted(client.server(), Base64.getEncoder().encodeToString(ca));
     for (String type : List.of("mutating", "validating")) {
       String path = "/apis/admissionregistration.k8s.io/v1/" + type + "webhookconfigurations";
       createChartObject(client, path, webhooks);

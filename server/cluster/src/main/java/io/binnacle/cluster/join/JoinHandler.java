@@ -25,14 +25,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Handles `/binnacle/join`, where a new node asks to join the cluster. A node with a valid token
-/// receives the cluster's id, the members and the files that all nodes share. The node becomes a
-/// member when its store starts; a shared store has no members. Thread-safe.
+/// Handles `/binnacle/join`, where a new server asks to join the cluster. A server with a valid
+/// token receives the cluster's id, the members and the files that all servers share. The server
+/// becomes a member when its store starts; a shared store has no members. Thread-safe.
 ///
-/// A token is valid for one node. Before the response, the node's name is written into the token's
-/// Secret, and only if the Secret is unchanged: if several nodes use a token at the same time, only
-/// one can join. That node may repeat the request, since its first attempt may have failed halfway.
-/// Its node key identifies it.
+/// A token is valid for one server. Before the response, the server's name is written into the
+/// token's Secret, and only if the Secret is unchanged: if several servers use a token at the same
+/// time, only one can join. That server may repeat the request, since its first attempt may have
+/// failed halfway. A key in its request identifies it.
 ///
 /// The token, which is in the body, is all that authenticates the request.
 public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler {
@@ -45,7 +45,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
 
   private static final int MAX_CONCURRENT_JOINS = 4;
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
-  private static final String NODE_ANNOTATION = "binnacle.io/joining-node";
+  private static final String SERVER_ANNOTATION = "binnacle.io/joining-node";
   private static final int RETRY_SECONDS = 1;
 
   /// The maximum number of attempts to update the token's Secret when there are conflicts.
@@ -60,7 +60,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
   private final Path certificates;
   private final JoinLimiter limiter = new JoinLimiter(MAX_CONCURRENT_JOINS, MAX_WAIT);
 
-  /// Returns the ids of the features that a node must know to join.
+  /// Returns the ids of the features that a server must know to join.
   @FunctionalInterface
   public interface FeaturesInUse {
     List<String> get() throws StorageException;
@@ -88,7 +88,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
         clock);
   }
 
-  /// Returns the handler of a node without the Kubernetes API, which admits only such nodes.
+  /// Returns the handler of a server without the Kubernetes API, which admits only such servers.
   public static JoinHandler ofStoreOnlyServer(
       Optional<Membership> membership,
       Optional<String> cluster,
@@ -116,7 +116,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
     this.certificates = certificates;
   }
 
-  /// Handles a request on a store-only node, which has no audit log.
+  /// Handles a request on a store-only server, which has no audit log.
   @Override
   public Optional<Response> answer(RawRequest request) {
     return answer(request, AuditTrail.NONE);
@@ -139,7 +139,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
 
   private Response handle(JoinRequest join, RawRequest request, AuditTrail audit) {
     if (MemberName.isWellFormed(join.name())) {
-      audit.annotate(NODE_ANNOTATION, join.name());
+      audit.annotate(SERVER_ANNOTATION, join.name());
     }
     // An invalid token is reported before other errors.
     UserInfo user = JoinTokenSecrets.userOf(authenticate(join, request));
@@ -186,7 +186,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
     }
   }
 
-  /// Returns why a node cannot join a cluster of the other sort.
+  /// Returns why a server cannot join a cluster of the other sort.
   public static String otherSort(boolean clusterIsStoreOnly) {
     return clusterIsStoreOnly
         ? "the servers of this cluster are store-only: join with --store-only"
@@ -217,26 +217,26 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
         .log("rejected a joining server");
   }
 
-  /// Binds the token to the joining node.
+  /// Binds the token to the joining server.
   ///
-  /// @throws ApiException 409 when another node joined with it
+  /// @throws ApiException 409 when another server joined with it
   private void bindToken(JoinRequest join, RawRequest request) throws SpiException {
     for (int i = 0; i < MAX_ATTEMPTS; i++) {
       JoinTokenSecrets.ValidToken token = authenticate(join, request);
-      String node = JoinTokenSecrets.joinedNode(token);
+      String server = JoinTokenSecrets.joinedServer(token);
       if (JoinTokenSecrets.wasUsedBy(token, join)) {
         return;
       }
-      if (!node.isEmpty()) {
-        logRefusal(join, request, "the token was already used by server \"" + node + "\"");
+      if (!server.isEmpty()) {
+        logRefusal(join, request, "the token was already used by server \"" + server + "\"");
         throw conflict(
             "the token was already used by server \""
-                + node
+                + server
                 + "\"; a token is valid for one server, so create another with \"binnacle member"
                 + " token\"");
       }
       try {
-        if (store.replace(JoinTokenSecrets.bindToNode(token, join))) {
+        if (store.replace(JoinTokenSecrets.bindToServer(token, join))) {
           return;
         }
       } catch (ControllerClient.ApiFailure | StorageException e) {

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The request of a node that wants to join.
+/// The request of a server that wants to join.
 ///
 /// @param token a bootstrap token
-/// @param name the node's name
+/// @param name the server's name
 /// @param peerAddress the address for other members, `host:port`
-/// @param nodeKey a secret of the node, by which it is recognized when it repeats the request;
-///   empty for nodes of earlier releases
-/// @param storeOnly whether the node runs without the Kubernetes API
-/// @param features the ids of the features that the node's release knows
+/// @param serverKey a secret of the server, by which it is recognized when it repeats the request;
+///   empty for servers of earlier releases
+/// @param storeOnly whether the server runs without the Kubernetes API
+/// @param features the ids of the features that the server's release knows
 record JoinRequest(
     String token,
     String name,
     String peerAddress,
-    String nodeKey,
+    String serverKey,
     boolean storeOnly,
     List<String> features) {
   private static final Pattern ADDRESS =

@@ -11,7 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// A token with which one node can join the cluster: a Kubernetes bootstrap token, `ID.SECRET`.
+/// A token with which one server can join the cluster: a Kubernetes bootstrap token, `ID.SECRET`.
 ///
 /// The cluster stores it as a Secret with a hash of the secret part, so that reading Secrets is not
 /// enough to join. The secret part is random and long enough for a plain SHA-256.

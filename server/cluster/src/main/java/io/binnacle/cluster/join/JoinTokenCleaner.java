@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Deletes the expired tokens of joining nodes, as kube-controller-manager's token cleaner does
+/// Deletes the expired tokens of joining servers, as kube-controller-manager's token cleaner does
 /// with all bootstrap tokens. Confined to the thread that runs it.
 public final class JoinTokenCleaner {
   private static final Logger LOG = LoggerFactory.getLogger(JoinTokenCleaner.class);

@@ -14,16 +14,16 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/// Verifies the tokens with which nodes join the cluster, by the Secrets that store them, and binds
-/// each token to the node that uses it. Thread-safe.
+/// Verifies the tokens with which servers join the cluster, by the Secrets that store them, and
+/// binds each token to the server that uses it. Thread-safe.
 final class JoinTokenSecrets {
   private static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
 
   /// The key under which earlier releases stored the secret part in plain text.
   private static final String PLAIN_SECRET = "token-secret";
 
-  private static final String NODE = "joined-node";
-  private static final String NODE_KEY = "joined-node-key-sha256";
+  private static final String SERVER = "joined-node";
+  private static final String SERVER_KEY = "joined-node-key-sha256";
 
   private final Clock clock;
 
@@ -95,28 +95,28 @@ final class JoinTokenSecrets {
         UserInfo.ALL_AUTHENTICATED);
   }
 
-  /// Returns the name of the node that joined with the token; empty if the token is unused.
-  static String joinedNode(ValidToken token) {
-    return value(token.secret(), NODE);
+  /// Returns the name of the server that joined with the token; empty if the token is unused.
+  static String joinedServer(ValidToken token) {
+    return value(token.secret(), SERVER);
   }
 
-  /// Returns whether the node in a request is the one that joined with the token: it has the same
+  /// Returns whether the server in a request is the one that joined with the token: it has the same
   /// name and the same key. If the name were enough, anybody else who has the token could join too.
   static boolean wasUsedBy(ValidToken token, JoinRequest join) {
-    return joinedNode(token).equals(join.name())
-        && !join.nodeKey().isEmpty()
+    return joinedServer(token).equals(join.name())
+        && !join.serverKey().isEmpty()
         && MessageDigest.isEqual(
-            JoinToken.hash(join.nodeKey()).getBytes(StandardCharsets.US_ASCII),
-            value(token.secret(), NODE_KEY).getBytes(StandardCharsets.UTF_8));
+            JoinToken.hash(join.serverKey()).getBytes(StandardCharsets.US_ASCII),
+            value(token.secret(), SERVER_KEY).getBytes(StandardCharsets.UTF_8));
   }
 
-  /// Returns the token's Secret bound to the node in the request, so that no other node can join
-  /// with it.
-  static ObjectValue bindToNode(ValidToken token, JoinRequest join) {
-    ObjectValue secret = token.secret().withAt(encodeBase64(join.name()), "data", NODE);
-    return join.nodeKey().isEmpty()
+  /// Returns the token's Secret bound to the server in the request, so that no other server can
+  /// join with it.
+  static ObjectValue bindToServer(ValidToken token, JoinRequest join) {
+    ObjectValue secret = token.secret().withAt(encodeBase64(join.name()), "data", SERVER);
+    return join.serverKey().isEmpty()
         ? secret
-        : secret.withAt(encodeBase64(JoinToken.hash(join.nodeKey())), "data", NODE_KEY);
+        : secret.withAt(encodeBase64(JoinToken.hash(join.serverKey())), "data", SERVER_KEY);
   }
 
   /// Returns the Secrets of expired join tokens.

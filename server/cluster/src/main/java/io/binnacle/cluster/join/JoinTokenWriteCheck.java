@@ -10,7 +10,7 @@ import io.binnacle.spi.authorization.AccessRequest.PathAccess;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 
-/// Refuses writes of a join token's Secret by users who may not add nodes. To add nodes, a user
+/// Refuses writes of a join token's Secret by users who may not add servers. To add servers, a user
 /// needs the verb `create` on the non-resource URL `/binnacle/join`. A join token gives access to
 /// the cluster's keys, so permission to write Secrets is not enough. Unlike an admission plugin,
 /// this check cannot be disabled. Thread-safe.

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The join tokens of store-only nodes, which have no Secrets: keys of the store that etcd's
+/// The join tokens of store-only servers, which have no Secrets: keys of the store that etcd's
 /// clients cannot reach. Handles the path at which administrators add a token. Thread-safe.
 public final class StoredJoinTokens implements JoinTokenStore {
   /// Takes what [JoinToken#toSecret] returns, by POST.

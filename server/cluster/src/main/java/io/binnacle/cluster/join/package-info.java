@@ -1,4 +1,4 @@
-/// Joining nodes: bootstrap tokens for them, and the request by which a node joins the cluster.
+/// Joining servers: bootstrap tokens for them, and the request by which a server joins the cluster.
 @NullMarked
 package io.binnacle.cluster.join;
 

@@ -33,16 +33,16 @@ public final class EncryptionKeyConsistencyCheck {
   private static final Duration RESPONSE_POLL_INTERVAL = Duration.ofMillis(100);
 
   private final StorageBackend storage;
-  private final String node;
+  private final String self;
   private final Supplier<Encryption> encryption;
   private final Duration timeout;
 
-  /// @param node the name of this server
+  /// @param self the name of this server
   /// @param timeout how long to wait for the other servers
   public EncryptionKeyConsistencyCheck(
-      StorageBackend storage, String node, Supplier<Encryption> encryption, Duration timeout) {
+      StorageBackend storage, String self, Supplier<Encryption> encryption, Duration timeout) {
     this.storage = storage;
-    this.node = node;
+    this.self = self;
     this.encryption = encryption;
     this.timeout = timeout;
   }
@@ -52,11 +52,11 @@ public final class EncryptionKeyConsistencyCheck {
   /// @throws ApiException 409 naming a server that has other keys or does not report its keys
   ObjectValue requireSame() throws StorageException, InterruptedException {
     ObjectValue own = freshKeys();
-    List<String> others = servers().stream().filter(server -> !server.equals(node)).toList();
+    List<String> others = servers().stream().filter(server -> !server.equals(self)).toList();
     if (others.isEmpty()) {
       return own;
     }
-    long request = write(REQUEST, node);
+    long request = write(REQUEST, self);
     Deadline deadline = Deadline.after(timeout);
     for (String server : others) {
       ObjectValue keys = awaitKeys(server, request, deadline);
@@ -64,7 +64,7 @@ public final class EncryptionKeyConsistencyCheck {
         throw conflict(
             ("server %s encrypts %s, but server %s encrypts %s; put the same key first on all"
                     + " servers, then run the command again")
-                .formatted(server, describe(keys), node, describe(own)));
+                .formatted(server, describe(keys), self, describe(own)));
       }
     }
     return own;
@@ -74,7 +74,7 @@ public final class EncryptionKeyConsistencyCheck {
     if (storage.membership().isPresent()) {
       return storage.membership().get().members().stream().map(Member::id).toList();
     }
-    List<String> servers = storage.leadership().map(Leadership::servers).orElse(List.of(node));
+    List<String> servers = storage.leadership().map(Leadership::servers).orElse(List.of(self));
     if (servers.isEmpty()) {
       throw conflict(
           "the store cannot list its servers right now, so their encryption keys are unknown; try"
@@ -116,10 +116,10 @@ public final class EncryptionKeyConsistencyCheck {
 
   void respondIfRequested() throws StorageException {
     long request = read(REQUEST).map(Entry::modRevision).orElse(0L);
-    if (request > 0 && request > responseOf(node).integer("request").orElse(0L)) {
+    if (request > 0 && request > responseOf(self).integer("request").orElse(0L)) {
       ObjectValue response =
           ObjectValue.builder().put("request", request).put("keys", freshKeys()).build();
-      var _ = write(responseKey(node), JsonWriter.text(response));
+      var _ = write(responseKey(self), JsonWriter.text(response));
     }
   }
 

@@ -27,12 +27,12 @@ public final class HistoryPurge {
   private static final Bytes REQUEST = Bytes.utf8("/binnacle/history-purge");
 
   private final StorageBackend storage;
-  private final String node;
+  private final String self;
 
-  /// @param node the name of this server
-  public HistoryPurge(StorageBackend storage, String node) {
+  /// @param self the name of this server
+  public HistoryPurge(StorageBackend storage, String self) {
     this.storage = storage;
-    this.node = node;
+    this.self = self;
   }
 
   /// Compacts the history up to now, and requests that all servers remove it from their files.
@@ -58,7 +58,7 @@ public final class HistoryPurge {
     if (storage.membership().isPresent()) {
       storage.membership().get().members().stream().map(Member::id).forEach(servers::add);
     } else {
-      servers.add(node);
+      servers.add(self);
     }
     List<String> waiting = new ArrayList<>();
     List<String> uncertain = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class HistoryPurge {
 
   void purgeIfRequested() throws StorageException {
     long request = read(REQUEST);
-    if (request <= read(doneBy(node)) || request <= read(triedBy(node))) {
+    if (request <= read(doneBy(self)) || request <= read(triedBy(self))) {
       return;
     }
     try {
@@ -97,11 +97,11 @@ public final class HistoryPurge {
         throw e;
       }
       storage.maintenance().defragment();
-      write(triedBy(node), request);
+      write(triedBy(self), request);
       LOG.atWarn().log("defragmented the store, but its files may still contain the history");
       return;
     }
-    write(doneBy(node), request);
+    write(doneBy(self), request);
     LOG.atInfo().log("removed the history from the store's files");
   }
 

@@ -27,7 +27,7 @@ public final class StorageQuota {
   private static final long LARGEST_RESERVE = 64L << 20;
 
   /// The reserve of etcd's clients is for the requests that are under way when they reach their
-  /// quota, on all nodes.
+  /// quota, on all servers.
   private static final int ETCD_RESERVE_DIVISOR = 16;
 
   private static final long SMALLEST_ETCD_RESERVE = 16L << 20;

@@ -66,7 +66,7 @@ public final class StoreMaintenanceHandler {
   private Response status() {
     StorageHealth health = storage.health();
     ObjectValue.Builder response =
-        ObjectValue.builder().put("node", identity.node()).put("version", identity.version());
+        ObjectValue.builder().put("node", identity.name()).put("version", identity.version());
     String failure = health.message();
     ObjectValue.Builder store = ObjectValue.builder().put("name", identity.store());
     try {

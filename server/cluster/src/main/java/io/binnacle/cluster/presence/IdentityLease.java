@@ -13,10 +13,10 @@ import java.util.Optional;
 
 /// The identity Lease of an API server, as kube-apiserver's feature `APIServerIdentity` writes it.
 ///
-/// @param node the server's name, unique in its cluster
+/// @param server the server's name, unique in its cluster
 /// @param holder identifies the process that holds it
 /// @param renewTime when the server last renewed the Lease
-public record IdentityLease(String node, String holder, Instant renewTime)
+public record IdentityLease(String server, String holder, Instant renewTime)
     implements BootstrapObjects {
   static final String NAMESPACE = "kube-system";
   private static final String LABEL = "apiserver.kubernetes.io/identity";
@@ -29,8 +29,8 @@ public record IdentityLease(String node, String holder, Instant renewTime)
 
   /// Returns the name of a server's Lease: `apiserver-` and the first half of the SHA-256 of the
   /// server's name, in base 32.
-  public static String nameOf(String node) {
-    byte[] hash = Sha256.of(node);
+  public static String nameOf(String server) {
+    byte[] hash = Sha256.of(server);
     StringBuilder name = new StringBuilder("apiserver-");
     int bits = 0;
     int bitCount = 0;
@@ -48,7 +48,7 @@ public record IdentityLease(String node, String holder, Instant renewTime)
   @Override
   public List<ObjectValue> bootstrapObjects() {
     ObjectValue labels =
-        ObjectValue.builder().put(LABEL, COMPONENT).put("kubernetes.io/hostname", node).build();
+        ObjectValue.builder().put(LABEL, COMPONENT).put("kubernetes.io/hostname", server).build();
     ObjectValue spec =
         ObjectValue.builder()
             .put("holderIdentity", holder)
@@ -62,7 +62,7 @@ public record IdentityLease(String node, String holder, Instant renewTime)
             .put(
                 "metadata",
                 ObjectValue.builder()
-                    .put("name", nameOf(node))
+                    .put("name", nameOf(server))
                     .put("namespace", NAMESPACE)
                     .put("labels", labels)
                     .build())

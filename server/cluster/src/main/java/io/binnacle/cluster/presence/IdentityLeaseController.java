@@ -28,7 +28,7 @@ public final class IdentityLeaseController {
   private static final GroupVersionKind LEASE =
       new GroupVersionKind("coordination.k8s.io", "v1", "Lease");
 
-  private final String node;
+  private final String server;
   private final String holder;
   private final ObjectReconciler reconciler;
   private final ObjectReconciler leaderReconciler;
@@ -40,19 +40,20 @@ public final class IdentityLeaseController {
   /// Why the last renewal was refused. The same reason is not logged again.
   private Optional<String> lastRefusal = Optional.empty();
 
-  /// @param node the server's name, unique in its cluster
+  /// @param server the server's name, unique in its cluster
   /// @param leaderReconciler deletes the expired Leases of other servers
   /// @param isLeader whether this server is the leader, which deletes expired Leases
   public IdentityLeaseController(
-      String node,
+      String server,
       ObjectReconciler reconciler,
       ObjectReconciler leaderReconciler,
       ObjectReader objects,
       BooleanSupplier isLeader,
       ServerTime time,
       RandomGenerator random) {
-    this.node = node;
-    this.holder = IdentityLease.nameOf(node) + "_" + new UUID(random.nextLong(), random.nextLong());
+    this.server = server;
+    this.holder =
+        IdentityLease.nameOf(server) + "_" + new UUID(random.nextLong(), random.nextLong());
     this.reconciler = reconciler;
     this.leaderReconciler = leaderReconciler;
     this.objects = objects;
@@ -68,7 +69,7 @@ public final class IdentityLeaseController {
 
   private void renew() throws SpiException {
     Optional<String> refusal =
-        reconciler.tryReconcile(new IdentityLease(node, holder, time.clock().instant()));
+        reconciler.tryReconcile(new IdentityLease(server, holder, time.clock().instant()));
     boolean isNew = !refusal.equals(lastRefusal);
     lastRefusal = refusal;
     if (refusal.isPresent()) {
@@ -84,7 +85,7 @@ public final class IdentityLeaseController {
   }
 
   private void deleteExpired() throws SpiException {
-    Optional<String> own = Optional.of(IdentityLease.nameOf(node));
+    Optional<String> own = Optional.of(IdentityLease.nameOf(server));
     for (ObjectValue lease : objects.list(LEASES, IdentityLease.NAMESPACE)) {
       // Keeps this server's own Lease: the cache may not have its last renewal yet.
       if (IdentityLease.isIdentity(lease)
@@ -97,7 +98,7 @@ public final class IdentityLeaseController {
 
   private void release() throws SpiException {
     Optional<ObjectValue> ownLease =
-        objects.get(LEASES, new ObjectKey(IdentityLease.NAMESPACE, IdentityLease.nameOf(node)));
+        objects.get(LEASES, new ObjectKey(IdentityLease.NAMESPACE, IdentityLease.nameOf(server)));
     if (ownLease.isPresent()
         && ownLease.get().text("spec", "holderIdentity").equals(Optional.of(holder))) {
       reconciler.deleteIfUnchanged(LEASE, ownLease.get());

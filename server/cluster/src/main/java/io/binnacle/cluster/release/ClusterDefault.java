@@ -13,7 +13,7 @@ import io.binnacle.spi.value.Bytes;
 import java.util.List;
 
 /// A default that applies only to new clusters, since it would change the behavior of existing
-/// ones. It is recorded in the store, so that joined, restored and recovered nodes follow their
+/// ones. It is recorded in the store, so that joined, restored and recovered servers follow their
 /// cluster.
 public enum ClusterDefault {
   /// The controllers, the scheduler and hollow nodes run.

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /// Tells whether all members know a [Feature], and records in the store that it is in use.
 /// Thread-safe.
 ///
-/// With the record, nobody is asked again: a node can start while another one is down. It also
+/// With the record, nobody is asked again: a server can start while another one is down. It also
 /// keeps out releases that do not know the feature. It is never removed.
 public final class ClusterFeatures {
   private static final String PREFIX = "/binnacle/features/";

@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A key that each node computes from `ca.key` when it first needs it, and that must be the same on
-/// all nodes. If one node has it, the others compute it before they give up the old `ca.key`. If
-/// none has it, all will compute it from the new one.
+/// A key that each server computes from `ca.key` when it first needs it, and that must be the same
+/// on all servers. If one server has it, the others compute it before they give up the old
+/// `ca.key`. If none has it, all will compute it from the new one.
 public enum DerivedKey {
-  /// The authority of the etcd endpoint.
-  ETCD_AUTHORITY("etcd/ca.crt", "--etcd-port"),
+  /// The CA of the etcd endpoint.
+  ETCD_CA("etcd/ca.crt", "--etcd-port"),
   /// The key for Secrets.
   SECRETS(SecretsKeyFile.NAME, "--encrypt-secrets");
 
@@ -40,12 +40,12 @@ public enum DerivedKey {
 
   void createIfMissing(Path directory) throws SpiException {
     switch (this) {
-      case ETCD_AUTHORITY -> EtcdPki.createCaIfMissing(directory);
+      case ETCD_CA -> EtcdPki.createCaIfMissing(directory);
       case SECRETS -> SecretsKeyFile.create(directory);
     }
   }
 
-  /// Checks that a starting node has the key or may compute it. It may not between start and
+  /// Checks that a starting server has the key or may compute it. It may not between start and
   /// switch: it has reported that it has none, and the others may have given up the old `ca.key`.
   ///
   /// @param directory `DATA/pki`

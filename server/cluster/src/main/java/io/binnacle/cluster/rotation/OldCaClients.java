@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.security.auth.x500.X500Principal;
 
-/// Notes the clients that still show certificates of the old authority after the switch: the end of
-/// the rotation would lock them out. Thread-safe.
+/// Notes the clients that still show certificates of the old CA after the switch: the end of the
+/// rotation would lock them out. Thread-safe.
 public final class OldCaClients {
   private static final int MAX_NOTED = 1000;
   private static final int MAX_SUBJECT_LENGTH = 200;
@@ -29,28 +29,28 @@ public final class OldCaClients {
 
   /// Notes a request.
   ///
-  /// @param chain its verified client certificate and intermediate authorities; not empty
+  /// @param chain its verified client certificate and intermediate CAs; not empty
   public void note(List<X509Certificate> chain) {
     if (isOld(chain) && lastSeen.size() < MAX_NOTED) {
       lastSeen.put(chain.getFirst().getSubjectX500Principal(), clock.instant());
     }
   }
 
-  /// Returns whether a client needs the old authority; never outside the phase after the switch.
+  /// Returns whether a client needs the old CA; never outside the phase after the switch.
   boolean isOld(List<X509Certificate> chain) {
     Optional<CaRotation> rotation = switched;
-    // A certificate of the new authority may come with the cross certificate, of the old one.
+    // A certificate of the new CA may come with the cross certificate, of the old one.
     return rotation.isPresent()
         && hasIssuer(chain, rotation.get().oldCa())
         && !hasIssuer(chain, rotation.get().newCa());
   }
 
-  private static boolean hasIssuer(List<X509Certificate> chain, X509Certificate authority) {
-    X500Principal name = authority.getSubjectX500Principal();
+  private static boolean hasIssuer(List<X509Certificate> chain, X509Certificate ca) {
+    X500Principal name = ca.getSubjectX500Principal();
     return chain.stream().anyMatch(link -> link.getIssuerX500Principal().equals(name));
   }
 
-  /// @param rotation the one that this node is in
+  /// @param rotation the one that this server is in
   void setRotation(Optional<CaRotation> rotation) {
     switched = rotation.filter(current -> current.phase() == RotationPhase.SWITCHED);
   }

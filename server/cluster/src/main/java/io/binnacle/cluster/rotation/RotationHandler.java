@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 public final class RotationHandler {
   public static final String PATH = "/binnacle/rotation";
 
-  /// The parameter of `finish`: for how long no client may have used the old authority.
+  /// The parameter of `finish`: for how long no client may have used the old CA.
   public static final String UNUSED_FOR = "unusedFor";
 
   /// As long as a watch of client-go lasts at most, so that every client has sent a request.
@@ -136,7 +136,7 @@ public final class RotationHandler {
         throw refusal(
             "the previous rotation is not finished: run \"binnacle certs rotate finish\" first");
       }
-      requireAllNodes(earlier.get(), "these servers have not finished the previous rotation");
+      requireAllServers(earlier.get(), "these servers have not finished the previous rotation");
     }
     return RotationRecord.of(pki.prepare(random), pki, clock.instant());
   }
@@ -151,7 +151,7 @@ public final class RotationHandler {
   }
 
   private RotationRecord switchOver(RotationProgress started) throws StorageException {
-    requireAllNodes(started, "these servers do not trust the new CAs yet");
+    requireAllServers(started, "these servers do not trust the new CAs yet");
     requireCloseClocks();
     return started.record().next(RotationPhase.SWITCHED, clock.instant(), started.derivedKeys());
   }
@@ -176,7 +176,7 @@ public final class RotationHandler {
       throw refusal(
           "the old CAs still sign certificates: run \"binnacle certs rotate switch\" first");
     }
-    requireAllNodes(progress, "these servers do not use the new CAs yet");
+    requireAllServers(progress, "these servers do not use the new CAs yet");
     if (oldClients.isOld(request.clientCertificates())) {
       throw refusal(
           "your client certificate was issued by the old CA and would be rejected afterward; use a"
@@ -223,8 +223,8 @@ public final class RotationHandler {
     return progress.record().next(RotationPhase.CANCELED, clock.instant(), Set.of());
   }
 
-  private static void requireAllNodes(RotationProgress progress, String what) {
-    List<String> unready = progress.unreadyNodes();
+  private static void requireAllServers(RotationProgress progress, String what) {
+    List<String> unready = progress.unreadyServers();
     if (!unready.isEmpty()) {
       throw refusal(
           what

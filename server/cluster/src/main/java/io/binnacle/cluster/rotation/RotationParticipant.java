@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes this node into the phase that the store names, and reports when the server is in it. A
-/// node that was down does so when it is back. Confined to one thread.
+/// Takes this server into the phase that the store names, and reports when it is in it. A server
+/// that was down does so when it is back. Confined to one thread.
 public final class RotationParticipant {
   private static final Logger LOG = LoggerFactory.getLogger(RotationParticipant.class);
 
@@ -25,7 +25,7 @@ public final class RotationParticipant {
   /// key that changes a few times in the life of a cluster.
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /// Limits the writes to the store while clients of the old authority send requests.
+  /// Limits the writes to the store while clients of the old CA send requests.
   static final int STEPS_PER_CLIENT_REPORT = 5;
 
   private static final long NONE = -1;
@@ -43,17 +43,17 @@ public final class RotationParticipant {
   /// The revision of the record whose files are written, while the server has yet to load them.
   private long enteredRevision = NONE;
 
-  /// This node's report about the followed record, with the clients that are not written yet.
+  /// This server's report about the followed record, with the clients that are not written yet.
   private Optional<RotationReport> report = Optional.empty();
 
   private Optional<RotationReport> writtenReport = Optional.empty();
   private long steps;
   private String loggedFailure = "";
 
-  /// Tells other servers which authorities sign the certificates of clients.
+  /// Tells other servers which CAs sign the certificates of clients.
   @FunctionalInterface
   public interface Publisher {
-    /// @param dropped the authority that is no longer trusted, as PEM
+    /// @param dropped the CA that is no longer trusted, as PEM
     void publish(Optional<String> dropped) throws SpiException, InterruptedException;
   }
 
@@ -115,7 +115,7 @@ public final class RotationParticipant {
       throws SpiException, InterruptedException {
     if (own.isPresent()
         && stored.record().filter(record -> record.isReachableFrom(own.get())).isEmpty()
-        && store.nodes().size() == 1) {
+        && store.servers().size() == 1) {
       // The store was restored from a backup that is older than the files, which clients rely on.
       var _ = store.replace(stored, RotationRecord.of(own.get(), pki, clock.instant()));
       return;
@@ -133,7 +133,7 @@ public final class RotationParticipant {
       }
       enteredRevision = stored.revision();
       if (watcher.hasLoaded(pki.files())) {
-        publisher.publish(record.droppedAuthority());
+        publisher.publish(record.droppedCa());
         oldClients.setRotation(pki.current());
         report(record, RotationReport.entered(record, DerivedKey.presentIn(pki.directory())));
         followedRevision = stored.revision();
@@ -150,13 +150,13 @@ public final class RotationParticipant {
   /// Brings the files into the record's phase; returns false if they have no part in its rotation.
   private boolean enter(Optional<CaRotation> own, RotationRecord record) throws SpiException {
     if (own.isEmpty()) {
-      boolean hasItsAuthority = KeyPairFiles.pem(pki.signingCa()).equals(record.signingAuthority());
-      if (hasItsAuthority && record.sealed().isPresent()) {
+      boolean hasItsCa = KeyPairFiles.pem(pki.signingCa()).equals(record.signingCa());
+      if (hasItsCa && record.sealed().isPresent()) {
         pki.enter(pki.unseal(record.id(), record.sealed().get()));
         logEntered(record);
         return true;
       }
-      return hasItsAuthority && record.phase().hasEnded();
+      return hasItsCa && record.phase().hasEnded();
     }
     if (!record.isReachableFrom(own.get())) {
       return false;
@@ -180,7 +180,7 @@ public final class RotationParticipant {
         .log("entered a new phase of the CA rotation");
   }
 
-  /// Keeps the clients that this node has reported before a restart.
+  /// Keeps the clients that this server has reported before a restart.
   private void report(RotationRecord record, RotationReport fresh) throws StorageException {
     writtenReport = store.report(store.self(), record);
     write(writtenReport.map(before -> fresh.withOldClients(before.oldClients())).orElse(fresh));

@@ -15,21 +15,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// A rotation, and how far the nodes are with its current phase.
-record RotationProgress(RotationRecord record, List<NodeProgress> nodes) {
+/// A rotation, and how far the servers are with its current phase.
+record RotationProgress(RotationRecord record, List<ServerProgress> servers) {
   RotationProgress {
-    nodes = List.copyOf(nodes);
+    servers = List.copyOf(servers);
   }
 
-  /// @param report empty while the node has reported nothing about the phase
-  record NodeProgress(RotationStore.Node node, Optional<RotationReport> report) {
-    /// Returns why the node is not in the phase; empty if it is.
+  /// @param report empty while the server has reported nothing about the phase
+  record ServerProgress(RotationStore.Server server, Optional<RotationReport> report) {
+    /// Returns why the server is not in the phase; empty if it is.
     Optional<String> obstacle() {
       if (report.isPresent()) {
         return report.get().problem();
       }
       return Optional.of(
-          node.reachable()
+          server.reachable()
               ? "it has not confirmed yet, or runs a release without CA rotation"
               : "it cannot be reached");
     }
@@ -37,9 +37,9 @@ record RotationProgress(RotationRecord record, List<NodeProgress> nodes) {
     ObjectValue toJson() {
       ObjectValue.Builder json =
           ObjectValue.builder()
-              .put("name", node.name())
+              .put("name", server.name())
               .put("ready", obstacle().isEmpty())
-              .put("pending", report.isEmpty() && node.reachable())
+              .put("pending", report.isEmpty() && server.reachable())
               .put(
                   "oldClients",
                   report.map(RotationReport::oldClientsJson).orElse(ObjectValue.empty()));
@@ -50,45 +50,46 @@ record RotationProgress(RotationRecord record, List<NodeProgress> nodes) {
 
   /// Reads the reports about a record.
   ///
-  /// @return empty if there is no record, or if no node has the keys of its rotation
+  /// @return empty if there is no record, or if no server has the keys of its rotation
   static Optional<RotationProgress> read(RotationStore store, Optional<RotationRecord> record)
       throws StorageException {
     if (record.isEmpty()) {
       return Optional.empty();
     }
-    List<NodeProgress> nodes = new ArrayList<>();
-    for (RotationStore.Node node : store.nodes()) {
-      nodes.add(new NodeProgress(node, store.report(node.name(), record.get())));
+    List<ServerProgress> servers = new ArrayList<>();
+    for (RotationStore.Server server : store.servers()) {
+      servers.add(new ServerProgress(server, store.report(server.name(), record.get())));
     }
-    return nodes.stream()
-            .allMatch(node -> node.report().filter(RotationReport::unrelated).isPresent())
+    return servers.stream()
+            .allMatch(server -> server.report().filter(RotationReport::unrelated).isPresent())
         ? Optional.empty()
-        : Optional.of(new RotationProgress(record.get(), nodes));
+        : Optional.of(new RotationProgress(record.get(), servers));
   }
 
   RotationPhase phase() {
     return record.phase();
   }
 
-  /// Returns the nodes that are not in the phase, each with the reason.
-  List<String> unreadyNodes() {
-    return nodes.stream()
-        .flatMap(each -> each.obstacle().map(why -> each.node().name() + " (" + why + ")").stream())
+  /// Returns the servers that are not in the phase, each with the reason.
+  List<String> unreadyServers() {
+    return servers.stream()
+        .flatMap(
+            each -> each.obstacle().map(why -> each.server().name() + " (" + why + ")").stream())
         .toList();
   }
 
-  /// Returns the derived keys that any node has.
+  /// Returns the derived keys that any server has.
   Set<DerivedKey> derivedKeys() {
-    return nodes.stream()
-        .flatMap(node -> node.report().stream())
+    return servers.stream()
+        .flatMap(server -> server.report().stream())
         .flatMap(report -> report.derivedKeys().stream())
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /// Returns the subjects of the old authority's certificates that were shown since a time.
+  /// Returns the subjects of the old CA's certificates that were shown since a time.
   List<String> oldClientsSince(Instant time) {
-    return nodes.stream()
-        .flatMap(node -> node.report().stream())
+    return servers.stream()
+        .flatMap(server -> server.report().stream())
         .flatMap(report -> report.oldClients().entrySet().stream())
         .filter(client -> !client.getValue().isBefore(time))
         .map(client -> client.getKey())
@@ -101,9 +102,9 @@ record RotationProgress(RotationRecord record, List<NodeProgress> nodes) {
     return ObjectValue.builder()
         .put("phase", record.phase().text())
         .put("since", record.since().truncatedTo(ChronoUnit.SECONDS).toString())
-        .put("oldAuthority", CaHash.of(record.oldAuthority()))
-        .put("newAuthority", CaHash.of(record.newAuthority()))
-        .put("nodes", new ListValue(nodes.stream().<Value>map(NodeProgress::toJson).toList()))
+        .put("oldAuthority", CaHash.of(record.oldCa()))
+        .put("newAuthority", CaHash.of(record.newCa()))
+        .put("nodes", new ListValue(servers.stream().<Value>map(ServerProgress::toJson).toList()))
         .build();
   }
 }

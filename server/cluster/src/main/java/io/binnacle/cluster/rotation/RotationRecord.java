@@ -12,19 +12,19 @@ import java.util.Set;
 
 /// The cluster's latest rotation, as the store has it.
 ///
-/// @param phase the phase that all nodes are to enter
+/// @param phase the phase that all servers are to enter
 /// @param since when that phase was ordered
-/// @param oldAuthority the certificate of the old `ca`, as PEM
-/// @param newAuthority that of the new one
-/// @param sealed the new authorities with their keys, encrypted; only until the switch, by when all
-///   nodes have them
+/// @param oldCa the certificate of the old `ca`, as PEM
+/// @param newCa that of the new one
+/// @param sealed the new CAs with their keys, encrypted; only until the switch, by when all servers
+///   have them
 /// @param derivedKeys the keys that must survive the switch
 record RotationRecord(
     String id,
     RotationPhase phase,
     Instant since,
-    String oldAuthority,
-    String newAuthority,
+    String oldCa,
+    String newCa,
     Optional<String> sealed,
     Set<DerivedKey> derivedKeys) {
   RotationRecord {
@@ -46,26 +46,25 @@ record RotationRecord(
 
   /// Returns the record of a later phase.
   RotationRecord next(RotationPhase later, Instant now, Set<DerivedKey> keysToKeep) {
-    return new RotationRecord(
-        id, later, now, oldAuthority, newAuthority, Optional.empty(), keysToKeep);
+    return new RotationRecord(id, later, now, oldCa, newCa, Optional.empty(), keysToKeep);
   }
 
-  /// Returns whether a node that is in a rotation can go on to this phase, or is in it.
+  /// Returns whether a server that is in a rotation can go on to this phase, or is in it.
   boolean isReachableFrom(CaRotation rotation) {
     return id.equals(rotation.id()) && rotation.phase().leadsTo(phase);
   }
 
   /// Returns the `ca` that signs in this phase, as PEM.
-  String signingAuthority() {
-    return phase.signsWithNew() ? newAuthority : oldAuthority;
+  String signingCa() {
+    return phase.signsWithNew() ? newCa : oldCa;
   }
 
   /// Returns the `ca` that this phase no longer trusts, as PEM.
-  Optional<String> droppedAuthority() {
+  Optional<String> droppedCa() {
     return switch (phase) {
       case STARTED, SWITCHED -> Optional.empty();
-      case FINISHED -> Optional.of(oldAuthority);
-      case CANCELED -> Optional.of(newAuthority);
+      case FINISHED -> Optional.of(oldCa);
+      case CANCELED -> Optional.of(newCa);
     };
   }
 
@@ -86,8 +85,8 @@ record RotationRecord(
             .put("id", id)
             .put("phase", phase.text())
             .put("since", since.toString())
-            .put("oldAuthority", oldAuthority)
-            .put("newAuthority", newAuthority)
+            .put("oldAuthority", oldCa)
+            .put("newAuthority", newCa)
             .put("derivedKeys", DerivedKey.toJson(derivedKeys));
     sealed.ifPresent(text -> json.put("sealed", text));
     return json.build();

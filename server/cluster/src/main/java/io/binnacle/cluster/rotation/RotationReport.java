@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What a node has done about a phase of a rotation.
+/// What a server has done about a phase of a rotation.
 ///
 /// @param id the id of the rotation
-/// @param problem why the node is not in that phase; empty if it is
-/// @param unrelated whether the node's files have no part in the rotation, as after a backup was
+/// @param problem why the server is not in that phase; empty if it is
+/// @param unrelated whether the server's files have no part in the rotation, as after a backup was
 ///   restored beside other keys
-/// @param derivedKeys those that the node has
-/// @param oldClients when clients last showed a certificate of the old authority, by its subject
+/// @param derivedKeys the derived keys that exist on the server
+/// @param oldClients when clients last showed a certificate of the old CA, by its subject
 record RotationReport(
     String id,
     RotationPhase phase,

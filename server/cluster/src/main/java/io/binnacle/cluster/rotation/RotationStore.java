@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The keys of the store by which nodes agree on a rotation. No client can reach them, and a
+/// The keys of the store by which servers agree on a rotation. No client can reach them, and a
 /// cluster that never rotated has none. Thread-safe.
 public final class RotationStore {
   private static final Bytes RECORD = Bytes.utf8("/binnacle/rotation");
@@ -26,7 +26,7 @@ public final class RotationStore {
   private final StorageBackend storage;
   private final Supplier<String> nameWithoutMembers;
 
-  /// @param nameWithoutMembers returns the name of this node if the store is not replicated
+  /// @param nameWithoutMembers returns the name of this server if the store is not replicated
   public RotationStore(StorageBackend storage, Supplier<String> nameWithoutMembers) {
     this.storage = storage;
     this.nameWithoutMembers = nameWithoutMembers;
@@ -36,26 +36,26 @@ public final class RotationStore {
   /// @param revision that of the record's last change; 0 without one
   record Stored(Optional<RotationRecord> record, long revision) {}
 
-  /// A node that must take part in a rotation: every member, learners too.
-  record Node(String name, boolean reachable) {}
+  /// A server that must take part in a rotation: every member, learners too.
+  record Server(String name, boolean reachable) {}
 
   public String self() {
     return storage.membership().map(Membership::self).orElseGet(nameWithoutMembers);
   }
 
-  /// Returns whether other servers may use the store that [#nodes] cannot name.
+  /// Returns whether other servers may use the store that [#servers] cannot name.
   boolean hasUnknownServers() {
     return storage.leadership().isPresent() && storage.membership().isEmpty();
   }
 
-  List<Node> nodes() throws StorageException {
+  List<Server> servers() throws StorageException {
     Optional<Membership> membership = storage.membership();
     if (membership.isEmpty()) {
-      return List.of(new Node(self(), /* reachable= */ true));
+      return List.of(new Server(self(), /* reachable= */ true));
     }
     return membership.get().members().stream()
-        .map(member -> new Node(member.id(), member.reachable()))
-        .sorted(Comparator.comparing(Node::name))
+        .map(member -> new Server(member.id(), member.reachable()))
+        .sorted(Comparator.comparing(Server::name))
         .toList();
   }
 
@@ -75,11 +75,11 @@ public final class RotationStore {
     return storage.store().commit(commit) instanceof CommitResult.Committed;
   }
 
-  /// Returns what a node has reported about the record's phase.
-  Optional<RotationReport> report(String node, RotationRecord record) throws StorageException {
+  /// Returns what a server has reported about the record's phase.
+  Optional<RotationReport> report(String server, RotationRecord record) throws StorageException {
     return storage
         .store()
-        .read(reportKey(node), ReadOptions.latest())
+        .read(reportKey(server), ReadOptions.latest())
         .entry()
         .map(RotationStore::json)
         .map(RotationReport::of)
@@ -91,8 +91,8 @@ public final class RotationStore {
     var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
   }
 
-  private static Bytes reportKey(String node) {
-    return Bytes.utf8(RECORD.utf8() + "/" + node);
+  private static Bytes reportKey(String server) {
+    return Bytes.utf8(RECORD.utf8() + "/" + server);
   }
 
   private static long revision(Optional<Entry> entry) {

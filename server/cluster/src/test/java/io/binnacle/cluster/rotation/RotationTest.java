@@ -278,8 +278,8 @@ class RotationTest {
     Path etcd = a.pki.resolve("etcd/ca.crt");
     String before = Files.readString(etcd);
     allEnter("start");
-    DerivedKey.ETCD_AUTHORITY.requireAvailable(a.pki);
-    assertThatThrownBy(() -> DerivedKey.ETCD_AUTHORITY.requireAvailable(b.pki))
+    DerivedKey.ETCD_CA.requireAvailable(a.pki);
+    assertThatThrownBy(() -> DerivedKey.ETCD_CA.requireAvailable(b.pki))
         .hasMessageStartingWith("--etcd-port: cannot be enabled");
 
     allEnter("switch", "finish");

@@ -91,7 +91,7 @@ class StoredRotationTest {
             RotationPhase.SWITCHED,
             Optional.of("no space"),
             /* unrelated= */ true,
-            Set.of(DerivedKey.ETCD_AUTHORITY, DerivedKey.SECRETS),
+            Set.of(DerivedKey.ETCD_CA, DerivedKey.SECRETS),
             Map.of("CN=ann", STARTED));
     assertThat(RotationReport.of(json(stored))).isEqualTo(report);
     assertThat(JsonWriter.text(report.toJson())).isEqualTo(stored);

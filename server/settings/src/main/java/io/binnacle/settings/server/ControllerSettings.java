@@ -99,7 +99,7 @@ final class ControllerSettings {
       throws ConfigurationException, PluginException {
     if (configuration.isTrue(Setting.EPHEMERAL)
         || hasRealNodes()
-        || ServerSettings.isClusterNode(configuration)) {
+        || ServerSettings.isMember(configuration)) {
       return Optional.empty();
     }
     List<ExtensionChoice> choices = new ArrayList<>();
@@ -189,7 +189,7 @@ final class ControllerSettings {
     if (configuration.isSet(Setting.NODES)) {
       return configuration.number(Setting.NODES);
     }
-    return ServerSettings.isClusterNode(configuration) || hasRealNodes() ? 0 : 1;
+    return ServerSettings.isMember(configuration) || hasRealNodes() ? 0 : 1;
   }
 
   /// Returns the names that `--controllers` selects, as kube-controller-manager reads it: `*` for

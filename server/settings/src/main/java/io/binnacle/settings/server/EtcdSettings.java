@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Reads from the configuration the options of the etcd endpoint and of store-only nodes.
+/// Reads from the configuration the options of the etcd endpoint and of store-only servers.
 public final class EtcdSettings {
   private static final int STORE_ONLY_PORT = 2379;
   private static final String LOOPBACK = "127.0.0.1";
@@ -34,7 +34,7 @@ public final class EtcdSettings {
           Setting.ETCD_PROGRESS_INTERVAL,
           Setting.CONSUL_PORT);
 
-  /// The other settings that a store-only node may have. All others are refused, so that nobody
+  /// The other settings that a store-only server may have. All others are refused, so that nobody
   /// relies on encryption or an audit log that is not there.
   private static final Set<Setting<?>> OF_STORE_ONLY =
       Set.of(
@@ -168,7 +168,7 @@ public final class EtcdSettings {
         .text(Setting.BIND_ADDRESS)
         .equals(configuration.text(Setting.ETCD_BIND_ADDRESS))) {
       taken.put(configuration.number(Setting.SECURE_PORT), Setting.SECURE_PORT);
-      if (ServerSettings.isClusterNode(configuration)) {
+      if (ServerSettings.isMember(configuration)) {
         taken.put(configuration.number(Setting.PEER_PORT), Setting.PEER_PORT);
       }
     }
@@ -195,8 +195,8 @@ public final class EtcdSettings {
     return ports;
   }
 
-  /// Checks that the endpoint could listen. It does so only after the store has started, and a node
-  /// that fails then is a member already, whose vote the others miss.
+  /// Checks that the endpoint could listen. It does so only after the store has started, and a
+  /// server that fails then is a member already, whose vote the others miss.
   public static void requireFreePorts(Configuration configuration) throws StartException {
     for (Map.Entry<Setting<?>, Integer> port : fixedPorts(configuration).entrySet()) {
       String host = host(configuration, port.getKey());

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /// Reads all options of a server from the configuration.
 public final class ServerSettings {
-  /// The settings that show that a configuration is for a node of a cluster.
+  /// The settings that show that a configuration is for a member of a cluster.
   private static final List<Setting<?>> CLUSTER_SETTINGS =
       List.of(Setting.NAME, Setting.INIT, Setting.JOIN, Setting.TOKEN, Setting.CA_HASH);
 
@@ -96,8 +96,8 @@ public final class ServerSettings {
     return IpFamily.ofFirstRange(configuration.text(Setting.SERVICE_CLUSTER_IP_RANGE));
   }
 
-  /// Whether the configuration is for a node of a cluster.
-  public static boolean isClusterNode(Configuration configuration) {
+  /// Whether the configuration is for a member of a cluster.
+  public static boolean isMember(Configuration configuration) {
     return CLUSTER_SETTINGS.stream()
         .anyMatch(setting -> !configuration.text(setting).equals(setting.defaultValue()));
   }

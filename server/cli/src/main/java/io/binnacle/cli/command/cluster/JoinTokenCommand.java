@@ -22,8 +22,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/// Creates a token with which nodes join the cluster, and prints it with the hash of the cluster's
-/// CA.
+/// Creates a token with which servers join the cluster, and prints it with the hash of the
+/// cluster's CA.
 public final class JoinTokenCommand implements Command {
   public static final Parameter TTL =
       Parameter.flag("--ttl", "DURATION", "How long the token is valid.", "1h");
@@ -51,16 +51,16 @@ public final class JoinTokenCommand implements Command {
                         TTL.name(),
                         "\"" + arguments.get(TTL.name()) + "\" is not a duration such as 30m"));
     try (ApiClient client = TargetServer.client(configuration, environment)) {
-      String authority =
+      String ca =
           client
-              .authority()
+              .ca()
               .orElseThrow(
                   () ->
                       new StartException(
                           ErrorKind.CALLER,
                           "--kubeconfig: the kubeconfig has no CA certificate, which is needed for"
                               + " the CA hash"));
-      String hash = CaHash.of(authority);
+      String hash = CaHash.of(ca);
       JoinToken token =
           TokenSecrets.create(
               random, candidate -> store(client, candidate.toSecret(clock.instant().plus(ttl))));
@@ -70,7 +70,7 @@ public final class JoinTokenCommand implements Command {
     }
   }
 
-  /// Stores a token as a Secret, or else where store-only nodes keep theirs.
+  /// Stores a token as a Secret, or else where store-only servers keep theirs.
   private static ApiResponse store(ApiClient client, ObjectValue secret) throws SpiException {
     ApiResponse answer = client.post(TokenSecrets.PATH, secret);
     if (answer.status() != NOT_FOUND) {

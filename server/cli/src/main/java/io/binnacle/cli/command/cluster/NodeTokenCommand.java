@@ -66,7 +66,7 @@ public final class NodeTokenCommand implements Command {
       }
       environment
           .out()
-          .println(signed.get().joinCommand(token.text(), client.authority(), environment::warn));
+          .println(signed.get().joinCommand(token.text(), client.ca(), environment::warn));
       environment.out().flush();
       return ExitStatus.CLEAN;
     } catch (InterruptedException e) {

@@ -21,8 +21,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Commands that order the phases of a rotation of the cluster's authorities, and wait until all
-/// nodes are in them.
+/// Commands that order the phases of a rotation of the cluster's CAs, and wait until all servers
+/// are in them.
 public final class RotateCommands {
   public static final Parameter UNUSED_FOR =
       Parameter.flag(
@@ -93,7 +93,7 @@ public final class RotateCommands {
       throws SpiException {
     try (ApiClient client = TargetServer.client(configuration, environment)) {
       ObjectValue ordered = rotation(client.post(RotationHandler.PATH + path, ObjectValue.empty()));
-      requireAllReady(awaitNodes(client, ordered));
+      requireAllReady(awaitServers(client, ordered));
       environment.out().println(success);
       environment.out().flush();
       return ExitStatus.CLEAN;
@@ -108,11 +108,12 @@ public final class RotateCommands {
     return response.object();
   }
 
-  /// Waits for the nodes that run and have not answered yet.
-  private static ObjectValue awaitNodes(ApiClient client, ObjectValue ordered) throws SpiException {
+  /// Waits for the servers that run and have not answered yet.
+  private static ObjectValue awaitServers(ApiClient client, ObjectValue ordered)
+      throws SpiException {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     ObjectValue rotation = ordered;
-    while (nodes(rotation).stream().anyMatch(node -> node.flag("pending"))
+    while (servers(rotation).stream().anyMatch(server -> server.flag("pending"))
         && System.nanoTime() - end < 0) {
       try {
         Thread.sleep(POLL_INTERVAL);
@@ -131,9 +132,11 @@ public final class RotateCommands {
 
   private static void requireAllReady(ObjectValue rotation) throws StartException {
     String unready =
-        nodes(rotation).stream()
-            .filter(node -> !node.flag("ready"))
-            .map(node -> node.text("name").orElse("") + " (" + node.text("reason").orElse("") + ")")
+        servers(rotation).stream()
+            .filter(server -> !server.flag("ready"))
+            .map(
+                server ->
+                    server.text("name").orElse("") + " (" + server.text("reason").orElse("") + ")")
             .collect(Collectors.joining(", "));
     if (!unready.isEmpty()) {
       throw new StartException(
@@ -158,10 +161,10 @@ public final class RotateCommands {
     summary.add("new ca:", rotation.text("newAuthority").orElse(""));
     summary.print(out);
     TextTable table = new TextTable();
-    for (ObjectValue node : nodes(rotation)) {
-      String name = node.text("name").orElse("");
-      table.add(name, node.text("reason").map(why -> "not ready: " + why).orElse("ready"));
-      ObjectValue clients = node.object("oldClients").orElse(ObjectValue.empty());
+    for (ObjectValue server : servers(rotation)) {
+      String name = server.text("name").orElse("");
+      table.add(name, server.text("reason").map(why -> "not ready: " + why).orElse("ready"));
+      ObjectValue clients = server.object("oldClients").orElse(ObjectValue.empty());
       for (String subject : clients.names()) {
         table.add(
             "", "old certificate of " + subject + " seen at " + clients.text(subject).orElse(""));
@@ -174,9 +177,9 @@ public final class RotateCommands {
     return rotation.text("phase").orElse("");
   }
 
-  private static List<ObjectValue> nodes(ObjectValue rotation) {
+  private static List<ObjectValue> servers(ObjectValue rotation) {
     return rotation.items("nodes").stream()
-        .map(node -> node instanceof ObjectValue object ? object : ObjectValue.empty())
+        .map(server -> server instanceof ObjectValue object ? object : ObjectValue.empty())
         .toList();
   }
 }

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 public final class StatusCommand {
   private StatusCommand() {}
 
-  /// Prints the node, its store, the problems of the cluster and the members.
+  /// Prints the server, its store, the problems of the cluster and the members.
   ///
   /// @return the exit status: a failure when the store cannot be read
   public static int status(

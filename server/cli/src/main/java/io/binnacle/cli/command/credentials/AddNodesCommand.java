@@ -27,11 +27,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/// Adds a context for each node of a cluster to a kubeconfig.
+/// Adds a context for each server of a cluster to a kubeconfig.
 ///
 /// Members know each other's hosts, but not the ports of their APIs. The endpoints of the Service
-/// `kubernetes` have these ports, but neither the nodes' names nor the hosts that their
-/// certificates name. So each member's host is asked at each port which node it is.
+/// `kubernetes` have these ports, but neither the servers' names nor the hosts that their
+/// certificates name. So each member's host is asked at each port which server it is.
 public final class AddNodesCommand {
   public static final Parameter FILE = Parameter.positional("FILE", "Kubeconfig file to edit.");
 
@@ -49,7 +49,7 @@ public final class AddNodesCommand {
     ServerContexts contexts = ServerContexts.of(file);
     ServerContexts.Result result;
     try (ApiClient client = TargetServer.client(configuration, environment)) {
-      result = contexts.add(findNodes(client, environment));
+      result = contexts.add(findServers(client, environment));
     }
     if (result.contexts().isEmpty()) {
       throw new StartException(
@@ -80,8 +80,8 @@ public final class AddNodesCommand {
         ErrorKind.CALLER, file + ": cannot be written: " + FileErrors.reason(cause), cause);
   }
 
-  /// Returns the URL of each node that answers, by its name.
-  private static SequencedMap<String, String> findNodes(
+  /// Returns the URL of each server that answers, by its name.
+  private static SequencedMap<String, String> findServers(
       ApiClient client, CommandEnvironment environment) throws ClientException {
     List<ObjectValue> members = objects(client.get(MEMBERS).object(), "members").toList();
     List<Long> ports =
@@ -90,7 +90,7 @@ public final class AddNodesCommand {
             .flatMap(port -> port.integer("port").stream())
             .distinct()
             .toList();
-    SequencedMap<String, String> nodes = new LinkedHashMap<>();
+    SequencedMap<String, String> servers = new LinkedHashMap<>();
     for (ObjectValue member : members) {
       String name = member.text("name").orElse("");
       String host = member.text("address").orElse("").replaceFirst(":\\d+$", "");
@@ -99,23 +99,23 @@ public final class AddNodesCommand {
       Optional<String> url =
           ports.stream()
               .map(port -> "https://" + host + ":" + port)
-              .filter(candidate -> isReachable && !nodes.containsValue(candidate))
-              .filter(candidate -> isNode(client, candidate, name))
+              .filter(candidate -> isReachable && !servers.containsValue(candidate))
+              .filter(candidate -> isServer(client, candidate, name))
               .findFirst();
       if (url.isPresent()) {
-        nodes.put(name, url.get());
+        servers.put(name, url.get());
       } else {
         environment.warn(
             "server \"%s\" is not responding at %s; run this command again when it is available"
                 .formatted(name, host));
       }
     }
-    return nodes;
+    return servers;
   }
 
-  private static boolean isNode(ApiClient client, String url, String name) {
-    try (ApiClient node = client.at(url)) {
-      return node.get(MEMBERS).object().text("self").equals(Optional.of(name));
+  private static boolean isServer(ApiClient client, String url, String name) {
+    try (ApiClient server = client.at(url)) {
+      return server.get(MEMBERS).object().text("self").equals(Optional.of(name));
     } catch (ClientException portOfAnotherHost) {
       return false;
     }

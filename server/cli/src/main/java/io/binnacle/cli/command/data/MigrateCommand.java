@@ -18,7 +18,7 @@ import io.binnacle.spi.storage.Salvage;
 import java.io.PrintStream;
 import java.nio.file.Path;
 
-/// Moves the data of a stopped node into another store. The old store is kept.
+/// Moves the data of a stopped server into another store. The old store is kept.
 public final class MigrateCommand {
   public static final Parameter TO =
       Parameter.flag(

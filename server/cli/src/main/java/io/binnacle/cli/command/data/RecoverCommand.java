@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 /// Makes a new cluster of one member of a cluster that has lost its quorum for good.
 ///
 /// Without `--confirm` it only reports. The code that confirms fits one member of one cluster, so
-/// the same command line does nothing on another node, or a second time.
+/// the same command line does nothing on another server, or a second time.
 public final class RecoverCommand {
   private static final String CONFIRM = "--confirm";
   private static final String ASSUME_STOPPED = "--assume-stopped";

@@ -74,12 +74,12 @@ public final class ConfigCommands {
       throws SpiException {
     try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
       EnabledExtensions.checkSections(configuration, plugins);
-      boolean clusterNode = ServerSettings.isClusterNode(configuration);
+      boolean isMember = ServerSettings.isMember(configuration);
       EnabledExtensions extensions =
-          clusterNode
+          isMember
               ? EnabledExtensions.of(configuration)
               : DevCommand.enabledExtensions(configuration);
-      if (clusterNode) {
+      if (isMember) {
         ServerCommand.check(configuration);
       }
       extensions.check(plugins);
@@ -87,7 +87,7 @@ public final class ConfigCommands {
       RealNodeSettings.check(configuration).forEach(environment::warn);
       BindAddressCheck.run(configuration);
       AdvertisedAddressCheck.run(configuration).ifPresent(environment::warn);
-      if (clusterNode) {
+      if (isMember) {
         ServerCommand.checkStore(configuration, extensions.storage(), plugins);
       }
       DataDirectoryCheck.run(configuration, extensions.storage().name());
@@ -95,9 +95,7 @@ public final class ConfigCommands {
           ServerSettings.of(
               configuration,
               configuration.dataDirectory(),
-              clusterNode
-                  ? Optional.of(ServerCommand.peerSettings(configuration))
-                  : Optional.empty(),
+              isMember ? Optional.of(ServerCommand.peerSettings(configuration)) : Optional.empty(),
               extensions,
               plugins);
       options.manifests().warnings().forEach(environment::warn);

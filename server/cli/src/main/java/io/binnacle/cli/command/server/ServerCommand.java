@@ -24,9 +24,9 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 
-/// Runs one node of a cluster.
+/// Runs one member of a cluster.
 public final class ServerCommand implements Command {
-  /// The settings that only a node that joins may have.
+  /// The settings that only a server that joins may have.
   private static final List<Setting<?>> JOIN_SETTINGS =
       List.of(Setting.TOKEN, Setting.CA_HASH, Setting.LEARNER);
 
@@ -84,7 +84,7 @@ public final class ServerCommand implements Command {
     }
   }
 
-  /// Checks that the settings of a node are complete and consistent.
+  /// Checks that the settings of a server are complete and consistent.
   static void check(Configuration configuration) throws ConfigurationException {
     if (configuration.isTrue(Setting.EPHEMERAL)) {
       throw configuration.error(
@@ -137,7 +137,7 @@ public final class ServerCommand implements Command {
                     "\"" + configuration.text(Setting.JOIN) + "\" is not https://HOST:PORT"));
   }
 
-  /// Returns the settings for the network between members, for a node that begins a cluster. That
+  /// Returns the settings for the network between members, for a server that begins a cluster. That
   /// is enough for checks. When a server starts, `beginOrJoinCluster` finds out whether it joins a
   /// cluster instead.
   static PeerSettings peerSettings(Configuration configuration) throws ConfigurationException {
@@ -150,8 +150,8 @@ public final class ServerCommand implements Command {
         PeerAddresses.of(configuration));
   }
 
-  /// Returns how this node gets into its cluster: by beginning it or by joining it. At the first
-  /// start with `--join`, asks the cluster to accept the node.
+  /// Returns how this server gets into its cluster: by beginning it or by joining it. At the first
+  /// start with `--join`, asks the cluster to accept it.
   private static Entrance beginOrJoinCluster(
       Configuration configuration, Path data, PeerSettings settings) throws SpiException {
     ClusterJoin clusterJoin = new ClusterJoin(data, new SecureRandom());

@@ -119,8 +119,7 @@ class EtcdEndpointTest {
       output("kubeconfig", "create", dataDir("a"), "--user=ann", "--group=devs", "--output=" + ann);
       try (ApiClient admin = ApiClient.of(folder.resolve("a/admin.kubeconfig"));
           ApiClient user = ApiClient.of(ann);
-          ApiClient nobody =
-              ApiClient.withoutCredentials(address, admin.authority().orElseThrow())) {
+          ApiClient nobody = ApiClient.withoutCredentials(address, admin.ca().orElseThrow())) {
         for (String path : List.of("/healthz", "/livez", "/readyz")) {
           assertThat(nobody.get(path).text()).as(path).isEqualTo("ok");
         }
