@@ -13,7 +13,7 @@ import java.util.function.Function;
 ///
 /// kube-apiserver fails at startup if they cannot. Many Binnacle servers have no real pods, so
 /// without `--real-nodes` most problems are only warnings.
-public final class AdvertisedAddressCheck {
+final class AdvertisedAddressCheck {
   private static final String UNREACHABLE = ", so pods cannot reach the Service \"kubernetes\"; ";
 
   private final Configuration configuration;
@@ -27,7 +27,7 @@ public final class AdvertisedAddressCheck {
   }
 
   /// @return a warning, if the server can start despite a problem
-  public static Optional<String> run(Configuration configuration) throws ConfigurationException {
+  static Optional<String> run(Configuration configuration) throws ConfigurationException {
     if (configuration.isTrue(Setting.STORE_ONLY)) {
       return Optional.empty();
     }

@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 
 /// Checks that the bind addresses belong to this machine.
-public final class BindAddressCheck {
+final class BindAddressCheck {
   private BindAddressCheck() {}
 
   /// Binds a socket to the address and a free port for a moment, without listening: if listening
@@ -19,7 +19,7 @@ public final class BindAddressCheck {
   ///
   /// @throws StartException of the kind `UNAVAILABLE`, not `CALLER`: while a machine boots, its
   ///   names and addresses may become available only after the server starts
-  public static void run(Configuration configuration) throws StartException {
+  static void run(Configuration configuration) throws StartException {
     check(configuration, Setting.BIND_ADDRESS);
     if (EtcdSettings.isOn(configuration)) {
       check(configuration, Setting.ETCD_BIND_ADDRESS);

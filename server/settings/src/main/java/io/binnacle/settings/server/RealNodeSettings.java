@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Checks `--real-nodes` and its flags, and derives the settings of controllers from them.
-public final class RealNodeSettings {
+final class RealNodeSettings {
   private static final String KUBEADM = "kubeadm-controller";
   private static final String ADDON = "addon-controller";
   private static final String SERVING_APPROVER = "kubelet-serving-approver-controller";
@@ -38,7 +38,7 @@ public final class RealNodeSettings {
   /// Checks that the settings do not contradict each other.
   ///
   /// @return warnings about settings that may keep nodes from working
-  public static List<String> check(Configuration configuration) throws ConfigurationException {
+  static List<String> check(Configuration configuration) throws ConfigurationException {
     if (!configuration.isTrue(Setting.REAL_NODES)) {
       configuration.rejectChanged(Setting.of(Topic.REAL_NODES), "requires --real-nodes");
       return List.of();

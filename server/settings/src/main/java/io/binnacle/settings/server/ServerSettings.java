@@ -13,6 +13,7 @@ import io.binnacle.tls.PeerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Reads all options of a server from the configuration.
 public final class ServerSettings {
@@ -73,6 +74,15 @@ public final class ServerSettings {
         ResourceSettings.of(configuration),
         TlsSettings.of(configuration),
         BuiltInApis.newest());
+  }
+
+  /// Checks that the settings fit each other and this machine.
+  public static void check(Configuration configuration, Consumer<String> warnings)
+      throws SpiException {
+    EtcdSettings.check(configuration);
+    RealNodeSettings.check(configuration).forEach(warnings);
+    BindAddressCheck.run(configuration);
+    AdvertisedAddressCheck.run(configuration).ifPresent(warnings);
   }
 
   /// Reads and checks the files of `--manifests`.

@@ -11,12 +11,8 @@ import io.binnacle.server.StartCheck;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.SettingValue;
-import io.binnacle.settings.server.AdvertisedAddressCheck;
-import io.binnacle.settings.server.BindAddressCheck;
 import io.binnacle.settings.server.EnabledExtensions;
-import io.binnacle.settings.server.EtcdSettings;
 import io.binnacle.settings.server.PluginFolder;
-import io.binnacle.settings.server.RealNodeSettings;
 import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
@@ -83,10 +79,7 @@ public final class ConfigCommands {
         ServerCommand.check(configuration);
       }
       extensions.check(plugins);
-      EtcdSettings.check(configuration);
-      RealNodeSettings.check(configuration).forEach(environment::warn);
-      BindAddressCheck.run(configuration);
-      AdvertisedAddressCheck.run(configuration).ifPresent(environment::warn);
+      ServerSettings.check(configuration, environment::warn);
       if (isMember) {
         ServerCommand.checkStore(configuration, extensions.storage(), plugins);
       }

@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.server;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
 import io.binnacle.cli.join.ClusterJoin;
@@ -21,6 +22,7 @@ import io.binnacle.tls.PeerSettings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -105,7 +107,7 @@ public final class ServerCommand implements Command {
           Setting.ADVERTISE_ADDRESS,
           "is required with --bind-address " + bind + ", which others cannot connect to");
     }
-    PeerAddresses.of(configuration); // Throws if an address is invalid.
+    peerAddresses(configuration); // Throws if an address is invalid.
     checkInitAndJoin(configuration);
   }
 
@@ -125,6 +127,22 @@ public final class ServerCommand implements Command {
     }
     var _ = configuration.get(Setting.CA_HASH);
     parseJoinUrl(configuration); // Throws if the URL is invalid.
+  }
+
+  /// Returns `--peer-addresses` as `host:port`.
+  private static List<String> peerAddresses(Configuration configuration)
+      throws ConfigurationException {
+    List<String> addresses = new ArrayList<>();
+    for (String text : configuration.list(Setting.PEER_ADDRESSES)) {
+      addresses.add(
+          HostAndPort.parse(text, configuration.number(Setting.PEER_PORT))
+              .map(HostAndPort::text)
+              .orElseThrow(
+                  () ->
+                      configuration.error(
+                          Setting.PEER_ADDRESSES, "\"" + text + "\" is not HOST or HOST:PORT")));
+    }
+    return addresses;
   }
 
   private static JoinTarget parseJoinUrl(Configuration configuration)
@@ -147,7 +165,7 @@ public final class ServerCommand implements Command {
         new InetSocketAddress(bind, configuration.number(Setting.PEER_PORT)),
         ServerSettings.advertisedAddress(configuration).host(),
         new Entrance.Init(),
-        PeerAddresses.of(configuration));
+        peerAddresses(configuration));
   }
 
   /// Returns how this server gets into its cluster: by beginning it or by joining it. At the first

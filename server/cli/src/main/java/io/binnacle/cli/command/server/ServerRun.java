@@ -14,14 +14,10 @@ import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.server.AdvertisedAddressCheck;
 import io.binnacle.settings.server.AuthenticatorSettings;
-import io.binnacle.settings.server.BindAddressCheck;
 import io.binnacle.settings.server.EnabledExtensions;
-import io.binnacle.settings.server.EtcdSettings;
 import io.binnacle.settings.server.FreePortCheck;
 import io.binnacle.settings.server.PluginFolder;
-import io.binnacle.settings.server.RealNodeSettings;
 import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.settings.server.SettingsRecorder;
 import io.binnacle.spi.ErrorKind;
@@ -89,10 +85,7 @@ final class ServerRun {
       }
       EnabledExtensions.checkSections(configuration, plugins);
       extensions.check(plugins);
-      EtcdSettings.check(configuration);
-      RealNodeSettings.check(configuration).forEach(environment::warn);
-      BindAddressCheck.run(configuration);
-      AdvertisedAddressCheck.run(configuration).ifPresent(environment::warn);
+      ServerSettings.check(configuration, environment::warn);
       peers.check(extensions.storage(), plugins);
       StartupManifests manifests = ServerSettings.manifests(configuration);
       for (String warning : manifests.warnings()) {
