@@ -1,6 +1,7 @@
 package io.binnacle.manifests;
 
-import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.yaml.Yaml;
 import io.binnacle.apimachinery.yaml.YamlDocument;
 import io.binnacle.apimachinery.yaml.YamlNode;
@@ -25,8 +26,8 @@ record SourceLocation(String file, String text, int firstLine, String path) {
   String of(String field) {
     Optional<YamlDocument> document;
     try {
-      document = Yaml.firstDocument(text.getBytes(StandardCharsets.UTF_8), JsonReader.MAX_DEPTH);
-    } catch (YamlSyntaxException jsonThatIsNotYaml) {
+      document = YamlReader.firstDocument(text.getBytes(StandardCharsets.UTF_8));
+    } catch (MalformedException jsonThatIsNotYaml) {
       document = Optional.empty();
     }
     return file + ":" + (firstLine + document.map(found -> line(found.root(), field)).orElse(0));

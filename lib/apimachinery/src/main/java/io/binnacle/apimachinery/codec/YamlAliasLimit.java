@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
 
-/// Rejects YAML documents whose aliases expand to far more nodes than are written, with go-yaml's
-/// limits (`allowedAliasRatio`). Each instance checks one document.
+/// Rejects YAML documents whose aliases expand to far more nodes than are written, at the same
+/// limits as Kubernetes. Each instance checks one document.
 final class YamlAliasLimit {
   /// Documents with fewer nodes through aliases are always accepted.
   private static final long MIN_NODES_THROUGH_ALIASES = 100;
@@ -64,16 +64,9 @@ final class YamlAliasLimit {
     followed.remove(alias);
   }
 
+  /// The share that may come through aliases falls linearly from small to large documents.
   private double maxRatio() {
-    if (nodes <= SMALL_DOCUMENT_NODES) {
-      return MAX_RATIO_IF_SMALL;
-    }
-    if (nodes >= LARGE_DOCUMENT_NODES) {
-      return MAX_RATIO_IF_LARGE;
-    }
-    return MAX_RATIO_IF_SMALL
-        - (MAX_RATIO_IF_SMALL - MAX_RATIO_IF_LARGE)
-            * (nodes - SMALL_DOCUMENT_NODES)
-            / (LARGE_DOCUMENT_NODES - SMALL_DOCUMENT_NODES);
+    double size = (nodes - SMALL_DOCUMENT_NODES) / (LARGE_DOCUMENT_NODES - SMALL_DOCUMENT_NODES);
+    return MAX_RATIO_IF_SMALL - (MAX_RATIO_IF_SMALL - MAX_RATIO_IF_LARGE) * Math.clamp(size, 0, 1);
   }
 }

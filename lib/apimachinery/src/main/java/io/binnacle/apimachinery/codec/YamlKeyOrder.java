@@ -1,73 +1,55 @@
 package io.binnacle.apimachinery.codec;
 
+import java.util.Arrays;
 import java.util.Comparator;
 
-/// Orders mapping keys as `go-yaml` writes them (`keyList.Less`): numbers within keys by value,
-/// letters after other characters. The order is not transitive, so do not pass it to `List.sort`,
-/// which may throw then. Pure.
+/// The order in which Kubernetes writes the keys of a mapping: `_`, `B`, `a`, `a-b`, `a2`, `a10`.
+/// Two keys are ranked by what each has at their first difference.
+///
+/// The order is not transitive (`a2`, `a10`, `a1b`, `a2`), so do not pass it to `List.sort`, which
+/// may throw then. Pure.
 final class YamlKeyOrder {
-  static final Comparator<String> ORDER =
-      (a, b) ->
-          a.equals(b) ? 0 : isLess(a.codePoints().toArray(), b.codePoints().toArray()) ? -1 : 1;
+  static final Comparator<String> ORDER = YamlKeyOrder::compare;
+
+  private static final Comparator<Rank> RANKS =
+      Comparator.comparing(Rank::isLetter)
+          .thenComparingInt(rank -> rank.number().length())
+          .thenComparing(Rank::number)
+          .thenComparingInt(Rank::digits)
+          .thenComparingInt(Rank::character);
 
   private YamlKeyOrder() {}
 
-  private static boolean isLess(int[] a, int[] b) {
-    for (int i = 0; i < a.length && i < b.length; i++) {
-      if (a[i] == b[i]) {
-        continue;
+  /// @param number the number that contains the position or ends there, without leading zeros;
+  ///   empty at a letter
+  /// @param digits the length of that number with leading zeros
+  private record Rank(boolean isLetter, String number, int digits, int character) {
+    static Rank at(int[] key, int position) {
+      if (Character.isLetter(key[position])) {
+        return new Rank(true, "", 0, key[position]);
       }
-      boolean aLetter = Character.isLetter(a[i]);
-      boolean bLetter = Character.isLetter(b[i]);
-      if (aLetter && bLetter) {
-        return a[i] < b[i];
+      int start = position;
+      int end = position;
+      while (start > 0 && Character.isDigit(key[start - 1])) {
+        start--;
       }
-      if (aLetter || bLetter) {
-        return bLetter;
+      while (end < key.length && Character.isDigit(key[end])) {
+        end++;
       }
-      return isLessFrom(a, b, i);
+      int digits = end - start;
+      while (start < end && key[start] == '0') {
+        start++;
+      }
+      return new Rank(false, new String(key, start, end - start), digits, key[position]);
     }
-    return a.length < b.length;
   }
 
-  /// Compares two keys from their first difference, where neither has a letter: by the numbers that
-  /// begin there. If the difference is a zero within a longer number, both are compared with a 1 in
-  /// front, so that leading zeros count.
-  private static boolean isLessFrom(int[] a, int[] b, int from) {
-    long initial = (a[from] == '0' || b[from] == '0') && isWithinNumber(a, from) ? 1 : 0;
-    int aEnd = endOfDigits(a, from);
-    int bEnd = endOfDigits(b, from);
-    long aNumber = parseDigits(initial, a, from, aEnd);
-    long bNumber = parseDigits(initial, b, from, bEnd);
-    if (aNumber != bNumber) {
-      return aNumber < bNumber;
-    }
-    return aEnd == bEnd ? a[from] < b[from] : aEnd < bEnd;
-  }
-
-  /// Returns whether digits that are not all zero precede a position.
-  private static boolean isWithinNumber(int[] text, int before) {
-    for (int i = before - 1; i >= 0 && Character.isDigit(text[i]); i--) {
-      if (text[i] != '0') {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static int endOfDigits(int[] text, int from) {
-    int end = from;
-    while (end < text.length && Character.isDigit(text[end])) {
-      end++;
-    }
-    return end;
-  }
-
-  private static long parseDigits(long initial, int[] text, int from, int end) {
-    long number = initial;
-    for (int i = from; i < end; i++) {
-      number = number * 10 + text[i] - '0';
-    }
-    return number;
+  private static int compare(String one, String other) {
+    int[] first = one.codePoints().toArray();
+    int[] second = other.codePoints().toArray();
+    int position = Arrays.mismatch(first, second);
+    return position < 0 || position == Math.min(first.length, second.length)
+        ? Integer.compare(first.length, second.length)
+        : RANKS.compare(Rank.at(first, position), Rank.at(second, position));
   }
 }

@@ -18,12 +18,8 @@ public final class YamlLines {
   /// @throws MalformedException if the text is not YAML
   public static YamlLines of(byte[] yaml) throws MalformedException {
     YamlLines lines = new YamlLines();
-    try {
-      Yaml.firstDocument(yaml, JsonReader.MAX_DEPTH)
-          .ifPresent(document -> lines.add(document.root(), new YamlPath.Root(), 0));
-    } catch (YamlSyntaxException e) {
-      throw new MalformedException(String.valueOf(e.getMessage()));
-    }
+    YamlReader.firstDocument(yaml)
+        .ifPresent(document -> lines.add(document.root(), new YamlPath.Root(), 0));
     return lines;
   }
 

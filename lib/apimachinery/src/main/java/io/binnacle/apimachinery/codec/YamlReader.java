@@ -18,13 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// Reads the first YAML document of a text as `sigs.k8s.io/yaml` converts it to JSON: fields sorted
 /// by name, booleans as in YAML 1.1. Thread-safe.
 public final class YamlReader {
   /// Documents with more levels are read on a thread with a large stack. Real objects have about
   /// twenty.
-  private static final int MAX_DEPTH_ON_REQUEST_THREAD = 200;
+  private static final int MAX_DEPTH_ON_REQUEST_THREAD = 100;
 
   private YamlReader() {}
 
@@ -36,38 +37,55 @@ public final class YamlReader {
   /// @param yaml in UTF-8, or in UTF-16 with its byte-order mark
   /// @throws MalformedException if the text does not begin with a YAML document
   public static ParsedDocument parse(byte[] yaml) throws MalformedException {
-    try {
-      return toParsedDocument(Yaml.firstDocument(yaml, JsonReader.MAX_DEPTH));
-    } catch (YamlSyntaxException e) {
-      throw new MalformedException(String.valueOf(e.getMessage()));
-    }
+    return toParsedDocument(firstDocument(yaml));
   }
 
   /// Reads a configuration file, which must have a single document.
   public static ParsedDocument parseFile(byte[] yaml) throws MalformedException {
-    try {
-      return toParsedDocument(Yaml.onlyDocument(yaml, JsonReader.MAX_DEPTH));
-    } catch (YamlSyntaxException e) {
-      throw withHint(e, yaml);
-    }
+    return toParsedDocument(tree(Yaml::onlyDocument, yaml, error -> hint(error, yaml)));
   }
 
   /// Reads the first document of a configuration file, and ignores the others.
   public static ParsedDocument parseFirstOfFile(byte[] yaml) throws MalformedException {
-    try {
-      return toParsedDocument(Yaml.firstDocument(yaml, JsonReader.MAX_DEPTH));
-    } catch (YamlSyntaxException e) {
-      throw withHint(e, yaml);
-    }
+    return toParsedDocument(tree(Yaml::firstDocument, yaml, error -> hint(error, yaml)));
   }
 
-  private static MalformedException withHint(YamlSyntaxException error, byte[] yaml) {
-    boolean isOtherEncoding = String.valueOf(error.getMessage()).contains("UTF-8");
-    String hint =
-        isOtherEncoding
-            ? "; the file is not UTF-8 text, so save it as UTF-8"
-            : CopyPasteArtifacts.findLeftover(yaml).map(found -> "; " + found).orElse("");
-    return new MalformedException(error.getMessage() + hint);
+  /// Returns the nodes of the first document, which know their lines; empty if there is none.
+  public static Optional<YamlDocument> firstDocument(byte[] yaml) throws MalformedException {
+    return tree(Yaml::firstDocument, yaml, _ -> "");
+  }
+
+  private interface Syntax {
+    Optional<YamlDocument> parse(byte[] yaml, int maxDepth) throws YamlSyntaxException;
+  }
+
+  /// Parses a text, and once more with a large stack if it turns out to be deep.
+  ///
+  /// @param hint returns what to add to the message of an error
+  private static Optional<YamlDocument> tree(
+      Syntax syntax, byte[] yaml, Function<YamlSyntaxException, String> hint)
+      throws MalformedException {
+    try {
+      return syntax.parse(yaml, MAX_DEPTH_ON_REQUEST_THREAD);
+    } catch (YamlSyntaxException e) {
+      if (e.reason() != YamlSyntaxException.Reason.TOO_DEEP) {
+        throw new MalformedException(e.getMessage() + hint.apply(e));
+      }
+    }
+    return LargeStackThread.call(
+        () -> {
+          try {
+            return syntax.parse(yaml, JsonReader.MAX_DEPTH);
+          } catch (YamlSyntaxException e) {
+            throw new MalformedException(e.getMessage() + hint.apply(e));
+          }
+        });
+  }
+
+  private static String hint(YamlSyntaxException error, byte[] yaml) {
+    return error.reason() == YamlSyntaxException.Reason.NOT_UTF_8
+        ? "; the file is not UTF-8 text, so save it as UTF-8"
+        : CopyPasteArtifacts.findLeftover(yaml).map(found -> "; " + found).orElse("");
   }
 
   private static ParsedDocument toParsedDocument(Optional<YamlDocument> document)

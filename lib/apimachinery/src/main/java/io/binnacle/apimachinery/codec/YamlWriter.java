@@ -95,7 +95,7 @@ public final class YamlWriter {
     }
   }
 
-  /// Returns whether go-yaml reads a number as an unsigned 64-bit integer.
+  /// Returns whether a number is an unsigned 64-bit integer, which is written with all digits.
   private static boolean isUnsigned(String number) {
     return number.length() <= 20
         && number.chars().allMatch(c -> c >= '0' && c <= '9')
@@ -154,7 +154,7 @@ public final class YamlWriter {
   }
 
   private static boolean isSimpleKey(String key) {
-    return !YamlScalarAnalysis.of(key).hasLineBreaks()
+    return !YamlStyle.hasBreak(key)
         && key.getBytes(StandardCharsets.UTF_8).length <= MAX_SIMPLE_KEY_BYTES;
   }
 
@@ -172,48 +172,35 @@ public final class YamlWriter {
 
   /// @param indent the indentation of continuation lines
   private void writeString(String text, int indent, boolean isKey) {
-    switch (YamlScalarAnalysis.of(text).chooseStyle(text, isKey)) {
-      case PLAIN -> writeFolded(text, indent, isKey, Quotes.NONE);
-      case SINGLE_QUOTED -> writeFolded(text, indent, isKey, Quotes.SINGLE);
-      case DOUBLE_QUOTED -> writeFolded(text, indent, isKey, Quotes.DOUBLE);
-      case LITERAL -> writeLiteral(text, indent);
-    }
-  }
-
-  private enum Quotes {
-    NONE(""),
-    SINGLE("'"),
-    DOUBLE("\"");
-
-    private final String mark;
-
-    Quotes(String mark) {
-      this.mark = mark;
+    YamlStyle style = YamlStyle.of(text);
+    if (style == YamlStyle.LITERAL) {
+      writeLiteral(text, indent);
+    } else {
+      writeFolded(text, indent, isKey, style);
     }
   }
 
   /// @param isKey whether the string is a key, which must stay on one line
-  private void writeFolded(String text, int indent, boolean isKey, Quotes quotes) {
+  private void writeFolded(String text, int indent, boolean isKey, YamlStyle style) {
     int lineBegin = out.lastIndexOf("\n") + 1;
-    int column = out.codePointCount(lineBegin, out.length()) + quotes.mark.length();
-    out.append(quotes.mark);
+    int column = out.codePointCount(lineBegin, out.length()) + style.quote().length();
+    out.append(style.quote());
     boolean afterSpace = false;
     boolean afterBreak = false;
     int length = text.length();
     for (int i = 0; i < length; ) {
       int c = text.codePointAt(i);
       int next = i + Character.charCount(c);
-      boolean breaks = YamlScalarAnalysis.isBreak(c) && quotes != Quotes.DOUBLE;
+      boolean breaks = YamlStyle.isBreak(c) && style != YamlStyle.DOUBLE_QUOTED;
       if (afterBreak && !breaks) {
         writeIndent(indent);
         column = indent;
       }
       boolean spaceFollows = next < length && text.charAt(next) == ' ';
-      if (c == ' '
-          && !isKey
-          && !afterSpace
-          && column > MAX_WIDTH
-          && mayFold(quotes, i, length, spaceFollows)) {
+      boolean betweenWords = c == ' ' && !afterSpace && i > 0 && next < length;
+      // Only double quotes can escape a space at the beginning of a line.
+      boolean mayFold = betweenWords && (!spaceFollows || style == YamlStyle.DOUBLE_QUOTED);
+      if (mayFold && !isKey && column > MAX_WIDTH) {
         beginLine(indent);
         column = indent;
         if (spaceFollows) {
@@ -221,7 +208,7 @@ public final class YamlWriter {
           column++;
         }
       } else {
-        String written = escaped(c, quotes);
+        String written = style.escape(c);
         out.append(written);
         column = breaks ? 0 : column + written.codePointCount(0, written.length());
       }
@@ -229,55 +216,29 @@ public final class YamlWriter {
       afterBreak = breaks;
       i = next;
     }
-    out.append(quotes.mark);
-  }
-
-  /// Returns whether a line may be folded at a space. Only double-quoted scalars can escape a space
-  /// at the beginning of a line.
-  private static boolean mayFold(Quotes quotes, int at, int length, boolean spaceFollows) {
-    boolean inner = at > 0 && at < length - 1;
-    return switch (quotes) {
-      case NONE -> !spaceFollows;
-      case SINGLE -> inner && !spaceFollows;
-      case DOUBLE -> inner;
-    };
-  }
-
-  private static String escaped(int c, Quotes quotes) {
-    String itself = Character.toString(c);
-    return switch (quotes) {
-      case NONE -> itself;
-      case SINGLE -> c == '\'' ? "''" : itself;
-      case DOUBLE ->
-          YamlScalarAnalysis.isPrintable(c)
-                  && !YamlScalarAnalysis.isBreak(c)
-                  && c != '"'
-                  && c != '\\'
-              ? itself
-              : "\\" + YamlScalarAnalysis.escape(c);
-    };
+    out.append(style.quote());
   }
 
   private void writeLiteral(String text, int indent) {
     out.append('|');
     char first = text.charAt(0);
-    if (first == ' ' || YamlScalarAnalysis.isBreak(first)) {
+    if (first == ' ' || YamlStyle.isBreak(first)) {
       out.append(INDENT);
     }
     int length = text.length();
-    if (!YamlScalarAnalysis.isBreak(text.charAt(length - 1))) {
+    if (!YamlStyle.isBreak(text.charAt(length - 1))) {
       out.append('-');
-    } else if (length == 1 || YamlScalarAnalysis.isBreak(text.charAt(length - 2))) {
+    } else if (length == 1 || YamlStyle.isBreak(text.charAt(length - 2))) {
       out.append('+');
     }
     out.append('\n');
     boolean afterBreak = true;
     for (int i = 0; i < length; i++) {
       char c = text.charAt(i);
-      if (afterBreak && !YamlScalarAnalysis.isBreak(c)) {
+      if (afterBreak && !YamlStyle.isBreak(c)) {
         writeIndent(indent);
       }
-      afterBreak = YamlScalarAnalysis.isBreak(c);
+      afterBreak = YamlStyle.isBreak(c);
       // The last newline is left out: the caller begins the next line.
       if (i < length - 1 || c != '\n') {
         out.append(c);

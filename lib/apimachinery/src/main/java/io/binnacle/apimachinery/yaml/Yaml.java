@@ -2,7 +2,8 @@ package io.binnacle.apimachinery.yaml;
 
 import java.util.Optional;
 
-/// Parses YAML as go-yaml does. Thread-safe.
+/// Parses YAML in linear time. Each level of nesting takes up to 1 KiB of stack, so use
+/// `YamlReader`, which provides it. Thread-safe.
 public final class Yaml {
   private Yaml() {}
 
@@ -13,15 +14,15 @@ public final class Yaml {
   /// @throws YamlSyntaxException if it is not YAML
   public static Optional<YamlDocument> firstDocument(byte[] text, int maxDepth)
       throws YamlSyntaxException {
-    return new Parser(new Scanner(new Characters(text)), maxDepth).parseFirstDocument();
+    return new DocumentParser(DecodedText.of(text), maxDepth).document();
   }
 
   /// Parses a text that must have at most one document.
   public static Optional<YamlDocument> onlyDocument(byte[] text, int maxDepth)
       throws YamlSyntaxException {
-    Parser parser = new Parser(new Scanner(new Characters(text)), maxDepth);
-    Optional<YamlDocument> document = parser.parseFirstDocument();
-    parser.expectEnd();
+    DocumentParser parser = new DocumentParser(DecodedText.of(text), maxDepth);
+    Optional<YamlDocument> document = parser.document();
+    parser.requireEnd();
     return document;
   }
 }

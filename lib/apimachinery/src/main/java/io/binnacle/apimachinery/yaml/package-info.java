@@ -1,6 +1,6 @@
-/// A YAML parser that accepts and refuses what go-yaml does, with its error messages, since
-/// kube-apiserver reads YAML with it. go-yaml differs from YAML's specification and from other
-/// libraries in tabs, document ends, encodings and the line numbers of errors.
+/// A recursive-descent parser for the YAML that Kubernetes accepts: YAML 1.1, with the deviations
+/// that `GoYamlTest` records. They concern tabs, indentation, what may follow a document, and the
+/// line numbers of errors. Start with `DocumentParser`.
 @NullMarked
 package io.binnacle.apimachinery.yaml;
 
