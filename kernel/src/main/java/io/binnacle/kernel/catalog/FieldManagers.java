@@ -1,8 +1,8 @@
 package io.binnacle.kernel.catalog;
 
+import io.binnacle.apimachinery.apply.BuiltInShapes;
 import io.binnacle.apimachinery.apply.FieldManager;
 import io.binnacle.apimachinery.apply.ResetFields;
-import io.binnacle.apimachinery.apply.TypeDefs;
 import io.binnacle.apimachinery.apply.VersionConverter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.schema.IllTypedException;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 /// Thread-safe.
 public final class FieldManagers {
   /// The types of the built-in kinds, which all resources share.
-  public static final TypeDefs BUILT_IN_TYPES = new TypeDefs();
+  public static final BuiltInShapes BUILT_IN_TYPES = new BuiltInShapes();
 
   private final VersionConverter versions;
   private final GroupVersionKind kind;
@@ -57,7 +57,7 @@ public final class FieldManagers {
         subresource,
         name ->
             new FieldManager(
-                new SingleVersionConverter(type.apiVersion(), BUILT_IN_TYPES.objectType(schema)),
+                new SingleVersionConverter(type.apiVersion(), BUILT_IN_TYPES.of(schema)),
                 type,
                 name,
                 resetFields.apply(name),

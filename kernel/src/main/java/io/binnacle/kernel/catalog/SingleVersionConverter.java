@@ -1,5 +1,6 @@
 package io.binnacle.kernel.catalog;
 
+import io.binnacle.apimachinery.apply.Shape.ObjectShape;
 import io.binnacle.apimachinery.apply.VersionConverter;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
@@ -8,8 +9,7 @@ import java.util.Optional;
 ///
 /// @param apiVersion the only version of the type
 /// @param type the definition of the type for server-side apply
-record SingleVersionConverter(String apiVersion, VersionConverter.ObjectType type)
-    implements VersionConverter {
+record SingleVersionConverter(String apiVersion, ObjectShape type) implements VersionConverter {
   @Override
   public Optional<TypedObject> convert(ObjectValue object, String version) {
     return version.equals(apiVersion)

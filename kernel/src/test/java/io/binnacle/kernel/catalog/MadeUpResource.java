@@ -222,8 +222,7 @@ public record MadeUpResource(
   public FieldManagers fieldManagers() {
     GroupVersionKind kind = definition.kind();
     return new FieldManagers(
-        new SingleVersionConverter(
-            kind.apiVersion(), FieldManagers.BUILT_IN_TYPES.objectType(SCHEMA)),
+        new SingleVersionConverter(kind.apiVersion(), FieldManagers.BUILT_IN_TYPES.of(SCHEMA)),
         kind,
         FieldManagers.zero(kind, SCHEMA),
         _ -> ResetFields.NONE);

@@ -1,7 +1,7 @@
 package io.binnacle.structural;
 
-import io.binnacle.apimachinery.apply.TypeDefs;
-import io.binnacle.apimachinery.apply.VersionConverter;
+import io.binnacle.apimachinery.apply.BuiltInShapes;
+import io.binnacle.apimachinery.apply.Shape.ObjectShape;
 import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.IllTypedException;
@@ -125,12 +125,11 @@ public final class StructuralSchema {
     return Defaults.set(object, root) instanceof ObjectValue result ? result : object;
   }
 
-  /// Returns the type of the objects for server-side apply.
+  /// Returns the shape of the objects for server-side apply.
   ///
-  /// @param types derives the type of `ObjectMeta`
-  public VersionConverter.ObjectType objectType(TypeDefs types) {
-    return new VersionConverter.ObjectType(
-        new ApplyTypes(types).ofObject(root, !steps.contains(Step.PRUNE)));
+  /// @param builtIn derives the shape of `ObjectMeta`
+  public ObjectShape shape(BuiltInShapes builtIn) {
+    return new ApplyShapes(builtIn).ofObject(root, !steps.contains(Step.PRUNE));
   }
 
   /// Validates a new object by its schema.

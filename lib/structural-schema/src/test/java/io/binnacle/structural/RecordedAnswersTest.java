@@ -2,10 +2,11 @@ package io.binnacle.structural;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.apply.BuiltInShapes;
 import io.binnacle.apimachinery.apply.FieldManager;
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.apply.ResetFields;
-import io.binnacle.apimachinery.apply.TypeDefs;
+import io.binnacle.apimachinery.apply.Shape.ObjectShape;
 import io.binnacle.apimachinery.apply.VersionConverter;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -259,7 +260,7 @@ class RecordedAnswersTest {
   }
 
   private static FieldManager manager(StructuralSchema schema) {
-    VersionConverter.ObjectType type = schema.objectType(new TypeDefs());
+    ObjectShape type = schema.shape(new BuiltInShapes());
     VersionConverter converter =
         new VersionConverter() {
           @Override

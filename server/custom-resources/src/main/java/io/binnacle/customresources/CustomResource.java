@@ -121,8 +121,7 @@ final class CustomResource implements ServedResource {
   /// @param subresource the subresource in the path; empty for the object itself
   private static ResetFields resetFields(String subresource, boolean hasStatus) {
     return switch (subresource) {
-      case "" ->
-          hasStatus ? new ResetFields.InOwnVersion(ResetFields.only("status")) : ResetFields.NONE;
+      case "" -> hasStatus ? ResetFields.only("status").inOwnVersion() : ResetFields.NONE;
       case "status" -> ResetFields.only("metadata", "spec");
       default -> ResetFields.NONE;
     };

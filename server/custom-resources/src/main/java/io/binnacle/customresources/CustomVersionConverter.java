@@ -1,6 +1,7 @@
 package io.binnacle.customresources;
 
-import io.binnacle.apimachinery.apply.TypeDefs;
+import io.binnacle.apimachinery.apply.BuiltInShapes;
+import io.binnacle.apimachinery.apply.Shape.ObjectShape;
 import io.binnacle.apimachinery.apply.VersionConverter;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -11,10 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Converts objects between the versions of a CustomResourceDefinition for field managers.
 /// Thread-safe.
 final class CustomVersionConverter implements VersionConverter {
-  private static final TypeDefs BUILT_IN_TYPES = new TypeDefs();
+  private static final BuiltInShapes BUILT_IN_TYPES = new BuiltInShapes();
 
   private final CrdVersions versions;
-  private final Map<String, ObjectType> types = new ConcurrentHashMap<>();
+  private final Map<String, ObjectShape> types = new ConcurrentHashMap<>();
 
   CustomVersionConverter(CrdVersions versions) {
     this.versions = versions;
@@ -32,9 +33,9 @@ final class CustomVersionConverter implements VersionConverter {
     return Optional.of(new TypedObject(converted, type(apiVersion)));
   }
 
-  private ObjectType type(String apiVersion) {
+  private ObjectShape type(String apiVersion) {
     return types.computeIfAbsent(
-        apiVersion, version -> versions.schemaOf(version).objectType(BUILT_IN_TYPES));
+        apiVersion, version -> versions.schemaOf(version).shape(BUILT_IN_TYPES));
   }
 
   @Override

@@ -2,10 +2,8 @@ package io.binnacle.manifests;
 
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
-import io.binnacle.apimachinery.yaml.Yaml;
 import io.binnacle.apimachinery.yaml.YamlDocument;
 import io.binnacle.apimachinery.yaml.YamlNode;
-import io.binnacle.apimachinery.yaml.YamlSyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 

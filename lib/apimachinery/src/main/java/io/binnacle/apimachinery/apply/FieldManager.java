@@ -1,10 +1,10 @@
 package io.binnacle.apimachinery.apply;
 
-import io.binnacle.apimachinery.schema.OmittedEmptyFields;
-import java.util.Optional;
+import io.binnacle.apimachinery.apply.Ownership.Write;
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ListValue;
@@ -12,29 +12,20 @@ import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Tracks which field manager owns which fields, and performs server-side apply, for one endpoint
 /// of a kind: the resource or a subresource. Immutable and thread-safe.
 ///
-/// Behaves as `FieldManager` of `k8s.io/apimachinery/pkg/util/managedfields`, error messages
-/// included.
+/// Its results and error messages are those of kube-apiserver.
 public final class FieldManager {
   /// The manager of the fields that an object had before the first apply to it.
   private static final String BEFORE_FIRST_APPLY = "before-first-apply";
 
-  /// Stands for the manager of the current update until it is known whether the update changed any
-  /// fields.
-  private static final ManagerId CURRENT = ManagerId.forUpdate("current-operation", "", "");
-
-  /// The fields that no manager owns, since the server sets them (`stripSet` upstream).
-  private static final FieldSet STRIPPED = strippedFields();
-
-  private final MergeUpdater updater;
+  private final Ownership ownership;
   private final VersionConverter converter;
   private final GroupVersionKind kind;
   private final String apiVersion;
@@ -53,33 +44,12 @@ public final class FieldManager {
       String subresource,
       ResetFields reset,
       ObjectValue zero) {
-    this.updater = new MergeUpdater(converter, reset, STRIPPED);
+    this.ownership = new Ownership(converter, kind.apiVersion(), reset);
     this.converter = converter;
     this.kind = kind;
     this.apiVersion = kind.apiVersion();
     this.subresource = subresource;
     this.zero = zero;
-  }
-
-  private static FieldSet strippedFields() {
-    FieldSet set =
-        FieldSet.ofNames("apiVersion")
-            .union(FieldSet.ofNames("kind"))
-            .union(FieldSet.ofNames("metadata"));
-    for (String name :
-        List.of(
-            "name",
-            "namespace",
-            "creationTimestamp",
-            "selfLink",
-            "uid",
-            "clusterName",
-            "generation",
-            "managedFields",
-            "resourceVersion")) {
-      set = set.union(FieldSet.ofNames("metadata", name));
-    }
-    return set;
   }
 
   /// Returns an object of the kind without any values. A new object is compared with it.
@@ -121,14 +91,14 @@ public final class FieldManager {
     try {
       TypedObject before = toTyped(ManagedFields.withoutEntries(live));
       TypedObject after = toTyped(content);
-      Comparison changes =
-          updater.compare(
+      Changes changes =
+          ownership.changes(
               before,
               emptyFields.isEmpty() ? after : toTyped(emptyFields.restoreInAtomicLists(content)));
       boolean areStored = entries.equals(ManagedFields.entries(live));
       // If nothing changed, the entries stay. But entries that a client or `scale` wrote may have
       // to be normalized first.
-      if (changesOnly(changes, STRIPPED)
+      if (changes.map(fields -> fields.minus(Ownership.UNOWNED)).isEmpty()
           && areStored
           && isNormalized(live, entries)
           && !othersMaySeeChanges(entries)) {
@@ -142,7 +112,7 @@ public final class FieldManager {
       if (!areStored) {
         managed.dropEncodedForms();
       }
-      update(managed, before, after, changes, manager, now);
+      ownership.update(managed, new Write(before, after, changes), updater(manager), now);
       return ManagedFields.withEntries(content, managed.encode());
     } catch (SchemaMismatchException _) {
       // The object does not match its schema. Validation will report that.
@@ -155,35 +125,12 @@ public final class FieldManager {
     }
   }
 
-  private void update(
-      ManagedFields managed,
-      TypedObject before,
-      TypedObject after,
-      Comparison changes,
-      String manager,
-      Instant now)
-      throws SchemaMismatchException {
-    ManagerId self = ManagerId.forUpdate(nameOrUnknown(manager), apiVersion, subresource);
-    VersionedSet stored = managed.fields().get(self);
-    Map<ManagerId, VersionedSet> managers =
-        updater.update(before, after, changes, apiVersion, managed.fields(), CURRENT);
-    VersionedSet changed = managers.remove(CURRENT);
-    managed.fields().clear();
-    managed.fields().putAll(managers);
-    FieldSet fields = changed == null ? FieldSet.EMPTY : changed.fields().difference(STRIPPED);
-    if (!fields.isEmpty()) {
-      VersionedSet previous = managers.get(self);
-      FieldSet owned = previous == null ? fields : fields.union(previous.fields());
-      // Most managers change fields that they own already, which are then not encoded again.
-      boolean ownsAsBefore = stored != null && stored.fields().equals(owned);
-      managed.fields().put(self, ownsAsBefore ? stored : VersionedSet.forUpdate(owned, apiVersion));
-      managed.times().put(self, time(now));
-    }
-    managed.capUpdateManagers();
+  private ManagerId updater(String manager) {
+    return ManagerId.forUpdate(nameOrUnknown(manager), apiVersion, subresource);
   }
 
   private Optional<String> versionError(ManagedFields managed) {
-    return managed.fields().values().stream()
+    return managed.all().stream()
         .flatMap(owned -> converter.managerVersionError(owned.apiVersion()).stream())
         .findFirst();
   }
@@ -192,16 +139,9 @@ public final class FieldManager {
   private boolean isNormalized(ObjectValue live, List<Value> entries) {
     Set<ManagerId> managers = new HashSet<>();
     for (Value value : entries) {
-      if (!(value instanceof ObjectValue entry)) {
-        return false;
-      }
-      String version = entry.text("apiVersion").orElse("");
-      String manager = entry.text("manager").orElse("");
-      String path = entry.text("subresource").orElse("");
-      boolean isApply = entry.text("operation").filter("Apply"::equals).isPresent();
-      ManagerId id =
-          isApply ? ManagerId.forApply(manager, path) : ManagerId.forUpdate(manager, version, path);
-      if (!converter.serves(live, version) || !managers.add(id)) {
+      if (!(value instanceof ObjectValue entry)
+          || !converter.serves(live, entry.text("apiVersion").orElse(""))
+          || !managers.add(ManagerId.of(entry))) {
         return false;
       }
     }
@@ -211,19 +151,12 @@ public final class FieldManager {
   /// Returns whether a manager of another version would see changes of the fields that are reset,
   /// or an object that does not match its schema.
   private boolean othersMaySeeChanges(List<Value> entries) {
-    return (!updater.resetsInAllVersions() || converter.mayMismatch())
+    return (!ownership.reset().inAllVersions() || converter.mayMismatch())
         && entries.stream()
             .anyMatch(
                 entry ->
                     entry instanceof ObjectValue owner
                         && !owner.hasTextAt(apiVersion, "apiVersion"));
-  }
-
-  /// Returns whether no other fields than these changed.
-  private static boolean changesOnly(Comparison changes, FieldSet fields) {
-    return changes.removed().difference(fields).isEmpty()
-        && changes.modified().difference(fields).isEmpty()
-        && changes.added().difference(fields).isEmpty();
   }
 
   /// Returns the object with the fields of a configuration, as a mutating admission policy changes
@@ -256,107 +189,80 @@ public final class FieldManager {
     }
     TypedObject before = toTyped(ManagedFields.withoutEntries(live));
     if (managed.isEmpty()) {
-      buildBeforeFirstApply(managed, live, before, now);
+      buildBeforeFirstApply(managed, before, now);
     }
     if (patch.at("metadata", "managedFields").filter(ListValue.class::isInstance).isPresent()) {
       throw ApiErrors.badRequest("metadata.managedFields must be nil");
     }
-    String errors = ValidatingWalker.errors(before.type().typeDef(), patch);
-    if (!errors.isEmpty()) {
+    Optional<String> errors = ShapeCheck.SENT.errors(before.with(patch));
+    if (errors.isPresent()) {
       throw internalError(
-          "failed to create typed patch object (" + describe(patch) + "): " + errors);
+          "failed to create typed patch object (" + describe(patch) + "): " + errors.get());
     }
-    Optional<String> versionError = versionError(managed);
-    if (versionError.isPresent()) {
-      throw mismatchOfLiveOr(versionError.get(), live, before);
-    }
+    ObjectValue object;
     try {
-      return apply(managed, live, before, patch, manager, force, now);
+      object = applyValid(managed, before, patch, manager, force, now);
     } catch (SchemaMismatchException mismatch) {
       // If the object matches this version, it does not match that of another manager.
-      throw mismatchOfLiveOr(String.valueOf(mismatch.getMessage()), live, before);
-    } catch (ConflictException conflict) {
-      throw new ApiException(conflict.status());
+      String prefix = "failed to create typed live object (" + describe(live) + "): ";
+      throw internalError(explain(mismatch, before, prefix));
     }
+    ListValue newEntries = managed.encode();
+    return Values.identical(object, before.object()) && newEntries.items().equals(entries)
+        ? live
+        : ManagedFields.withEntries(object, newEntries);
   }
 
-  /// As upstream, an object that does not match its own schema is reported before other errors.
-  private ApiException mismatchOfLiveOr(String otherError, ObjectValue live, TypedObject typed) {
-    String errors = ValidatingWalker.errorsOfStored(typed.type().typeDef(), typed.object());
-    return internalError(
-        errors.isEmpty()
-            ? otherError
-            : "failed to create typed live object (" + describe(live) + "): " + errors);
-  }
-
-  /// Makes one manager the owner of all fields that the object had before the first apply.
-  private void buildBeforeFirstApply(
-      ManagedFields managed, ObjectValue live, TypedObject before, Instant now) {
-    try {
-      TypedObject empty = toTyped(zero);
-      Comparison additions = updater.compare(empty, before);
-      update(managed, empty, before, additions, BEFORE_FIRST_APPLY, now);
-    } catch (SchemaMismatchException mismatch) {
-      throw internalError(
-          "failed to create manager for existing fields: failed to convert new object ("
-              + describe(live)
-              + ") to smd typed: "
-              + errors(before, mismatch));
-    }
-  }
-
-  /// Returns the schema errors of an object with their paths.
-  private static String errors(TypedObject object, SchemaMismatchException mismatch) {
-    String errors = ValidatingWalker.errorsOfStored(object.type().typeDef(), object.object());
-    return errors.isEmpty() ? String.valueOf(mismatch.getMessage()) : errors;
-  }
-
-  private ObjectValue apply(
+  /// Returns the object after the apply, and updates its managers.
+  private ObjectValue applyValid(
       ManagedFields managed,
-      ObjectValue live,
-      TypedObject before,
+      TypedObject live,
       ObjectValue patch,
       String manager,
       boolean force,
       Instant now)
-      throws SchemaMismatchException, ConflictException {
+      throws SchemaMismatchException {
+    Optional<String> versionError = versionError(managed);
+    if (versionError.isPresent()) {
+      throw new SchemaMismatchException(versionError.get());
+    }
     ManagerId self = ManagerId.forApply(nameOrUnknown(manager), subresource);
-    MergeUpdater.ApplyResult result;
-    try {
-      result = updater.apply(before, patch, apiVersion, managed.fields(), self, force);
-    } catch (ConflictException conflict) {
-      if (!LastAppliedAnnotation.isMaintainedBy(manager)) {
-        throw conflict;
+    Ownership.Applied applied = ownership.apply(managed, live, patch, self, now);
+    boolean isKubectl = LastAppliedAnnotation.isMaintainedBy(manager);
+    if (!force && !applied.taken().isEmpty()) {
+      Conflicts conflicts =
+          isKubectl
+              ? applied.taken().minus(LastAppliedAnnotation.unchangedFields(live, apiVersion))
+              : applied.taken();
+      if (!conflicts.isEmpty()) {
+        throw new ApiException(conflicts.status());
       }
-      LastAppliedAnnotation.ignoreClientSideConflicts(before, apiVersion, conflict);
-      result = updater.apply(before, patch, apiVersion, managed.fields(), self, /* force= */ true);
     }
-    managed.fields().clear();
-    managed.fields().putAll(result.managers());
-    managed
-        .fields()
-        .computeIfPresent(
-            self,
-            (_, owned) -> {
-              FieldSet fields = owned.fields().difference(STRIPPED);
-              if (fields.isEmpty()) {
-                return null;
-              }
-              return fields.equals(owned.fields()) ? owned : owned.with(fields);
-            });
-    boolean same = Values.equal(result.object(), before.object());
-    if (!same) {
-      managed.times().put(self, time(now));
+    return isKubectl ? LastAppliedAnnotation.update(applied.object(), patch) : applied.object();
+  }
+
+  /// Makes one manager the owner of all fields that the object had before the first apply.
+  private void buildBeforeFirstApply(ManagedFields managed, TypedObject live, Instant now) {
+    try {
+      TypedObject empty = toTyped(zero);
+      Write creation = new Write(empty, live, ownership.changes(empty, live));
+      ownership.update(managed, creation, updater(BEFORE_FIRST_APPLY), now);
+    } catch (SchemaMismatchException mismatch) {
+      throw internalError(
+          "failed to create manager for existing fields: failed to convert new object ("
+              + describe(live.object())
+              + ") to smd typed: "
+              + explain(mismatch, live, ""));
     }
-    ObjectValue object = same ? before.object() : result.object();
-    if (LastAppliedAnnotation.isMaintainedBy(manager)) {
-      object = LastAppliedAnnotation.update(object, patch);
-    }
-    ListValue encodedEntries = managed.encode();
-    return Values.identical(object, before.object())
-            && encodedEntries.items().equals(ManagedFields.entries(live))
-        ? live
-        : ManagedFields.withEntries(object, encodedEntries);
+  }
+
+  /// Returns the errors of a stored object, which have paths, after a prefix. If it has none,
+  /// returns the mismatch that was found.
+  private static String explain(SchemaMismatchException found, TypedObject live, String prefix) {
+    return ShapeCheck.STORED
+        .errors(live)
+        .map(errors -> prefix + errors)
+        .orElse(String.valueOf(found.getMessage()));
   }
 
   private void checkType(ObjectValue patch) {
@@ -398,10 +304,6 @@ public final class FieldManager {
 
   private static String nameOrUnknown(String manager) {
     return manager.isEmpty() ? "unknown" : manager;
-  }
-
-  private static String time(Instant now) {
-    return now.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   /// Returns whether the client removes all managers. It does so by an empty list, or by one with a

@@ -1,208 +1,172 @@
 package io.binnacle.apimachinery.apply;
 
-import io.binnacle.apimachinery.apply.PathElement.FieldName;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
-/// A set of field paths (`fieldpath.Set` of structured-merge-diff): a tree of path elements, some
-/// of which are members themselves. Immutable.
-///
-/// An element can be a member, have members below it, or both. Members and children are sorted by
-/// path element; empty subtrees are not kept.
+/// A set of fields within a value, as a tree of steps. At each node, the value there can be in the
+/// set itself, have fields below it that are, or both. Immutable. Operations return the same
+/// instance for what they do not change, so that it is neither compared nor encoded again.
 public final class FieldSet {
-  private static final PathElement[] NONE = {};
+  static final FieldSet EMPTY = new FieldSet(false, List.of());
 
-  public static final FieldSet EMPTY = new FieldSet(NONE, NONE, new FieldSet[0]);
+  /// Only the value itself.
+  static final FieldSet SELF = new FieldSet(true, List.of());
 
-  private final PathElement[] members;
-  private final PathElement[] parents;
-  private final FieldSet[] children;
+  private static final Comparator<Branch> BY_STEP = (a, b) -> a.step().compareTo(b.step());
 
-  private FieldSet(PathElement[] members, PathElement[] parents, FieldSet[] children) {
-    this.members = members;
-    this.parents = parents;
-    this.children = children;
+  private final boolean hasSelf;
+
+  /// Sorted by step, and none is empty.
+  private final List<Branch> branches;
+
+  /// The fields at and below a step.
+  record Branch(Step step, FieldSet fields) {}
+
+  private FieldSet(boolean hasSelf, List<Branch> branches) {
+    this.hasSelf = hasSelf;
+    this.branches = branches;
   }
 
-  /// Returns the set of one field path.
-  public static FieldSet of(PathElement... path) {
-    FieldSet set = EMPTY;
-    for (int i = path.length - 1; i >= 0; i--) {
-      Builder builder = new Builder();
-      if (i == path.length - 1) {
-        builder.addMember(path[i]);
-      } else {
-        builder.addBelow(path[i], set);
+  /// @param branches in any order, even empty or with equal steps; the list is taken over
+  static FieldSet of(boolean hasSelf, List<Branch> branches) {
+    branches.removeIf(branch -> branch.fields().isEmpty());
+    for (int i = 1; i < branches.size(); i++) {
+      if (BY_STEP.compare(branches.get(i - 1), branches.get(i)) >= 0) {
+        return sorted(hasSelf, sortAndJoin(branches));
       }
-      set = builder.build();
     }
-    return set;
+    return sorted(hasSelf, branches);
   }
 
-  /// Returns the set of one field path that consists of field names.
-  public static FieldSet ofNames(String... path) {
-    return of(Arrays.stream(path).map(FieldName::new).toArray(PathElement[]::new));
-  }
-
-  public boolean isEmpty() {
-    return members.length == 0 && parents.length == 0;
-  }
-
-  List<PathElement> members() {
-    return List.of(members);
-  }
-
-  int parentCount() {
-    return parents.length;
-  }
-
-  PathElement parentAt(int position) {
-    return parents[position];
-  }
-
-  FieldSet childAt(int position) {
-    return children[position];
-  }
-
-  boolean hasMember(PathElement element) {
-    return Arrays.binarySearch(members, element) >= 0;
-  }
-
-  /// Returns whether the field path is a member.
-  public boolean has(List<PathElement> path) {
-    FieldSet set = this;
-    for (int i = 0; i < path.size() - 1; i++) {
-      set = set.below(path.get(i));
+  private static List<Branch> sortAndJoin(List<Branch> branches) {
+    branches.sort(BY_STEP);
+    List<Branch> joined = new ArrayList<>(branches.size());
+    for (Branch branch : branches) {
+      if (joined.isEmpty() || BY_STEP.compare(joined.getLast(), branch) != 0) {
+        joined.add(branch);
+      } else {
+        Branch last = joined.removeLast();
+        joined.add(new Branch(last.step(), last.fields().union(branch.fields())));
+      }
     }
-    return !path.isEmpty() && set.hasMember(path.getLast());
+    return joined;
   }
 
-  /// Returns the subtree below a path element, with paths relative to it.
-  FieldSet below(PathElement element) {
-    int position = Arrays.binarySearch(parents, element);
-    return position < 0 ? EMPTY : children[position];
-  }
-
-  /// Calls the action with each field path, the members of a level before those below them.
-  public void forEach(Consumer<List<PathElement>> action) {
-    forEach(new ArrayList<>(), action);
-  }
-
-  private void forEach(List<PathElement> prefix, Consumer<List<PathElement>> action) {
-    for (PathElement member : members) {
-      prefix.add(member);
-      action.accept(List.copyOf(prefix));
-      prefix.removeLast();
+  private static FieldSet sorted(boolean hasSelf, List<Branch> branches) {
+    if (branches.isEmpty()) {
+      return hasSelf ? SELF : EMPTY;
     }
-    for (int i = 0; i < parents.length; i++) {
-      prefix.add(parents[i]);
-      children[i].forEach(prefix, action);
-      prefix.removeLast();
-    }
+    return new FieldSet(hasSelf, branches);
   }
 
-  public FieldSet union(FieldSet other) {
+  /// Returns the set of the field that these members lead to; empty if there are none.
+  static FieldSet ofNames(String... path) {
+    FieldSet set = SELF;
+    for (String name : List.of(path).reversed()) {
+      set = new FieldSet(false, List.of(new Branch(Step.member(name), set)));
+    }
+    return set.withoutSelf();
+  }
+
+  /// Returns the set of fields that are each written like `metadata.labels`.
+  static FieldSet ofPaths(String... paths) {
+    return Stream.of(paths)
+        .map(path -> ofNames(path.split("\\.", -1)))
+        .reduce(EMPTY, FieldSet::union);
+  }
+
+  boolean isEmpty() {
+    return !hasSelf && branches.isEmpty();
+  }
+
+  boolean hasSelf() {
+    return hasSelf;
+  }
+
+  /// Returns the branches in order. The caller must not modify the list.
+  List<Branch> branches() {
+    return branches;
+  }
+
+  FieldSet at(Step step) {
+    int position = Collections.binarySearch(branches, new Branch(step, EMPTY), BY_STEP);
+    return position < 0 ? EMPTY : branches.get(position).fields();
+  }
+
+  FieldSet withoutSelf() {
+    return hasSelf ? sorted(false, branches) : this;
+  }
+
+  FieldSet union(FieldSet other) {
     if (other.isEmpty() || Values.identical(this, other)) {
       return this;
     }
     if (isEmpty()) {
       return other;
     }
-    Builder union = new Builder();
-    int i = 0;
-    int j = 0;
-    while (i < members.length || j < other.members.length) {
-      int order = order(members, i, other.members, j);
-      union.addMember(order <= 0 ? members[i] : other.members[j]);
-      i += order <= 0 ? 1 : 0;
-      j += order >= 0 ? 1 : 0;
-    }
-    i = 0;
-    j = 0;
-    while (i < parents.length || j < other.parents.length) {
-      int order = order(parents, i, other.parents, j);
-      if (order == 0) {
-        union.addBelow(parents[i], children[i].union(other.children[j]));
-      } else if (order < 0) {
-        union.addBelow(parents[i], children[i]);
-      } else {
-        union.addBelow(other.parents[j], other.children[j]);
-      }
-      i += order <= 0 ? 1 : 0;
-      j += order >= 0 ? 1 : 0;
-    }
-    return union.build();
+    List<Branch> both = new ArrayList<>(branches);
+    both.addAll(other.branches);
+    return of(hasSelf || other.hasSelf, both);
   }
 
-  public FieldSet intersection(FieldSet other) {
-    if (isEmpty() || other.isEmpty()) {
+  FieldSet intersection(FieldSet other) {
+    return other.isEmpty()
+        ? EMPTY
+        : map(hasSelf && other.hasSelf, (step, fields) -> fields.intersection(other.at(step)));
+  }
+
+  /// Returns this set without the fields of the other. Fields below those stay.
+  FieldSet minus(FieldSet other) {
+    return other.isEmpty()
+        ? this
+        : map(hasSelf && !other.hasSelf, (step, fields) -> fields.minus(other.at(step)));
+  }
+
+  /// Returns this set without the fields of the other and all below them.
+  FieldSet outside(FieldSet other) {
+    if (other.hasSelf) {
       return EMPTY;
     }
-    Builder intersection = new Builder();
-    for (int i = 0, j = 0; i < members.length && j < other.members.length; ) {
-      int order = members[i].compareTo(other.members[j]);
-      if (order == 0) {
-        intersection.addMember(members[i]);
-      }
-      i += order <= 0 ? 1 : 0;
-      j += order >= 0 ? 1 : 0;
-    }
-    for (int i = 0, j = 0; i < parents.length && j < other.parents.length; ) {
-      int order = parents[i].compareTo(other.parents[j]);
-      if (order == 0) {
-        intersection.addBelow(parents[i], children[i].intersection(other.children[j]));
-      }
-      i += order <= 0 ? 1 : 0;
-      j += order >= 0 ? 1 : 0;
-    }
-    return intersection.build();
+    return other.isEmpty() ? this : map(hasSelf, (step, fields) -> fields.outside(other.at(step)));
   }
 
-  /// Returns this set without the members of the other. Fields below those members stay.
-  public FieldSet difference(FieldSet other) {
-    return without(other, /* recursive= */ false);
-  }
-
-  /// Returns this set without the members of the other and all fields below them.
-  public FieldSet recursiveDifference(FieldSet other) {
-    return without(other, /* recursive= */ true);
-  }
-
-  private FieldSet without(FieldSet other, boolean recursive) {
-    if (isEmpty() || other.isEmpty()) {
-      return this;
-    }
-    Builder rest = new Builder();
-    for (int i = 0, j = 0; i < members.length; ) {
-      int order = order(members, i, other.members, j);
-      if (order < 0) {
-        rest.addMember(members[i]);
+  /// Returns the set with each branch replaced.
+  FieldSet map(boolean withSelf, BiFunction<Step, FieldSet, FieldSet> replacement) {
+    List<Branch> changed = null;
+    for (int i = 0; i < branches.size(); i++) {
+      Branch branch = branches.get(i);
+      FieldSet fields = replacement.apply(branch.step(), branch.fields());
+      if (changed == null && !Values.identical(fields, branch.fields())) {
+        changed = new ArrayList<>(branches.subList(0, i));
       }
-      i += order <= 0 ? 1 : 0;
-      j += order >= 0 ? 1 : 0;
-    }
-    for (int i = 0, j = 0; i < parents.length; ) {
-      int order = order(parents, i, other.parents, j);
-      boolean keep = order <= 0 && !(recursive && other.hasMember(parents[i]));
-      if (keep) {
-        rest.addBelow(
-            parents[i],
-            order < 0 ? children[i] : children[i].without(other.children[j], recursive));
+      if (changed != null && !fields.isEmpty()) {
+        changed.add(new Branch(branch.step(), fields));
       }
-      i += order <= 0 ? 1 : 0;
-      j += order >= 0 ? 1 : 0;
     }
-    return rest.build();
+    if (changed == null) {
+      return withSelf == hasSelf ? this : sorted(withSelf, branches);
+    }
+    return sorted(withSelf, changed);
   }
 
-  /// Compares the elements at two positions; a position past the end sorts last.
-  private static int order(PathElement[] left, int i, PathElement[] right, int j) {
-    if (j >= right.length) {
-      return -1;
+  /// Returns the fields as messages list them: those of a level before those below them.
+  List<String> paths() {
+    List<String> paths = new ArrayList<>();
+    addPaths("", paths);
+    return paths;
+  }
+
+  private void addPaths(String prefix, List<String> paths) {
+    for (Branch branch : branches) {
+      if (branch.fields().hasSelf) {
+        paths.add(prefix + branch.step());
+      }
     }
-    return i >= left.length ? 1 : left[i].compareTo(right[j]);
+    branches.forEach(branch -> branch.fields().addPaths(prefix + branch.step(), paths));
   }
 
   @Override
@@ -210,125 +174,29 @@ public final class FieldSet {
     if (this == other) {
       return true;
     }
-    return other instanceof FieldSet that
-        && same(members, that.members)
-        && same(parents, that.parents)
-        && Arrays.equals(children, that.children);
-  }
-
-  private static boolean same(PathElement[] left, PathElement[] right) {
-    if (left.length != right.length) {
+    if (!(other instanceof FieldSet that)
+        || hasSelf != that.hasSelf
+        || branches.size() != that.branches.size()) {
       return false;
     }
-    for (int i = 0; i < left.length; i++) {
-      if (left[i].compareTo(right[i]) != 0) {
+    for (int i = 0; i < branches.size(); i++) {
+      Branch mine = branches.get(i);
+      Branch theirs = that.branches.get(i);
+      if (BY_STEP.compare(mine, theirs) != 0 || !mine.fields().equals(theirs.fields())) {
         return false;
       }
     }
     return true;
   }
 
-  /// Hashes the structure only: equal elements can be written in two ways, such as `1` and `1.0`.
+  /// Leaves out the steps, since equal ones can be written in two ways.
   @Override
   public int hashCode() {
-    int hash = 31 * members.length + parents.length;
-    for (FieldSet child : children) {
-      hash = 31 * hash + child.hashCode();
-    }
-    return hash;
+    return 31 * branches.stream().map(Branch::fields).toList().hashCode() + (hasSelf ? 1 : 0);
   }
 
-  /// Returns one path per line, for test failures.
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder();
-    forEach(
-        path -> {
-          path.forEach(text::append);
-          text.append('\n');
-        });
-    return text.toString();
-  }
-
-  /// Builds a set from elements in any order. Confined to one thread.
-  static final class Builder {
-    private final List<PathElement> members = new ArrayList<>();
-    private final List<PathElement> parents = new ArrayList<>();
-    private final List<FieldSet> children = new ArrayList<>();
-
-    Builder addMember(PathElement element) {
-      members.add(element);
-      return this;
-    }
-
-    Builder addBelow(PathElement element, FieldSet set) {
-      if (!set.isEmpty()) {
-        parents.add(element);
-        children.add(set);
-      }
-      return this;
-    }
-
-    FieldSet build() {
-      if (members.isEmpty() && parents.isEmpty()) {
-        return EMPTY;
-      }
-      if (!sorted(parents)) {
-        sortChildren();
-      }
-      return new FieldSet(
-          sortedMembers(),
-          parents.isEmpty() ? NONE : parents.toArray(PathElement[]::new),
-          children.isEmpty() ? EMPTY.children : children.toArray(FieldSet[]::new));
-    }
-
-    private PathElement[] sortedMembers() {
-      if (members.isEmpty()) {
-        return NONE;
-      }
-      if (sorted(members)) {
-        return members.toArray(PathElement[]::new);
-      }
-      PathElement[] all = members.toArray(PathElement[]::new);
-      Arrays.sort(all);
-      int kept = 1;
-      for (int i = 1; i < all.length; i++) {
-        if (all[i].compareTo(all[kept - 1]) != 0) {
-          all[kept++] = all[i];
-        }
-      }
-      return Arrays.copyOf(all, kept);
-    }
-
-    private static boolean sorted(List<PathElement> elements) {
-      for (int i = 1; i < elements.size(); i++) {
-        if (elements.get(i - 1).compareTo(elements.get(i)) >= 0) {
-          return false;
-        }
-      }
-      return true;
-    }
-
-    private void sortChildren() {
-      Integer[] order = new Integer[parents.size()];
-      Arrays.setAll(order, i -> i);
-      Arrays.sort(order, (i, j) -> parents.get(i).compareTo(parents.get(j)));
-      List<PathElement> sortedParents = new ArrayList<>();
-      List<FieldSet> sortedChildren = new ArrayList<>();
-      for (int i : order) {
-        boolean isDuplicate =
-            !sortedParents.isEmpty() && sortedParents.getLast().compareTo(parents.get(i)) == 0;
-        if (isDuplicate) {
-          sortedChildren.add(sortedChildren.removeLast().union(children.get(i)));
-        } else {
-          sortedParents.add(parents.get(i));
-          sortedChildren.add(children.get(i));
-        }
-      }
-      parents.clear();
-      parents.addAll(sortedParents);
-      children.clear();
-      children.addAll(sortedChildren);
-    }
+    return paths().toString();
   }
 }

@@ -10,8 +10,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /// Reads and updates the annotation `kubectl.kubernetes.io/last-applied-configuration`, in which
@@ -33,32 +31,8 @@ final class LastAppliedAnnotation {
     return manager.equals(KUBECTL);
   }
 
-  /// Ignores conflicts about fields that have not changed since client-side apply set them.
-  ///
-  /// @throws ConflictException with the remaining conflicts
-  static void ignoreClientSideConflicts(
-      TypedObject live, String apiVersion, ConflictException conflict) throws ConflictException {
-    FieldSet unchanged = unchangedFields(live, apiVersion);
-    if (unchanged.isEmpty()) {
-      throw conflict;
-    }
-    Map<ManagerId, FieldSet> remaining = new LinkedHashMap<>();
-    conflict
-        .conflicts()
-        .forEach(
-            (manager, fields) -> {
-              FieldSet rest = fields.difference(unchanged);
-              if (!rest.isEmpty()) {
-                remaining.put(manager, rest);
-              }
-            });
-    if (!remaining.isEmpty()) {
-      throw new ConflictException(remaining);
-    }
-  }
-
-  /// Returns the fields in the annotation whose values in the object are still the same.
-  private static FieldSet unchangedFields(TypedObject live, String apiVersion) {
+  /// Returns the fields that have not changed since client-side apply set them.
+  static FieldSet unchangedFields(TypedObject live, String apiVersion) {
     Optional<ObjectValue> lastApplied =
         annotation(live.object()).flatMap(LastAppliedAnnotation::parse);
     if (lastApplied.isEmpty()
@@ -66,16 +40,11 @@ final class LastAppliedAnnotation {
         || lastApplied.get().text("kind").isEmpty()) {
       return FieldSet.EMPTY;
     }
-    TypeDef type = live.type().typeDef();
-    if (!ValidatingWalker.errors(type, lastApplied.get()).isEmpty()) {
-      return FieldSet.EMPTY;
-    }
+    TypedObject applied = live.with(lastApplied.get());
     try {
-      Comparison changes = CompareWalker.compare(type, lastApplied.get(), live.object());
-      return FieldSetWalker.toFieldSet(type, lastApplied.get())
-          .difference(changes.modified())
-          .difference(changes.added())
-          .difference(changes.removed());
+      ShapeCheck.SENT.require(applied, "");
+      Part root = Part.root(applied);
+      return Changes.between(root, Part.root(live)).untouched(root.fields());
     } catch (SchemaMismatchException _) {
       return FieldSet.EMPTY;
     }

@@ -12,11 +12,11 @@ import io.binnacle.spi.value.ObjectValue;
 /// @param apiVersion the version of the update; empty for Apply, where a manager stays the same in
 ///   all versions
 /// @param subresource the subresource that was written; empty for the resource itself
-public record ManagerId(String manager, Operation operation, String apiVersion, String subresource)
+record ManagerId(String manager, Operation operation, String apiVersion, String subresource)
     implements Comparable<ManagerId> {
 
   /// The kind of write by which a manager came to own fields: server-side apply, or any other.
-  public enum Operation {
+  enum Operation {
     APPLY("Apply"),
     UPDATE("Update");
 
@@ -29,6 +29,15 @@ public record ManagerId(String manager, Operation operation, String apiVersion, 
     String word() {
       return word;
     }
+  }
+
+  /// Returns the manager of an entry of `metadata.managedFields`.
+  static ManagerId of(ObjectValue entry) {
+    String manager = entry.text("manager").orElse("");
+    String subresource = entry.text("subresource").orElse("");
+    return entry.hasTextAt("Apply", "operation")
+        ? forApply(manager, subresource)
+        : forUpdate(manager, entry.text("apiVersion").orElse(""), subresource);
   }
 
   static ManagerId forApply(String manager, String subresource) {
@@ -54,14 +63,14 @@ public record ManagerId(String manager, Operation operation, String apiVersion, 
 
   private String json() {
     ObjectValue.Builder entry = ObjectValue.builder(4);
-    put(entry, "manager", manager);
-    put(entry, "operation", operation.word());
-    put(entry, "apiVersion", apiVersion);
-    put(entry, "subresource", subresource);
+    putUnlessEmpty(entry, "manager", manager);
+    putUnlessEmpty(entry, "operation", operation.word());
+    putUnlessEmpty(entry, "apiVersion", apiVersion);
+    putUnlessEmpty(entry, "subresource", subresource);
     return JsonWriter.text(entry.build());
   }
 
-  private static void put(ObjectValue.Builder entry, String name, String text) {
+  static void putUnlessEmpty(ObjectValue.Builder entry, String name, String text) {
     if (!text.isEmpty()) {
       entry.put(name, text);
     }

@@ -1,8 +1,6 @@
 package io.binnacle.apimachinery.apply;
 
-import io.binnacle.apimachinery.codec.GoFloat;
 import io.binnacle.apimachinery.codec.GoStrings;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -11,12 +9,10 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Compares and formats values as the package `value` of structured-merge-diff does. Integers and
-/// floats of the same amount are equal. Values of different types are ordered: numbers, strings,
-/// booleans, lists, maps, null.
+/// Compares values for server-side apply. Integers and floats of the same amount are equal. Values
+/// of different types are ordered: numbers, strings, booleans, lists, maps, null.
 final class Values {
   private Values() {}
 
@@ -110,40 +106,35 @@ final class Values {
     return Integer.compare(left.size(), right.size());
   }
 
-  private static int compare(ObjectValue left, ObjectValue right) {
-    var rightNames = right.names().stream().sorted(GoStrings::compare).iterator();
-    for (String name : left.names().stream().sorted(GoStrings::compare).toList()) {
-      if (!rightNames.hasNext()) {
-        return 1;
-      }
-      String rightName = rightNames.next();
-      int names = GoStrings.compare(name, rightName);
-      int members =
-          names != 0
-              ? names
-              : compare(left.get(name).orElseThrow(), right.get(rightName).orElseThrow());
+  private static int compare(ObjectValue one, ObjectValue other) {
+    ObjectValue left = sortedByName(one);
+    ObjectValue right = sortedByName(other);
+    for (int i = 0; i < left.size() && i < right.size(); i++) {
+      int names = GoStrings.compare(left.nameAt(i), right.nameAt(i));
+      int members = names != 0 ? names : compare(left.valueAt(i), right.valueAt(i));
       if (members != 0) {
         return members;
       }
     }
-    return rightNames.hasNext() ? -1 : 0;
+    return Integer.compare(left.size(), right.size());
   }
 
-  /// Formats a value as paths in messages show it: `80`, `"TCP"`.
-  static String text(Value value) {
-    return switch (value) {
-      case NumberValue.IntegerNumber integer -> Long.toString(integer.number());
-      case NumberValue.FloatNumber floating -> GoFloat.format(floating.number());
-      case TextValue text -> FieldError.quote(text.text());
-      case BoolValue flag -> Boolean.toString(flag.flag());
-      case NullValue _ -> "null";
-      case ListValue list ->
-          list.stream().map(Values::text).collect(Collectors.joining(",", "[", "]"));
-      case ObjectValue object ->
-          // Upstream has no separator between the members.
-          object.names().stream()
-              .map(name -> name + "=" + text(object.get(name).orElseThrow()))
-              .collect(Collectors.joining());
-    };
+  /// Returns the object with its own members sorted; the same instance if they are.
+  static ObjectValue sortedByName(ObjectValue object) {
+    for (int i = 1; i < object.size(); i++) {
+      if (GoStrings.compare(object.nameAt(i - 1), object.nameAt(i)) > 0) {
+        ObjectValue.Builder sorted = ObjectValue.builder(object.size());
+        object.names().stream()
+            .sorted(GoStrings::compare)
+            .forEach(name -> sorted.append(name, object.get(name).orElseThrow()));
+        return sorted.build();
+      }
+    }
+    return object;
+  }
+
+  /// Returns whether a value is null or `{}`.
+  static boolean isBlank(Value value) {
+    return value == NullValue.NULL || (value instanceof ObjectValue object && object.isEmpty());
   }
 }

@@ -1,12 +1,12 @@
 package io.binnacle.apimachinery.apply;
 
+import io.binnacle.apimachinery.apply.Shape.ObjectShape;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
-/// Converts objects of a kind between its served versions, as `merge.Converter` of
-/// structured-merge-diff does. Server-side apply needs this, since each manager can own fields in
-/// another version. Pure.
+/// Converts objects of a kind between its served versions. Server-side apply needs this, since each
+/// manager can own fields in another version. Pure.
 public interface VersionConverter {
 
   /// Converts an object to another version and normalizes it for that version's schema; empty if
@@ -30,26 +30,18 @@ public interface VersionConverter {
     return false;
   }
 
-  /// Returns the type of a version without converting an object, which could call a webhook; empty
+  /// Returns the shape of a version without converting an object, which could call a webhook; empty
   /// if the version is not served.
-  default Optional<ObjectType> typeOf(String apiVersion) {
+  default Optional<ObjectShape> shapeOf(String apiVersion) {
     return convert(ObjectValue.of("apiVersion", Value.of(apiVersion)), apiVersion)
-        .map(TypedObject::type);
+        .map(TypedObject::shape);
   }
 
-  /// An object with its type (`typed.TypedValue` upstream).
-  record TypedObject(ObjectValue object, ObjectType type) {}
-
-  /// The type of objects of one version (`typed.ParseableType` upstream).
-  final class ObjectType {
-    private final TypeDef.MapDef typeDef;
-
-    public ObjectType(TypeDef.MapDef typeDef) {
-      this.typeDef = typeDef;
-    }
-
-    TypeDef.MapDef typeDef() {
-      return typeDef;
+  /// An object with the shape of its version.
+  record TypedObject(ObjectValue object, ObjectShape shape) {
+    /// Returns another object of the same version.
+    TypedObject with(ObjectValue other) {
+      return new TypedObject(other, shape);
     }
   }
 }

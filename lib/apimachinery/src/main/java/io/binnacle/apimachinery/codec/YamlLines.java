@@ -1,8 +1,6 @@
 package io.binnacle.apimachinery.codec;
 
-import io.binnacle.apimachinery.yaml.Yaml;
 import io.binnacle.apimachinery.yaml.YamlNode;
-import io.binnacle.apimachinery.yaml.YamlSyntaxException;
 import java.util.HashMap;
 import java.util.Map;
 

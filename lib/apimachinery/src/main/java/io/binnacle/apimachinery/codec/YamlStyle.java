@@ -78,7 +78,8 @@ enum YamlStyle {
     }
     return isPrintable(c)
         ? Character.toString(c)
-        : String.format(Locale.ROOT, c <= 0xff ? "\\x%02X" : c <= 0xffff ? "\\u%04X" : "\\U%08X", c);
+        : String.format(
+            Locale.ROOT, c <= 0xff ? "\\x%02X" : c <= 0xffff ? "\\u%04X" : "\\U%08X", c);
   }
 
   static boolean hasBreak(String text) {
@@ -92,6 +93,9 @@ enum YamlStyle {
   /// Kubernetes also escapes tabs, and all characters beyond 16 bits, such as emoji.
   private static boolean isPrintable(int c) {
     return c == '\n'
-        || (c < 0xfffe && c != 0xfeff && !Character.isISOControl(c) && !Character.isSurrogate((char) c));
+        || (c < 0xfffe
+            && c != 0xfeff
+            && !Character.isISOControl(c)
+            && !Character.isSurrogate((char) c));
   }
 }

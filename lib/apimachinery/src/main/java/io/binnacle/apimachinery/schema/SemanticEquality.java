@@ -108,10 +108,8 @@ public final class SemanticEquality {
     };
   }
 
-  private static boolean isEmptyOrNull(Value collection) {
-    return collection == NullValue.NULL
-        || collection.equals(ListValue.empty())
-        || collection.equals(ObjectValue.empty());
+  private static boolean isEmptyOrNull(Value value) {
+    return value == NullValue.NULL || StorageRoundTrip.isEmptyCollection(value);
   }
 
   private ListValue alignList(ListValue older, ListValue newer, Schema element) {

@@ -77,7 +77,7 @@ public final class StorageRoundTrip {
     for (Field field : affectedFields(struct)) {
       Value value = object.get(field.name()).orElse(NullValue.NULL);
       Value result =
-          field.keepsEmptyCollection() && isEmpty(value)
+          field.keepsEmptyCollection() && isEmptyCollection(value)
               ? NullValue.NULL
               : convertValue(value, field.schema());
       if (!same(result, value)) {
@@ -93,7 +93,7 @@ public final class StorageRoundTrip {
     return one == other;
   }
 
-  private static boolean isEmpty(Value value) {
+  static boolean isEmptyCollection(Value value) {
     return switch (value) {
       case ListValue list -> list.isEmpty();
       case ObjectValue object -> object.isEmpty();

@@ -196,7 +196,10 @@ final class DocumentParser {
   }
 
   private boolean atEntry(char indicator, int column) throws YamlSyntaxException {
-    return continues(column) && in.column() == column && in.startsLine() && in.atIndicator(indicator);
+    return continues(column)
+        && in.column() == column
+        && in.startsLine()
+        && in.atIndicator(indicator);
   }
 
   private YamlNode nodeAfterIndicator(int column, After after) throws YamlSyntaxException {

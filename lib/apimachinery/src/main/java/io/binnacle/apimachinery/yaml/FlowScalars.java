@@ -8,7 +8,8 @@ final class FlowScalars {
   /// The characters that may follow a backslash, and at the same index what they stand for.
   private static final String ESCAPES = "0abt\tnvfre \"'\\N_LP";
 
-  private static final String ESCAPED = "\0\u0007\b\t\t\n\u000B\f\r\u001B \"'\\\u0085\u00A0\u2028\u2029";
+  private static final String ESCAPED =
+      "\0\u0007\b\t\t\n\u000B\f\r\u001B \"'\\\u0085\u00A0\u2028\u2029";
 
   private FlowScalars() {}
 
@@ -40,7 +41,9 @@ final class FlowScalars {
 
   private static String plainWord(Cursor in, boolean inFlow) throws YamlSyntaxException {
     int start = in.offset();
-    while (!Cursor.endsWord(in.peek()) && !in.atIndicator(':') && !(inFlow && in.atAnyOf(",?[]{}"))) {
+    while (!Cursor.endsWord(in.peek())
+        && !in.atIndicator(':')
+        && !(inFlow && in.atAnyOf(",?[]{}"))) {
       in.skip(1);
     }
     return in.textFrom(start);

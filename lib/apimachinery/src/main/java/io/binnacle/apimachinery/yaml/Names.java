@@ -15,7 +15,11 @@ final class Names {
       Pattern.compile("!<(" + URI + "++)>|(" + HANDLE + ")(" + URI + "*+)");
   private static final Pattern DIRECTIVE =
       Pattern.compile(
-          "%YAML[ \t]++(\\d\\d?+)\\.(\\d\\d?+)|%TAG[ \t]++(" + HANDLE + ")[ \t]++(" + URI + "++)(?!#)");
+          "%YAML[ \t]++(\\d\\d?+)\\.(\\d\\d?+)|%TAG[ \t]++("
+              + HANDLE
+              + ")[ \t]++("
+              + URI
+              + "++)(?!#)");
 
   private Names() {}
 

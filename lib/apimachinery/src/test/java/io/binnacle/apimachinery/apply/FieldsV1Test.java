@@ -9,7 +9,6 @@ import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,18 +81,17 @@ class FieldsV1Test {
   }
 
   @Test
-  void setsAreTrees() throws Exception {
+  void combinesSetsAsTrees() throws Exception {
     FieldSet one = set("{'f:a':{'.':{},'f:b':{}},'f:c':{}}");
     FieldSet other = set("{'f:a':{},'f:d':{'f:e':{}}}");
 
     assertThat(one.union(other))
         .isEqualTo(set("{'f:a':{'.':{},'f:b':{}},'f:c':{},'f:d':{'f:e':{}}}"));
     assertThat(one.intersection(other)).isEqualTo(set("{'f:a':{}}"));
-    assertThat(one.difference(other)).isEqualTo(set("{'f:a':{'f:b':{}},'f:c':{}}"));
-    assertThat(one.recursiveDifference(other)).isEqualTo(set("{'f:c':{}}"));
-    assertThat(one.difference(one).isEmpty()).isTrue();
-    assertThat(one.has(List.of(new PathElement.FieldName("a"), new PathElement.FieldName("b"))))
-        .isTrue();
-    assertThat(other.has(List.of(new PathElement.FieldName("d")))).isFalse();
+    assertThat(one.minus(other)).isEqualTo(set("{'f:a':{'f:b':{}},'f:c':{}}"));
+    assertThat(one.outside(other)).isEqualTo(set("{'f:c':{}}"));
+    assertThat(one.minus(one).isEmpty()).isTrue();
+    assertThat(one.paths()).containsExactly(".a", ".c", ".a.b");
+    assertThat(other.paths()).containsExactly(".a", ".d.e");
   }
 }

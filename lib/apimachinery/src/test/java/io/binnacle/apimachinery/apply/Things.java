@@ -75,7 +75,7 @@ final class Things implements VersionConverter {
               + version("v1", "text")
               + version("v2", "words"));
 
-  private final TypeDefs types = new TypeDefs();
+  private final BuiltInShapes types = new BuiltInShapes();
   private final Map<String, FieldManager> managers = new HashMap<>();
 
   /// Whether objects cannot be converted, as when a webhook does not answer.
@@ -118,7 +118,7 @@ final class Things implements VersionConverter {
       }
       converted = normalized(converted, apiVersion);
     }
-    return Optional.of(new TypedObject(converted, types.objectType(schema(apiVersion))));
+    return Optional.of(new TypedObject(converted, types.of(schema(apiVersion))));
   }
 
   private static ObjectValue normalized(ObjectValue object, String apiVersion) {
@@ -137,10 +137,9 @@ final class Things implements VersionConverter {
                 this,
                 GroupVersionKind.of(apiVersion, "Thing"),
                 path,
-                new ResetFields.ResetOnly(
-                    path.equals("status")
-                        ? FieldSet.ofNames("text").union(FieldSet.ofNames("metadata", "labels"))
-                        : FieldSet.ofNames("status")),
+                path.equals("status")
+                    ? ResetFields.only("text", "metadata.labels")
+                    : ResetFields.only("status"),
                 normalized(typed(ObjectValue.empty(), apiVersion), apiVersion)));
   }
 
@@ -195,13 +194,7 @@ final class Things implements VersionConverter {
       ObjectValue entry = (ObjectValue) value;
       List<String> paths = new ArrayList<>();
       try {
-        FieldsV1.decode(entry.object("fieldsV1").orElseThrow())
-            .forEach(
-                path -> {
-                  StringBuilder text = new StringBuilder();
-                  path.forEach(text::append);
-                  paths.add(text.toString());
-                });
+        paths.addAll(FieldsV1.decode(entry.object("fieldsV1").orElseThrow()).paths());
       } catch (MalformedFieldsException e) {
         throw new AssertionError(e);
       }

@@ -4,21 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.Value;
-import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,8 +75,7 @@ class GoYamlTest {
   @Test
   void textInAnotherEncodingIsRefusedAndNotAltered() {
     byte[] text = "greeting: Grüße".getBytes(StandardCharsets.ISO_8859_1);
-    assertThatThrownBy(() -> YamlReader.parse(text))
-        .hasMessage("yaml: invalid UTF-8");
+    assertThatThrownBy(() -> YamlReader.parse(text)).hasMessage("yaml: invalid UTF-8");
   }
 
   @Test

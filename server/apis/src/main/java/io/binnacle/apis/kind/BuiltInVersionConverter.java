@@ -1,5 +1,6 @@
 package io.binnacle.apis.kind;
 
+import io.binnacle.apimachinery.apply.Shape.ObjectShape;
 import io.binnacle.apimachinery.apply.VersionConverter;
 import io.binnacle.kernel.catalog.FieldManagers;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -14,7 +15,7 @@ import java.util.Optional;
 final class BuiltInVersionConverter implements VersionConverter {
   private final BuiltInResource resource;
   private final Map<GroupVersionKind, BuiltInResource> byKind;
-  private final ObjectType type;
+  private final ObjectShape type;
 
   /// @param resource the resource in the version of the request's path, which most objects have
   /// @param byKind the built-in resources by kind
@@ -24,8 +25,8 @@ final class BuiltInVersionConverter implements VersionConverter {
     this.type = type(resource);
   }
 
-  private static ObjectType type(BuiltInResource resource) {
-    return FieldManagers.BUILT_IN_TYPES.objectType(resource.definition().schema());
+  private static ObjectShape type(BuiltInResource resource) {
+    return FieldManagers.BUILT_IN_TYPES.of(resource.definition().schema());
   }
 
   private String pathVersion() {
