@@ -1,15 +1,19 @@
 package io.binnacle.controllers.autoscaler;
 
+import static io.binnacle.kinds.meta.Conditions.FALSE;
+
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.PodsByLabel;
+import io.binnacle.controllers.common.pod.PodsByLabel;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.ObjectMeta;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +25,7 @@ final class AutoscaledPods {
   private final PodsByLabel pods;
   private final Map<ObjectKey, LabelSelector> selectors = new ConcurrentHashMap<>();
 
-  AutoscaledPods(Informer pods) {
+  AutoscaledPods(TypedInformer<Pod> pods) {
     this.pods = new PodsByLabel(pods);
   }
 
@@ -34,13 +38,13 @@ final class AutoscaledPods {
   /// @param selector the selector of its workload
   /// @param status receives the condition that explains what is wrong with the selector
   /// @throws SpiException when the selector cannot be used
-  List<ObjectValue> find(
-      ObjectValue autoscaler, String selector, StatusDraft status, ControllerClient client)
+  List<Pod> find(
+      HorizontalPodAutoscaler autoscaler, String selector, StatusDraft status, TypedClient client)
       throws SpiException {
     if (selector.isEmpty()) {
       status.setCondition(
           "ScalingActive",
-          /* isTrue= */ false,
+          FALSE,
           "InvalidSelector",
           "the HPA target's scale is missing a selector");
       throw recordFailure(autoscaler, "SelectorRequired", "selector is required", client);
@@ -52,17 +56,18 @@ final class AutoscaledPods {
       String message =
           "couldn't convert selector into a corresponding internal selector object: "
               + e.status().message();
-      status.setCondition("ScalingActive", /* isTrue= */ false, "InvalidSelector", message);
+      status.setCondition("ScalingActive", FALSE, "InvalidSelector", message);
       throw recordFailure(autoscaler, "InvalidSelector", message, client);
     }
-    ObjectKey key = ObjectMeta.key(autoscaler);
+    ObjectKey key = autoscaler.key();
     selectors.put(key, podSelector);
-    List<ObjectValue> found =
-        pods.select(key.namespace(), podSelector.requiredLabels(), podSelector);
+    Map<String, String> labels =
+        ObjectMeta.of(ObjectValue.of("labels", podSelector.requiredLabels())).labels();
+    List<Pod> found = pods.select(key.namespace(), labels, podSelector);
     List<ObjectKey> autoscalers =
         selectors.entrySet().stream()
             .filter(other -> other.getKey().namespace().equals(key.namespace()))
-            .filter(other -> found.stream().anyMatch(other.getValue()::selects))
+            .filter(other -> found.stream().map(Pod::json).anyMatch(other.getValue()::selects))
             .map(Map.Entry::getKey)
             .sorted()
             .toList();
@@ -72,14 +77,14 @@ final class AutoscaledPods {
               .formatted(
                   selector,
                   autoscalers.stream().map(ObjectKey::toString).collect(Collectors.joining(" ")));
-      status.setCondition("ScalingActive", /* isTrue= */ false, "AmbiguousSelector", message);
+      status.setCondition("ScalingActive", FALSE, "AmbiguousSelector", message);
       throw recordFailure(autoscaler, "AmbiguousSelector", message, client);
     }
     return found;
   }
 
   private static SpiException recordFailure(
-      ObjectValue autoscaler, String reason, String message, ControllerClient client) {
+      HorizontalPodAutoscaler autoscaler, String reason, String message, TypedClient client) {
     client.recordEvent(autoscaler, EventType.WARNING, reason, message);
     return MetricFailure.of(message);
   }

@@ -1,21 +1,21 @@
 package io.binnacle.controllers.autoscaler;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import static io.binnacle.kinds.meta.Conditions.FALSE;
+import static io.binnacle.kinds.meta.Conditions.TRUE;
+
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +24,11 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Scales workloads by their metrics. Reads the metrics of each autoscaler at fixed intervals,
 /// since no events report their changes.
-public final class HpaController implements Controller {
-  private static final GroupVersionResource AUTOSCALERS =
-      new GroupVersionResource("autoscaling", "v2", "horizontalpodautoscalers");
+public final class HpaController implements TypedController {
 
   private final HpaSettings settings;
   private final PluginContext context;
-  private final Informer autoscalers;
+  private final TypedInformer<HorizontalPodAutoscaler> autoscalers;
   private final AutoscaledPods pods;
   private final Map<ObjectKey, ScalingHistory> histories = new ConcurrentHashMap<>();
 
@@ -38,41 +36,31 @@ public final class HpaController implements Controller {
     settings.check();
     this.settings = settings;
     this.context = context;
-    this.autoscalers = context.informer(AUTOSCALERS);
-    this.pods = new AutoscaledPods(context.informer(Pods.RESOURCE));
+    this.autoscalers = TypedInformer.of(context, HorizontalPodAutoscaler.TYPE);
+    this.pods = new AutoscaledPods(TypedInformer.of(context, Pod.TYPE));
   }
 
   /// The controller's own changes of the status must not start the next round immediately.
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(
-            AUTOSCALERS,
+        Triggers.onChange(
+            HorizontalPodAutoscaler.TYPE,
             (before, after) ->
-                before
-                        .flatMap(autoscaler -> autoscaler.get("spec"))
-                        .equals(after.flatMap(autoscaler -> autoscaler.get("spec")))
+                before.map(hpa -> hpa.spec()).equals(after.map(hpa -> hpa.spec()))
                     ? List.of()
-                    : after.or(() -> before).map(HpaController::keyOf).stream().toList()));
-  }
-
-  private static ObjectKey keyOf(ObjectValue autoscaler) {
-    return ObjectMeta.key(autoscaler);
+                    : List.of(after.or(() -> before).orElseThrow().key())));
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) {
-    Optional<ObjectValue> found = autoscalers.get(key);
+  public Result reconcile(ObjectKey key, TypedClient client) {
+    Optional<HorizontalPodAutoscaler> found = autoscalers.get(key);
     if (found.isEmpty()) {
       histories.remove(key);
       pods.forget(key);
       return new Result.Done();
     }
-    ObjectValue autoscaler =
-        found
-            .get()
-            .with("apiVersion", Value.of(AUTOSCALERS.apiVersion()))
-            .with("kind", Value.of("HorizontalPodAutoscaler"));
+    HorizontalPodAutoscaler autoscaler = found.get().withTypeMeta();
     Instant now = context.clock().instant();
     StatusDraft status = new StatusDraft(autoscaler, now);
     scale(autoscaler, status, now, client);
@@ -83,9 +71,9 @@ public final class HpaController implements Controller {
     return new Result.Again(settings.horizontalPodAutoscalerSyncPeriod());
   }
 
-  private static void write(ObjectValue autoscaler, ControllerClient client) {
+  private static void write(HorizontalPodAutoscaler autoscaler, TypedClient client) {
     try {
-      var _ = client.update(AUTOSCALERS, "status", autoscaler);
+      client.updateStatus(autoscaler);
     } catch (SpiException e) {
       client.recordEvent(
           autoscaler, EventType.WARNING, "FailedUpdateStatus", String.valueOf(e.getMessage()));
@@ -93,39 +81,39 @@ public final class HpaController implements Controller {
   }
 
   private void scale(
-      ObjectValue autoscaler, StatusDraft status, Instant now, ControllerClient client) {
+      HorizontalPodAutoscaler autoscaler, StatusDraft status, Instant now, TypedClient client) {
     List<ApiResource> served = context.apiResources();
     ScaleTarget target;
     try {
-      target = ScaleTarget.fetch(autoscaler, served, client);
+      target = ScaleTarget.fetch(autoscaler, served, client.untyped());
     } catch (SpiException e) {
       String message = String.valueOf(e.getMessage());
       client.recordEvent(autoscaler, EventType.WARNING, "FailedGetScale", message);
       status.setCondition(
           "AbleToScale",
-          /* isTrue= */ false,
+          FALSE,
           "FailedGetScale",
           "the HPA controller was unable to get the target's current scale: " + message);
       return;
     }
     status.setCondition(
         "AbleToScale",
-        /* isTrue= */ true,
+        TRUE,
         "SucceededGetScale",
         "the HPA controller was able to get the target's current scale");
     int current = target.desiredReplicas();
     ScalingHistory history =
         histories.computeIfAbsent(
-            keyOf(autoscaler),
+            autoscaler.key(),
             _ -> new ScalingHistory(settings.horizontalPodAutoscalerDownscaleStabilization()));
     history.initialize(current, now);
-    int minimum = autoscaler.integer("spec", "minReplicas").orElse(1L).intValue();
-    int maximum = FieldValues.number(autoscaler, "spec", "maxReplicas");
+    int minimum = autoscaler.spec().minReplicas().orElse(1);
+    int maximum = autoscaler.spec().maxReplicas();
     Rescaling rescaling = new Rescaling(autoscaler, target, history, status, now);
     if (current == 0) {
       status.setCondition(
           "ScalingActive",
-          /* isTrue= */ false,
+          FALSE,
           "ScalingDisabled",
           "scaling is disabled since the replica count of the target is zero");
       status.finish(0, Optional.of(0), List.of());
@@ -141,18 +129,18 @@ public final class HpaController implements Controller {
   }
 
   private void scaleByMetrics(
-      Rescaling rescaling, int minimum, List<ApiResource> served, ControllerClient client) {
-    ObjectValue autoscaler = rescaling.autoscaler();
+      Rescaling rescaling, int minimum, List<ApiResource> served, TypedClient client) {
+    HorizontalPodAutoscaler autoscaler = rescaling.autoscaler();
     ScaleTarget target = rescaling.target();
     int current = target.desiredReplicas();
     MetricSummary summary;
     try {
       MetricEvaluation evaluation =
           new MetricEvaluation(
-              new MetricsApis(client, keyOf(autoscaler).namespace()),
-              pods.find(autoscaler, target.selector(), rescaling.status(), client),
-              target.selector(),
-              target.existingReplicas(),
+              new MetricsApis(client.untyped(), autoscaler.namespace()),
+              pods.find(autoscaler, target.scale().status().selector(), rescaling.status(), client),
+              target.scale().status().selector(),
+              target.scale().status().replicas(),
               ReplicaCalculation.of(
                   autoscaler, current, settings.horizontalPodAutoscalerTolerance()),
               served,
@@ -171,7 +159,7 @@ public final class HpaController implements Controller {
     MetricProposal best = summary.best().get();
     int desired =
         new ScalingBehavior(
-                autoscaler,
+                autoscaler.spec(),
                 minimum,
                 settings.horizontalPodAutoscalerDownscaleStabilization(),
                 rescaling.history(),

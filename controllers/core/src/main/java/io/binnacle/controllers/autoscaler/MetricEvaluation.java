@@ -1,15 +1,24 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.apimachinery.selector.GoLabelSelector;
-import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.autoscaler.ReplicaCalculation.Proposal;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.View;
+import io.binnacle.views.autoscaling.v2.ContainerResourceMetricSource;
+import io.binnacle.views.autoscaling.v2.CrossVersionObjectReference;
+import io.binnacle.views.autoscaling.v2.MetricSpec;
+import io.binnacle.views.autoscaling.v2.MetricStatus;
+import io.binnacle.views.autoscaling.v2.MetricTarget;
+import io.binnacle.views.autoscaling.v2.MetricValueStatus;
+import io.binnacle.views.autoscaling.v2.ObjectMetricSource;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.LabelSelectorRequirement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +33,7 @@ import java.util.Set;
 /// @param served the resources that the server serves
 record MetricEvaluation(
     MetricsApis apis,
-    List<ObjectValue> pods,
+    List<Pod> pods,
     String selector,
     int existing,
     ReplicaCalculation calculation,
@@ -39,44 +48,42 @@ record MetricEvaluation(
   ///
   /// @param metric an entry of `spec.metrics`
   /// @throws SpiException when the metric is not available
-  MetricProposal evaluate(ObjectValue metric) throws SpiException {
-    String type = metric.text("type").orElse("");
+  MetricProposal evaluate(MetricSpec metric) throws SpiException {
+    // Each source is read as the one that has the most fields among similar ones.
+    String type = metric.type();
     return switch (type) {
-      case "Resource" -> evaluateResource(type, source(metric, "resource"));
-      case "ContainerResource" -> evaluateResource(type, source(metric, "containerResource"));
-      case "Pods" -> evaluatePods(source(metric, "pods"));
-      case "Object" -> evaluateObject(source(metric, "object"));
-      case "External" -> evaluateExternal(source(metric, "external"));
+      case "Resource" ->
+          evaluateResource(type, ContainerResourceMetricSource.of(metric.resource().json()));
+      case "ContainerResource" -> evaluateResource(type, metric.containerResource());
+      case "Pods" -> evaluatePods(ObjectMetricSource.of(metric.pods().json()));
+      case "Object" -> evaluateObject(metric.object());
+      case "External" -> evaluateExternal(ObjectMetricSource.of(metric.external().json()));
       default -> throw MetricFailure.of("unknown metric source type \"%s\"".formatted(type));
     };
   }
 
-  private static ObjectValue source(ObjectValue metric, String field) {
-    return metric.object(field).orElse(ObjectValue.empty());
-  }
-
+  /// The status of each type of metric repeats its source, with the value in place of the target.
   private static MetricProposal proposal(
-      int replicas, String description, String type, ObjectValue identity, ObjectValue current) {
+      int replicas, String description, String type, View<?> source, MetricValueStatus current) {
     String field = Character.toLowerCase(type.charAt(0)) + type.substring(1);
-    ObjectValue status =
-        ObjectValue.builder()
-            .put("type", type)
-            .put(field, identity.with("current", current))
-            .build();
-    return new MetricProposal(replicas, description, status);
+    ObjectValue status = source.json().without("target").with("current", current.json());
+    return new MetricProposal(
+        replicas, description, MetricStatus.of(ObjectValue.of(field, status)).withType(type));
   }
 
-  private MetricProposal evaluateResource(String type, ObjectValue source) throws SpiException {
-    String resource = source.text("name").orElse("");
-    Optional<Long> average = PodMetric.milli(source.at("target", "averageValue"));
+  private MetricProposal evaluateResource(String type, ContainerResourceMetricSource source)
+      throws SpiException {
+    String resource = source.name();
+    Optional<Long> average = source.target().averageValue().map(PodMetric::milli);
     String what = "failed to get " + resource + (average.isPresent() ? " usage" : " utilization");
     try {
-      Proposal proposal = proposeByResource(source, resource, average);
+      Proposal proposal = proposeByResource(source, average);
       Quantity.Format format =
           resource.equals("memory") ? Quantity.Format.BINARY_SI : Quantity.Format.DECIMAL_SI;
-      ObjectValue.Builder current = ObjectValue.builder();
-      proposal.usage().percent().ifPresent(percent -> current.put("averageUtilization", percent));
-      current.put("averageValue", PodMetric.text(proposal.usage().average(), format));
+      MetricValueStatus current =
+          new MetricValueStatus()
+              .withAverageUtilization(proposal.usage().percent().map(Long::intValue))
+              .withAverageValue(PodMetric.quantity(proposal.usage().average(), format));
       String container = type.equals("ContainerResource") ? " container" : "";
       return proposal(
           proposal.replicas(),
@@ -84,19 +91,19 @@ record MetricEvaluation(
               ? resource + " resource"
               : resource + container + " resource utilization (percentage of request)",
           type,
-          source.without("target"),
-          current.build());
+          source,
+          current);
     } catch (SpiException e) {
       throw MetricFailure.of(what, e);
     }
   }
 
-  private Proposal proposeByResource(ObjectValue source, String resource, Optional<Long> average)
+  private Proposal proposeByResource(ContainerResourceMetricSource source, Optional<Long> average)
       throws SpiException {
-    Optional<String> container = source.text("container");
+    String resource = source.name();
     Map<String, PodMetric> metrics;
     try {
-      metrics = apis.resourceUsage(resource, selector, container);
+      metrics = apis.resourceUsage(resource, selector, source.container());
     } catch (SpiException e) {
       throw MetricFailure.of("unable to get metrics for resource " + resource, e);
     }
@@ -105,8 +112,8 @@ record MetricEvaluation(
         average.isPresent()
             ? new UsageTarget.Average(average.get())
             : new UsageTarget.Utilization(
-                source.integer("target", "averageUtilization").orElse(0L),
-                PodRequests.of(pods, resource, container));
+                source.target().averageUtilization().orElse(0),
+                PodRequests.of(pods, resource, source.container()));
     return calculation.byPods(target, groups);
   }
 
@@ -121,8 +128,8 @@ record MetricEvaluation(
     return groups;
   }
 
-  private MetricProposal evaluatePods(ObjectValue source) throws SpiException {
-    String name = metricName(source);
+  private MetricProposal evaluatePods(ObjectMetricSource source) throws SpiException {
+    String name = source.metric().name();
     String query = metricSelector(source);
     Map<String, PodMetric> metrics;
     try {
@@ -130,71 +137,66 @@ record MetricEvaluation(
     } catch (SpiException e) {
       throw MetricFailure.of("unable to get metric " + name, e);
     }
-    long target = PodMetric.milli(source.at("target", "averageValue")).orElse(0L);
+    long target = source.target().averageValue().map(PodMetric::milli).orElse(0L);
     Proposal proposal =
         calculation.byPods(new UsageTarget.Average(target), groupPods(metrics, /* isCpu= */ false));
     return proposal(
         proposal.replicas(),
         "pods metric " + name,
         "Pods",
-        source.without("target"),
-        amount("averageValue", proposal.usage().average()));
-  }
-
-  private static String metricName(ObjectValue source) {
-    return source.text("metric", "name").orElse("");
+        source,
+        new MetricValueStatus().withAverageValue(decimal(proposal.usage().average())));
   }
 
   /// The API server does not validate this selector. Without it, the query would match all series.
-  private static String metricSelector(ObjectValue source) throws SpiException {
-    for (ObjectValue expression : source.objects("metric", "selector", "matchExpressions")) {
-      String operator = expression.text("operator").orElse("");
+  private static String metricSelector(ObjectMetricSource source) throws SpiException {
+    for (LabelSelectorRequirement expression : source.metric().selector().matchExpressions()) {
+      String operator = expression.operator();
       if (!OPERATORS.contains(operator)) {
         throw MetricFailure.of("\"%s\" is not a valid label selector operator".formatted(operator));
       }
     }
-    Optional<ObjectValue> selector = source.object("metric", "selector");
-    return selector.isEmpty() ? "" : LabelSelector.of(selector).toString();
+    return source
+        .metric()
+        .selector()
+        .toOptional()
+        .map(found -> Selectors.of(found).toString())
+        .orElse("");
   }
 
-  private static ObjectValue amount(String field, long milli) {
-    return ObjectValue.of(field, Value.of(PodMetric.text(milli, Quantity.Format.DECIMAL_SI)));
+  private static Quantity decimal(long milli) {
+    return PodMetric.quantity(milli, Quantity.Format.DECIMAL_SI);
   }
 
-  private MetricProposal evaluateObject(ObjectValue source) throws SpiException {
+  private MetricProposal evaluateObject(ObjectMetricSource source) throws SpiException {
     String query = metricSelector(source);
-    Optional<Long> total = targetOfType("Value", source, "value");
-    Optional<Long> share = targetOfType("AverageValue", source, "averageValue");
-    if (total.isPresent()) {
-      String description =
-          source.text("describedObject", "kind").orElse("") + " metric " + metricName(source);
+    MetricTarget target = source.target();
+    Optional<Long> total = target.value().map(PodMetric::milli);
+    Optional<Long> share = target.averageValue().map(PodMetric::milli);
+    if (target.type().equals("Value") && total.isPresent()) {
+      String description = source.describedObject().kind() + " metric " + source.metric().name();
       return proposeByTotal(
           "Object", source, objectMetric(source, query), total.get(), description);
     }
-    if (share.isPresent()) {
+    if (target.type().equals("AverageValue") && share.isPresent()) {
       return proposeByShare("Object", source, objectMetric(source, query), share.get());
     }
     throw MetricFailure.noTarget("object");
   }
 
-  private static Optional<Long> targetOfType(String type, ObjectValue source, String field) {
-    return PodMetric.milli(source.at("target", field))
-        .filter(_ -> source.hasTextAt(type, "target", "type"));
-  }
-
-  private long objectMetric(ObjectValue source, String query) throws SpiException {
-    ObjectValue described = source.object("describedObject").orElse(ObjectValue.empty());
-    String name = described.text("name").orElse("");
+  private long objectMetric(ObjectMetricSource source, String query) throws SpiException {
+    CrossVersionObjectReference described = source.describedObject();
+    String name = described.name();
     try {
       GroupVersionResource resource = ScaleTarget.resourceOf(described, served, apis.client());
-      return apis.objectMetric(metricName(source), resource, name, query);
+      return apis.objectMetric(source.metric().name(), resource, name, query);
     } catch (SpiException e) {
       // Kubernetes has the parts of this message in the wrong order.
       throw MetricFailure.of(
           "unable to get metric %s: %s on %s %s/%s"
               .formatted(
-                  metricName(source),
-                  described.text("kind").orElse(""),
+                  source.metric().name(),
+                  described.kind(),
                   apis.namespace(),
                   name,
                   e.getMessage()));
@@ -202,9 +204,9 @@ record MetricEvaluation(
   }
 
   /// Unlike for an `Object` metric, the target's type does not matter.
-  private MetricProposal evaluateExternal(ObjectValue source) throws SpiException {
-    Optional<Long> share = PodMetric.milli(source.at("target", "averageValue"));
-    Optional<Long> total = PodMetric.milli(source.at("target", "value"));
+  private MetricProposal evaluateExternal(ObjectMetricSource source) throws SpiException {
+    Optional<Long> share = source.target().averageValue().map(PodMetric::milli);
+    Optional<Long> total = source.target().value().map(PodMetric::milli);
     if (share.isPresent()) {
       return proposeByShare("External", source, externalMetric(source), share.get());
     }
@@ -215,39 +217,41 @@ record MetricEvaluation(
     throw MetricFailure.noTarget("external");
   }
 
-  private long externalMetric(ObjectValue source) throws SpiException {
+  private long externalMetric(ObjectMetricSource source) throws SpiException {
     String query = metricSelector(source);
     try {
-      return apis.externalMetric(metricName(source), query);
+      return apis.externalMetric(source.metric().name(), query);
     } catch (SpiException e) {
       throw MetricFailure.of(
           "unable to get external metric %s/%s/%s"
-              .formatted(apis.namespace(), metricName(source), goSelector(source)),
+              .formatted(apis.namespace(), source.metric().name(), goSelector(source)),
           e);
     }
   }
 
-  private static String describeExternal(ObjectValue source) {
-    return "external metric %s(%s)".formatted(metricName(source), goSelector(source));
+  private static String describeExternal(ObjectMetricSource source) {
+    return "external metric %s(%s)".formatted(source.metric().name(), goSelector(source));
   }
 
-  private static String goSelector(ObjectValue source) {
-    return GoLabelSelector.format(source.object("metric", "selector"));
+  private static String goSelector(ObjectMetricSource source) {
+    return GoLabelSelector.format(source.metric().selector().toOptional().map(View::json));
   }
 
   /// Returns the proposal for a target per replica. Kubernetes calls every such metric external.
-  private MetricProposal proposeByShare(String type, ObjectValue source, long value, long share) {
+  private MetricProposal proposeByShare(
+      String type, ObjectMetricSource source, long value, long share) {
     return proposal(
         calculation.byShare(value, share, existing),
         describeExternal(source),
         type,
-        source.without("target"),
-        amount("averageValue", Math.ceilDiv(value, Math.max(1, existing))));
+        source,
+        new MetricValueStatus()
+            .withAverageValue(decimal(Math.ceilDiv(value, Math.max(1, existing)))));
   }
 
   /// Returns the proposal for a target of the whole workload.
   private MetricProposal proposeByTotal(
-      String type, ObjectValue source, long value, long total, String description)
+      String type, ObjectMetricSource source, long value, long total, String description)
       throws SpiException {
     if (pods.isEmpty() && !calculation.isTolerated((double) value / total)) {
       throw MetricFailure.of("unable to calculate ready pods: " + NO_PODS);
@@ -255,13 +259,13 @@ record MetricEvaluation(
     int ready =
         (int)
             pods.stream()
-                .filter(pod -> Pods.phase(pod).equals("Running") && Pods.isReady(pod))
+                .filter(pod -> pod.status().phase().equals("Running") && Pods.isReady(pod))
                 .count();
     return proposal(
         calculation.byValue(value, total, ready),
         description,
         type,
-        source.without("target"),
-        amount("value", value));
+        source,
+        new MetricValueStatus().withValue(decimal(value)));
   }
 }

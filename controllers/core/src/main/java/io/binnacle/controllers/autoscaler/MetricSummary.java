@@ -1,10 +1,14 @@
 package io.binnacle.controllers.autoscaler;
 
+import static io.binnacle.kinds.meta.Conditions.FALSE;
+import static io.binnacle.kinds.meta.Conditions.TRUE;
+
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
+import io.binnacle.views.autoscaling.v2.MetricSpec;
+import io.binnacle.views.autoscaling.v2.MetricStatus;
+import io.binnacle.views.client.TypedClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,25 +19,24 @@ import java.util.Optional;
 /// @param best the highest proposal; empty if a missing metric could require more replicas
 /// @param statuses the entries in `status.currentMetrics`
 /// @param failure why there is no proposal
-record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, String failure) {
+record MetricSummary(Optional<MetricProposal> best, List<MetricStatus> statuses, String failure) {
   private static final String ACTIVE = "ScalingActive";
 
   /// The entry for an unavailable metric, so that the other entries keep their positions.
-  private static final ObjectValue UNKNOWN = ObjectValue.of("type", Value.of(""));
+  private static final MetricStatus UNKNOWN = new MetricStatus().withType("");
 
   /// A metric that is not available.
   ///
   /// @param reason the reason for Events and conditions
   /// @param context what precedes the message in the Event `FailedComputeMetricsReplicas`
   private record Failure(String reason, String context, String message) {
-    static Failure of(ObjectValue metric, SpiException cause) {
-      String type = metric.text("type").orElse("");
+    static Failure of(MetricSpec metric, SpiException cause) {
+      String type = metric.type();
       String metricName =
           switch (type) {
-            case "Resource" -> metric.text("resource", "name").orElse("") + " resource";
-            case "ContainerResource" ->
-                metric.text("containerResource", "container").orElse("") + " container";
-            case "External" -> metric.text("external", "metric", "name").orElse("") + " external";
+            case "Resource" -> metric.resource().name() + " resource";
+            case "ContainerResource" -> metric.containerResource().container() + " container";
+            case "External" -> metric.external().metric().name() + " external";
             case "Pods" -> "pods";
             default -> "object";
           };
@@ -46,16 +49,17 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
     }
 
     /// Returns the words that Kubernetes adds for some types of metric and target.
-    private static String targetContext(ObjectValue metric) {
-      if (metric.hasTextAt("AverageValue", "object", "target", "type")) {
-        return "failed to get %s object metric: "
-            .formatted(metric.text("object", "metric", "name").orElse(""));
+    private static String targetContext(MetricSpec metric) {
+      if (metric.object().target().type().equals("AverageValue")) {
+        return "failed to get %s object metric: ".formatted(metric.object().metric().name());
       }
       String format =
-          metric.at("external", "target", "averageValue").isPresent()
+          metric.external().target().averageValue().isPresent()
               ? "failed to get %s external metric: "
               : "failed to get external metric %s: ";
-      return metric.text("external", "metric", "name").map(format::formatted).orElse("");
+      return metric.external().isPresent()
+          ? format.formatted(metric.external().metric().name())
+          : "";
     }
   }
 
@@ -64,16 +68,16 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
   /// @param current the number of replicas that the workload should have now
   /// @param status receives the condition `ScalingActive`
   static MetricSummary of(
-      ObjectValue autoscaler,
+      HorizontalPodAutoscaler autoscaler,
       MetricEvaluation evaluation,
       int current,
       StatusDraft status,
-      ControllerClient client) {
-    List<ObjectValue> metrics = autoscaler.objects("spec", "metrics");
-    List<ObjectValue> statuses = new ArrayList<>();
+      TypedClient client) {
+    List<MetricSpec> metrics = autoscaler.spec().metrics();
+    List<MetricStatus> statuses = new ArrayList<>();
     List<Failure> failures = new ArrayList<>();
     Optional<MetricProposal> best = Optional.empty();
-    for (ObjectValue metric : metrics) {
+    for (MetricSpec metric : metrics) {
       try {
         MetricProposal proposal = evaluation.evaluate(metric);
         statuses.add(proposal.status());
@@ -93,7 +97,7 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
     if (isTrusted || failures.isEmpty()) {
       status.setCondition(
           ACTIVE,
-          /* isTrue= */ true,
+          TRUE,
           "ValidMetricFound",
           "the HPA was able to successfully calculate a replica count from "
               + best.map(MetricProposal::description).orElse(""));
@@ -102,7 +106,7 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
     Failure first = failures.getFirst();
     status.setCondition(
         ACTIVE,
-        /* isTrue= */ false,
+        FALSE,
         first.reason(),
         "the HPA was unable to compute the replica count: " + first.message());
     return new MetricSummary(

@@ -1,13 +1,15 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.apimachinery.time.GoDuration;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.FieldType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -26,7 +28,7 @@ record MetricsApis(ControllerClient client, String namespace) {
   ///
   /// @param resource e.g. `cpu`
   /// @param container restricts the usage to this container; empty for all containers
-  Map<String, PodMetric> resourceUsage(String resource, String selector, Optional<String> container)
+  Map<String, PodMetric> resourceUsage(String resource, String selector, String container)
       throws SpiException {
     Map<String, PodMetric> metrics = new HashMap<>();
     for (ObjectValue pod : list("resource", POD_METRICS, selector)) {
@@ -34,7 +36,7 @@ record MetricsApis(ControllerClient client, String namespace) {
           .ifPresent(
               milli ->
                   metrics.put(
-                      ObjectMeta.name(pod),
+                      AnyObject.of(pod).name(),
                       new PodMetric(
                           time(pod),
                           GoDuration.parseNonNegative(pod.text("window").orElse(""))
@@ -45,16 +47,20 @@ record MetricsApis(ControllerClient client, String namespace) {
   }
 
   /// Returns the usage of the container, or of all; empty if that of one is unknown.
-  private static Optional<Long> usage(
-      ObjectValue pod, String resource, Optional<String> container) {
+  private static Optional<Long> usage(ObjectValue pod, String resource, String container) {
     List<Optional<Long>> usages =
         pod.objects("containers").stream()
-            .filter(used -> container.isEmpty() || used.text("name").equals(container))
-            .map(used -> PodMetric.milli(used.at("usage", resource)))
+            .filter(used -> container.isEmpty() || used.hasTextAt(container, "name"))
+            .map(used -> milli(used.at("usage", resource)))
             .toList();
     return usages.isEmpty() || usages.contains(Optional.<Long>empty())
         ? Optional.empty()
         : Optional.of(usages.stream().mapToLong(usage -> usage.orElse(0L)).sum());
+  }
+
+  /// Returns a quantity, which can be a text or a number, in thousandths.
+  private static Optional<Long> milli(Optional<Value> quantity) {
+    return quantity.map(FieldType.QUANTITY::read).map(PodMetric::milli);
   }
 
   private static Instant time(ObjectValue metric) {
@@ -71,7 +77,7 @@ record MetricsApis(ControllerClient client, String namespace) {
         custom().values(List.of("pods", "*", metric), selector, metricSelector)) {
       Duration window =
           value.integer("windowSeconds").map(Duration::ofSeconds).orElse(DEFAULT_WINDOW);
-      PodMetric.milli(value.at("value"))
+      milli(value.at("value"))
           .ifPresent(
               milli ->
                   metrics.put(
@@ -93,7 +99,7 @@ record MetricsApis(ControllerClient client, String namespace) {
             ? List.of("metrics", metric)
             : List.of(resource.qualifiedResource(), name, metric);
     return custom().values(path, /* selector= */ "", metricSelector).stream()
-        .flatMap(value -> PodMetric.milli(value.at("value")).stream())
+        .flatMap(value -> milli(value.at("value")).stream())
         .findFirst()
         .orElseThrow(() -> MetricFailure.of("no metrics returned from custom metrics API"));
   }
@@ -110,7 +116,7 @@ record MetricsApis(ControllerClient client, String namespace) {
         new GroupVersionResource("external.metrics.k8s.io", "v1beta1", metric);
     long sum = 0;
     for (ObjectValue value : list("external", resource, selector)) {
-      long milli = PodMetric.milli(value.at("value")).orElse(0L);
+      long milli = milli(value.at("value")).orElse(0L);
       sum = milli > Long.MAX_VALUE - Math.max(sum, 0) ? Long.MAX_VALUE : sum + milli;
     }
     return sum;

@@ -1,10 +1,8 @@
 package io.binnacle.controllers.autoscaler;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +21,7 @@ record PodGroups(Map<String, Long> values, Set<String> unready, Set<String> miss
 
   /// @param isCpu whether the metric is CPU usage, which is high while a pod starts
   static PodGroups of(
-      List<ObjectValue> pods,
+      List<Pod> pods,
       Map<String, PodMetric> metrics,
       boolean isCpu,
       HpaSettings settings,
@@ -33,12 +31,12 @@ record PodGroups(Map<String, Long> values, Set<String> unready, Set<String> miss
     Set<String> unready = new HashSet<>();
     Set<String> missing = new HashSet<>();
     int ready = 0;
-    for (ObjectValue pod : pods) {
-      String name = ObjectMeta.name(pod);
+    for (Pod pod : pods) {
+      String name = pod.name();
       PodMetric metric = metrics.get(name);
-      if (ObjectMeta.isBeingDeleted(pod) || Pods.phase(pod).equals("Failed")) {
+      if (pod.isBeingDeleted() || pod.status().phase().equals("Failed")) {
         values.remove(name);
-      } else if (Pods.phase(pod).equals("Pending")) {
+      } else if (pod.status().phase().equals("Pending")) {
         values.remove(name);
         unready.add(name);
       } else if (metric == null) {
@@ -53,16 +51,14 @@ record PodGroups(Map<String, Long> values, Set<String> unready, Set<String> miss
     return new PodGroups(values, unready, missing, ready);
   }
 
-  private static boolean isStarting(
-      ObjectValue pod, PodMetric metric, HpaSettings settings, Instant now) {
-    Optional<ObjectValue> ready = Conditions.find(pod, "Ready");
-    Optional<Instant> started = Timestamps.parse(pod.text("status", "startTime"));
+  private static boolean isStarting(Pod pod, PodMetric metric, HpaSettings settings, Instant now) {
+    Optional<Condition> ready = Conditions.find(pod, "Ready");
+    Optional<Instant> started = pod.status().startTime();
     if (ready.isEmpty() || started.isEmpty()) {
       return true;
     }
-    boolean isUnready = ready.get().hasTextAt("False", "status");
-    Instant changed =
-        Timestamps.parse(ready.get().text("lastTransitionTime")).orElse(Instant.EPOCH);
+    boolean isUnready = ready.get().status().equals("False");
+    Instant changed = ready.get().lastTransitionTime().orElse(Instant.EPOCH);
     return started
             .get()
             .plus(settings.horizontalPodAutoscalerCpuInitializationPeriod())

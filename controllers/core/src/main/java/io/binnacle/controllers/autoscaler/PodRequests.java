@@ -1,15 +1,15 @@
 package io.binnacle.controllers.autoscaler;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Pod;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// Reads the resource requests of pods. Utilization is a percentage of them.
 final class PodRequests {
@@ -19,51 +19,46 @@ final class PodRequests {
   ///
   /// @param container restricts the requests to this container; empty for all containers
   /// @throws SpiException when a container has no request
-  static Map<String, Long> of(List<ObjectValue> pods, String resource, Optional<String> container)
+  static Map<String, Long> of(List<Pod> pods, String resource, String container)
       throws SpiException {
     Map<String, Long> requests = new HashMap<>();
-    for (ObjectValue pod : pods) {
-      boolean isPodLevel =
-          container.isEmpty() && !ResourceList.at(pod, "spec", "resources", "requests").isEmpty();
+    for (Pod pod : pods) {
+      boolean isPodLevel = container.isEmpty() && !pod.spec().resources().requests().isEmpty();
       requests.put(
-          ObjectMeta.name(pod),
-          isPodLevel ? ofPod(pod, resource) : ofContainers(pod, resource, container));
+          pod.name(), isPodLevel ? ofPod(pod, resource) : ofContainers(pod, resource, container));
     }
     return requests;
   }
 
   /// With any pod-level request, the overhead counts too, and a container may have no request.
-  private static long ofPod(ObjectValue pod, String resource) throws SpiException {
+  private static long ofPod(Pod pod, String resource) throws SpiException {
     ResourceList requests =
-        PodResources.of(pod).requests().plus(ResourceList.at(pod, "spec", "overhead"));
-    return PodMetric.milli(requests.toValue().get(resource))
-        .orElseThrow(
-            () ->
-                MetricFailure.of(
-                    "missing pod-level request for %s in Pod %s"
-                        .formatted(resource, ObjectMeta.name(pod))));
+        PodResources.of(pod.json()).requests().plus(ResourceList.of(pod.spec().overhead()));
+    if (!requests.has(resource)) {
+      throw MetricFailure.of(
+          "missing pod-level request for %s in Pod %s".formatted(resource, pod.name()));
+    }
+    return PodMetric.milli(requests.quantity(resource));
   }
 
-  private static long ofContainers(ObjectValue pod, String resource, Optional<String> container)
-      throws SpiException {
+  private static long ofContainers(Pod pod, String resource, String container) throws SpiException {
     long sum = 0;
     boolean isFound = false;
-    for (ObjectValue candidate : Pods.containersAndSidecars(pod)) {
-      String name = candidate.text("name").orElse("");
-      if (container.isEmpty() || container.get().equals(name)) {
+    for (Container candidate : Pods.containersAndSidecars(pod)) {
+      String name = candidate.name();
+      if (container.isEmpty() || container.equals(name)) {
         isFound = true;
-        sum +=
-            PodMetric.milli(candidate.at("resources", "requests", resource))
-                .orElseThrow(
-                    () ->
-                        MetricFailure.of(
-                            "missing request for %s in container %s of Pod %s"
-                                .formatted(resource, name, ObjectMeta.name(pod))));
+        Quantity request = candidate.resources().requests().get(resource);
+        if (request == null) {
+          throw MetricFailure.of(
+              "missing request for %s in container %s of Pod %s"
+                  .formatted(resource, name, pod.name()));
+        }
+        sum += PodMetric.milli(request);
       }
     }
     if (!isFound) {
-      throw MetricFailure.of(
-          "container %s not found in Pod %s".formatted(container.orElse(""), ObjectMeta.name(pod)));
+      throw MetricFailure.of("container %s not found in Pod %s".formatted(container, pod.name()));
     }
     return sum;
   }

@@ -2,7 +2,9 @@ package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.controllers.autoscaler.UsageTarget.Usage;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.autoscaling.v2.HPAScalingRules;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscalerBehavior;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,16 +20,17 @@ record ReplicaCalculation(int current, double downTolerance, double upTolerance)
   /// A number of replicas, and the usage that it follows from.
   record Proposal(int replicas, Usage usage) {}
 
-  static ReplicaCalculation of(ObjectValue autoscaler, int current, double defaultTolerance) {
+  static ReplicaCalculation of(
+      HorizontalPodAutoscaler autoscaler, int current, double defaultTolerance) {
+    HorizontalPodAutoscalerBehavior behavior = autoscaler.spec().behavior();
     return new ReplicaCalculation(
         current,
-        tolerance(autoscaler, "scaleDown").orElse(defaultTolerance),
-        tolerance(autoscaler, "scaleUp").orElse(defaultTolerance));
+        tolerance(behavior.scaleDown()).orElse(defaultTolerance),
+        tolerance(behavior.scaleUp()).orElse(defaultTolerance));
   }
 
-  private static Optional<Double> tolerance(ObjectValue autoscaler, String direction) {
-    return PodMetric.quantity(autoscaler.at("spec", "behavior", direction, "tolerance"))
-        .map(tolerance -> tolerance.amount().doubleValue());
+  private static Optional<Double> tolerance(HPAScalingRules rules) {
+    return rules.tolerance().map(tolerance -> tolerance.amount().doubleValue());
   }
 
   boolean isTolerated(double ratio) {

@@ -1,16 +1,20 @@
 package io.binnacle.controllers.autoscaler;
 
+import static io.binnacle.kinds.meta.Conditions.FALSE;
+import static io.binnacle.kinds.meta.Conditions.TRUE;
+
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
+import io.binnacle.views.autoscaling.v2.MetricStatus;
+import io.binnacle.views.client.TypedClient;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /// Scales a workload to the number of replicas that its autoscaler has calculated.
 record Rescaling(
-    ObjectValue autoscaler,
+    HorizontalPodAutoscaler autoscaler,
     ScaleTarget target,
     ScalingHistory history,
     StatusDraft status,
@@ -20,7 +24,7 @@ record Rescaling(
   ///
   /// @param reason why the number changes
   /// @param metrics the entries in `status.currentMetrics`
-  void resize(int desired, String reason, List<ObjectValue> metrics, ControllerClient client) {
+  void resize(int desired, String reason, List<MetricStatus> metrics, TypedClient client) {
     int current = target.desiredReplicas();
     if (desired == current) {
       status.finish(current, Optional.of(desired), metrics);
@@ -28,13 +32,13 @@ record Rescaling(
     }
     String message = "New size: " + desired + "; reason: " + reason;
     try {
-      target.resize(desired, client);
+      target.resize(desired, client.untyped());
     } catch (SpiException e) {
       client.recordEvent(
           autoscaler, EventType.WARNING, "FailedRescale", message + "; error: " + e.getMessage());
       status.setCondition(
           "AbleToScale",
-          /* isTrue= */ false,
+          FALSE,
           "FailedUpdateScale",
           "the HPA controller was unable to update the target scale: " + e.getMessage());
       status.finish(current, Optional.empty(), metrics);
@@ -43,7 +47,7 @@ record Rescaling(
     client.recordEvent(autoscaler, EventType.NORMAL, "SuccessfulRescale", message);
     status.setCondition(
         "AbleToScale",
-        /* isTrue= */ true,
+        TRUE,
         "SucceededRescale",
         "the HPA controller was able to update the target scale to " + desired);
     history.change(current, desired, now);

@@ -1,10 +1,14 @@
 package io.binnacle.controllers.autoscaler;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.spi.value.ObjectValue;
+import static io.binnacle.kinds.meta.Conditions.FALSE;
+import static io.binnacle.kinds.meta.Conditions.TRUE;
+
+import io.binnacle.views.autoscaling.v2.HPAScalingPolicy;
+import io.binnacle.views.autoscaling.v2.HPAScalingRules;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.IntSummaryStatistics;
 import java.util.stream.IntStream;
 
 /// Limits the number of replicas that the metrics recommend: by the stabilization windows, the
@@ -13,7 +17,7 @@ import java.util.stream.IntStream;
 /// @param minimum the minimum number of replicas
 /// @param defaultWindow the default stabilization window for scaling down
 record ScalingBehavior(
-    ObjectValue autoscaler,
+    HorizontalPodAutoscalerSpec spec,
     int minimum,
     Duration defaultWindow,
     ScalingHistory history,
@@ -32,26 +36,26 @@ record ScalingBehavior(
   /// @param recommended what the metrics recommend
   /// @param status receives the conditions that explain the decision
   int decide(int current, int recommended, StatusDraft status) {
-    boolean isConfigured = autoscaler.object("spec", "behavior").isPresent();
-    int stabilized = isConfigured ? stabilize(current, recommended) : highestRecent(recommended);
+    boolean isConfigured = spec.behavior().isPresent();
+    int stabilized =
+        isConfigured
+            ? stabilize(current, recommended)
+            : recent(recommended, defaultWindow).getMax();
     history.recommend(recommended, now);
     if (stabilized == recommended) {
       status.setCondition(
-          "AbleToScale",
-          /* isTrue= */ true,
-          "ReadyForNewScale",
-          "recommended size matches current size");
+          "AbleToScale", TRUE, "ReadyForNewScale", "recommended size matches current size");
     } else if (isConfigured && recommended >= current) {
       status.setCondition(
           "AbleToScale",
-          /* isTrue= */ true,
+          TRUE,
           "ScaleUpStabilized",
           "recent recommendations were lower than current one, applying the lowest recent"
               + " recommendation");
     } else {
       status.setCondition(
           "AbleToScale",
-          /* isTrue= */ true,
+          TRUE,
           "ScaleDownStabilized",
           "recent recommendations were higher than current one, applying the highest recent"
               + " recommendation");
@@ -59,44 +63,33 @@ record ScalingBehavior(
     Limit limit =
         isConfigured ? limitByPolicies(current, stabilized) : limitByDefault(current, stabilized);
     status.setCondition(
-        "ScalingLimited", limit.replicas() != stabilized, limit.reason(), limit.message());
+        "ScalingLimited",
+        limit.replicas() == stabilized ? FALSE : TRUE,
+        limit.reason(),
+        limit.message());
     return limit.replicas();
   }
 
-  private int highestRecent(int recommended) {
-    return IntStream.concat(
-            IntStream.of(recommended), history.recommendedSince(now.minus(defaultWindow)))
-        .max()
-        .orElse(recommended);
+  /// Returns the recommendations in a window that ends with the new one.
+  private IntSummaryStatistics recent(int recommended, Duration window) {
+    return IntStream.concat(IntStream.of(recommended), history.recommendedSince(now.minus(window)))
+        .summaryStatistics();
   }
 
   /// Returns the number closest to `current` within the range of the recommendations in the
   /// stabilization windows.
   private int stabilize(int current, int recommended) {
-    int lowest =
-        IntStream.concat(
-                IntStream.of(recommended),
-                history.recommendedSince(now.minus(window("scaleUp", Duration.ZERO))))
-            .min()
-            .orElse(recommended);
-    int highest =
-        IntStream.concat(
-                IntStream.of(recommended),
-                history.recommendedSince(now.minus(window("scaleDown", defaultWindow))))
-            .max()
-            .orElse(recommended);
-    return Math.min(Math.max(current, lowest), highest);
+    int lowest = recent(recommended, window(spec.behavior().scaleUp(), Duration.ZERO)).getMin();
+    int highest = recent(recommended, window(spec.behavior().scaleDown(), defaultWindow)).getMax();
+    return Math.clamp(current, lowest, highest);
   }
 
-  private Duration window(String direction, Duration defaultDuration) {
-    return autoscaler
-        .integer("spec", "behavior", direction, "stabilizationWindowSeconds")
-        .map(Duration::ofSeconds)
-        .orElse(defaultDuration);
+  private static Duration window(HPAScalingRules rules, Duration defaultDuration) {
+    return rules.stabilizationWindowSeconds().map(Duration::ofSeconds).orElse(defaultDuration);
   }
 
   private int maximum() {
-    return FieldValues.number(autoscaler, "spec", "maxReplicas");
+    return spec.maxReplicas();
   }
 
   private Limit limitByDefault(int current, int desired) {
@@ -109,11 +102,11 @@ record ScalingBehavior(
 
   private Limit limitByPolicies(int current, int desired) {
     if (desired > current) {
-      int rateLimit = Math.max(current, limit("scaleUp", current, /* isUp= */ true));
+      int rateLimit = Math.max(current, limit(current, /* isUp= */ true));
       return desired > Math.min(rateLimit, maximum()) ? tooMany(rateLimit) : Limit.none(desired);
     }
     if (desired < current) {
-      int rateLimit = Math.min(current, limit("scaleDown", current, /* isUp= */ false));
+      int rateLimit = Math.min(current, limit(current, /* isUp= */ false));
       return desired < Math.max(rateLimit, minimum) ? tooFew(rateLimit) : Limit.none(desired);
     }
     return Limit.none(desired);
@@ -146,24 +139,23 @@ record ScalingBehavior(
   }
 
   /// Returns the number of replicas that the policies for a direction allow now.
-  private int limit(String direction, int current, boolean isUp) {
-    Optional<ObjectValue> rules = autoscaler.object("spec", "behavior", direction);
-    String selection = rules.flatMap(found -> found.text("selectPolicy")).orElse("Max");
-    if (rules.isEmpty() || selection.equals("Disabled")) {
+  private int limit(int current, boolean isUp) {
+    HPAScalingRules rules = isUp ? spec.behavior().scaleUp() : spec.behavior().scaleDown();
+    String selection = rules.selectPolicy().orElse("Max");
+    if (selection.equals("Disabled")) {
       return current;
     }
-    IntStream limits =
-        rules.get().objects("policies").stream().mapToInt(policy -> limit(policy, current, isUp));
+    IntStream limits = rules.policies().stream().mapToInt(policy -> limit(policy, current, isUp));
     // The greatest change is the highest number when scaling up, and the lowest when scaling down.
     boolean takesHighest = isUp != selection.equals("Min");
     return (takesHighest ? limits.max() : limits.min()).orElse(current);
   }
 
-  private int limit(ObjectValue policy, int current, boolean isUp) {
-    Duration period = Duration.ofSeconds(FieldValues.number(policy, "periodSeconds"));
+  private int limit(HPAScalingPolicy policy, int current, boolean isUp) {
+    Duration period = Duration.ofSeconds(policy.periodSeconds());
     int atStart = current - history.changeSince(now.minus(period));
-    int value = FieldValues.number(policy, "value");
-    if (policy.hasTextAt("Percent", "type")) {
+    int value = policy.value();
+    if (policy.type().equals("Percent")) {
       double part = value / 100.0;
       // Rounded up, since otherwise a single replica could never become two.
       return (int) (isUp ? Math.ceil(atStart * (1 + part)) : atStart * (1 - part));

@@ -2,22 +2,19 @@ package io.binnacle.controllers.cronjob;
 
 import io.binnacle.apimachinery.cron.Schedule;
 import io.binnacle.apimachinery.cron.TimeZones;
-import io.binnacle.controllers.meta.ControllerRefManager;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
+import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.batch.v1.CronJob;
+import io.binnacle.views.batch.v1.Job;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
@@ -27,26 +24,23 @@ import java.util.List;
 import java.util.Optional;
 
 /// Creates Jobs by the schedules of CronJobs, and deletes old Jobs.
-public final class CronJobController implements Controller {
-  static final GroupVersionResource CRON_JOBS = new GroupVersionResource("batch", "v1", "cronjobs");
-  static final GroupVersionKind KIND = new GroupVersionKind("batch", "v1", "CronJob");
-  static final GroupVersionResource JOBS = new GroupVersionResource("batch", "v1", "jobs");
+public final class CronJobController implements TypedController {
 
   /// Added to delays, so that a reconciliation never runs just before a Job is due.
   private static final Duration MARGIN = Duration.ofMillis(100);
 
-  private final Informer cronJobs;
-  private final Informer jobs;
-  private final ControllerRefManager refManager;
+  private final TypedInformer<CronJob> cronJobs;
+  private final TypedInformer<Job> jobs;
+  private final ControllerRefManager<CronJob, Job> refManager;
   private final Clock clock;
   private final ZoneId defaultZone;
   private Optional<ReconcileQueue> queue = Optional.empty();
 
   public CronJobController(CronJobSettings settings, PluginContext context) {
     this.defaultZone = settings.zone();
-    this.cronJobs = context.informer(CRON_JOBS);
-    this.jobs = context.informer(JOBS);
-    this.refManager = new ControllerRefManager(CRON_JOBS, KIND, JOBS, jobs);
+    this.cronJobs = TypedInformer.of(context, CronJob.TYPE);
+    this.jobs = TypedInformer.of(context, Job.TYPE);
+    this.refManager = new ControllerRefManager<>(cronJobs, jobs);
     this.clock = context.clock();
   }
 
@@ -58,37 +52,37 @@ public final class CronJobController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(CRON_JOBS, this::keysOf),
-        ChangeTrigger.of(new Trigger(JOBS, CronJobController::cronJobOf)));
+        Triggers.onChange(CronJob.TYPE, this::keysOf),
+        Triggers.of(Job.TYPE, CronJobController::cronJobOf));
   }
 
-  private static List<ObjectKey> cronJobOf(ObjectValue job) {
-    return OwnerReference.controllerOf(job)
-        .filter(owner -> owner.kind().kind().equals(KIND.kind()))
-        .map(owner -> new ObjectKey(ObjectMeta.namespace(job), owner.name()))
+  private static List<ObjectKey> cronJobOf(Job job) {
+    return job
+        .controllerRef()
+        .filter(owner -> owner.kind().equals("CronJob"))
+        .map(owner -> new ObjectKey(job.namespace(), owner.name()))
         .stream()
         .toList();
   }
 
   /// A new schedule starts no Job for times in the past.
-  private List<ObjectKey> keysOf(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private List<ObjectKey> keysOf(Optional<CronJob> before, Optional<CronJob> after) {
     if (before.isPresent() && after.isPresent() && hasScheduleChanged(before.get(), after.get())) {
       Instant now = clock.instant();
       schedule(after.get())
           .flatMap(schedule -> delayToNext(after.get(), schedule, now))
-          .ifPresent(
-              delay -> queue.ifPresent(keys -> keys.addAfter(ObjectMeta.key(after.get()), delay)));
+          .ifPresent(delay -> queue.ifPresent(keys -> keys.addAfter(after.get().key(), delay)));
       return List.of();
     }
-    return after.or(() -> before).map(ObjectMeta::key).stream().toList();
+    return after.or(() -> before).map(CronJob::key).stream().toList();
   }
 
-  private static boolean hasScheduleChanged(ObjectValue before, ObjectValue after) {
-    return !before.at("spec", "schedule").equals(after.at("spec", "schedule"))
-        || !before.at("spec", "timeZone").equals(after.at("spec", "timeZone"));
+  private static boolean hasScheduleChanged(CronJob before, CronJob after) {
+    return !before.spec().schedule().equals(after.spec().schedule())
+        || !before.spec().timeZone().equals(after.spec().timeZone());
   }
 
-  private Optional<Schedule> schedule(ObjectValue cronJob) {
+  private Optional<Schedule> schedule(CronJob cronJob) {
     try {
       return Optional.of(parseSchedule(cronJob));
     } catch (ParseException malformed) {
@@ -96,22 +90,22 @@ public final class CronJobController implements Controller {
     }
   }
 
-  private Schedule parseSchedule(ObjectValue cronJob) throws ParseException {
-    ZoneId zone = cronJob.text("spec", "timeZone").flatMap(TimeZones::find).orElse(defaultZone);
-    return Schedule.parse(cronJob.text("spec", "schedule").orElse(""), zone);
+  private Schedule parseSchedule(CronJob cronJob) throws ParseException {
+    ZoneId zone = cronJob.spec().timeZone().flatMap(TimeZones::find).orElse(defaultZone);
+    return Schedule.parse(cronJob.spec().schedule(), zone);
   }
 
   /// Returns the last scheduled time for which a Job was created, or when the CronJob was created
   /// if there is none.
-  private static Instant lastStart(ObjectValue cronJob, Instant now) {
-    return CronJobStatus.of(cronJob)
-        .lastSchedule()
-        .or(() -> ObjectMeta.created(cronJob))
+  private static Instant lastStart(CronJob cronJob, Instant now) {
+    return cronJob
+        .status()
+        .lastScheduleTime()
+        .or(cronJob.metadata()::creationTimestamp)
         .orElse(now);
   }
 
-  private static Optional<Duration> delayToNext(
-      ObjectValue cronJob, Schedule schedule, Instant now) {
+  private static Optional<Duration> delayToNext(CronJob cronJob, Schedule schedule, Instant now) {
     Instant last = lastStart(cronJob, now);
     return schedule
         .next(schedule.latest(last, now).orElse(last))
@@ -119,12 +113,12 @@ public final class CronJobController implements Controller {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> found = cronJobs.get(key);
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<CronJob> found = cronJobs.get(key);
     if (found.isEmpty()) {
       return new Result.Done();
     }
-    ObjectValue cronJob = found.get();
+    CronJob cronJob = found.get();
     CronJobReconciliation reconciliation = new CronJobReconciliation(cronJob, client);
     reconciliation.updateJobs(refManager.controlledBy(cronJob), jobs);
     Instant now = clock.instant();

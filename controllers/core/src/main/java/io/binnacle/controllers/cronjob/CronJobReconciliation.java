@@ -3,20 +3,20 @@ package io.binnacle.controllers.cronjob;
 import io.binnacle.apimachinery.cron.Schedule;
 import io.binnacle.apimachinery.cron.TimeZones;
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.batch.v1.CronJob;
+import io.binnacle.views.batch.v1.CronJobStatus;
+import io.binnacle.views.batch.v1.Job;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ObjectReference;
+import io.binnacle.views.meta.v1.DeleteOptions;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,82 +25,94 @@ final class CronJobReconciliation {
   /// From this number of missed times on, an Event warns of a wrong clock.
   private static final int MAX_MISSED_TIMES = 100;
 
-  private final ObjectValue cronJob;
-  private final ControllerClient client;
+  private final CronJob cronJob;
+  private final TypedClient client;
   private CronJobStatus status;
 
-  CronJobReconciliation(ObjectValue cronJob, ControllerClient client) {
-    this.cronJob =
-        cronJob
-            .with("apiVersion", Value.of(CronJobController.KIND.apiVersion()))
-            .with("kind", Value.of(CronJobController.KIND.kind()));
+  CronJobReconciliation(CronJob cronJob, TypedClient client) {
+    this.cronJob = cronJob.withTypeMeta();
     this.client = client;
-    this.status = CronJobStatus.of(cronJob);
+    this.status = cronJob.status();
   }
 
   /// Deletes old Jobs, and removes Jobs that have ended or disappeared from the status.
   ///
   /// @param ownedJobs the Jobs of the CronJob
-  void updateJobs(List<ObjectValue> ownedJobs, Informer jobs) throws SpiException {
-    for (ObjectValue job : JobHistory.surplus(cronJob, ownedJobs)) {
-      var _ = delete(job);
+  void updateJobs(List<Job> ownedJobs, TypedInformer<Job> jobs) throws SpiException {
+    for (Job job : JobHistory.surplus(cronJob, ownedJobs)) {
+      var _ = delete(referenceTo(job));
     }
-    status = status.withSuccesses(ownedJobs);
-    for (ObjectValue job : ownedJobs) {
-      String uid = ObjectMeta.uid(job);
+    status = status.withLastSuccessfulTime(JobHistory.lastSuccess(cronJob, ownedJobs));
+    for (Job job : ownedJobs) {
+      String uid = job.uid();
+      boolean isActive = status.active().anyMatch(reference -> reference.uid().equals(uid));
       Optional<String> finished = JobHistory.finishedCondition(job);
-      if (finished.isEmpty() && !status.isActive(uid)) {
+      if (finished.isEmpty() && !isActive) {
         recordWarning(
             "UnexpectedJob",
-            "Saw a job that the controller did not create or forgot: " + ObjectMeta.name(job));
-      } else if (finished.isPresent() && status.isActive(uid)) {
+            "Saw a job that the controller did not create or forgot: " + job.name());
+      } else if (finished.isPresent() && isActive) {
         removeActive(uid);
         recordNormal(
             "SawCompletedJob",
-            "Saw completed job: %s, condition: %s".formatted(ObjectMeta.name(job), finished.get()));
+            "Saw completed job: %s, condition: %s".formatted(job.name(), finished.get()));
       }
     }
-    for (ObjectValue reference : status.active()) {
+    for (ObjectReference reference : status.active()) {
       ObjectKey key = keyOf(reference);
       // The informer may not have received a Job yet that a previous controller has created.
-      if (jobs.get(key).isEmpty() && client.fetch(CronJobController.JOBS, key, "").isEmpty()) {
-        removeActive(reference.text("uid").orElse(""));
-        recordNormal("MissingJob", "Active job went missing: " + reference.text("name").orElse(""));
+      if (jobs.get(key).isEmpty() && client.fetch(Job.TYPE, key).isEmpty()) {
+        removeActive(reference.uid());
+        recordNormal("MissingJob", "Active job went missing: " + reference.name());
       }
     }
   }
 
-  private static ObjectKey keyOf(ObjectValue reference) {
-    return new ObjectKey(reference.text("namespace").orElse(""), reference.text("name").orElse(""));
+  private static ObjectKey keyOf(ObjectReference reference) {
+    return new ObjectKey(reference.namespace(), reference.name());
+  }
+
+  private static ObjectReference referenceTo(Job job) {
+    return new ObjectReference()
+        .withKind("Job")
+        .withApiVersion("batch/v1")
+        .withNamespace(job.namespace())
+        .withName(job.name())
+        .withUid(job.uid())
+        .withResourceVersion(job.metadata().resourceVersion());
+  }
+
+  private void addActive(Job job, Instant time) {
+    status = status.withActive(status.active().plus(referenceTo(job))).withLastScheduleTime(time);
   }
 
   private void removeActive(String uid) {
-    List<ObjectValue> remaining = new ArrayList<>(status.active());
-    remaining.removeIf(reference -> reference.hasTextAt(uid, "uid"));
-    status = status.withActive(remaining);
+    status = status.withActive(status.active().filter(reference -> !reference.uid().equals(uid)));
   }
 
   /// @return why the Job could not be deleted; empty if it was
-  private Optional<SpiException> delete(ObjectValue job) {
+  private Optional<SpiException> delete(ObjectReference job) {
+    DeleteOptions options =
+        new DeleteOptions()
+            .withPreconditions(preconditions -> preconditions.withUid(job.uid()))
+            .withPropagationPolicy("Background");
     try {
-      client.delete(
-          CronJobController.JOBS,
-          ObjectMeta.key(job),
-          ObjectMeta.deleteOptions(job).with("propagationPolicy", Value.of("Background")));
+      // The typed client would not report a missing Job.
+      client.untyped().delete(Job.TYPE.resource(), keyOf(job), options.json());
     } catch (ApiFailure e) {
       recordWarning("FailedDelete", "Deleted job: " + e.getMessage());
       return Optional.of(e);
     }
-    removeActive(ObjectMeta.uid(job));
-    recordNormal("SuccessfulDelete", "Deleted job " + ObjectMeta.name(job));
+    removeActive(job.uid());
+    recordNormal("SuccessfulDelete", "Deleted job " + job.name());
     return Optional.empty();
   }
 
   /// Whether the CronJob may start Jobs: it is neither deleted nor suspended, and its time zone is
   /// known.
   boolean mayStart() {
-    Optional<String> zone = cronJob.text("spec", "timeZone");
-    if (ObjectMeta.isBeingDeleted(cronJob)) {
+    Optional<String> zone = cronJob.spec().timeZone();
+    if (cronJob.isBeingDeleted()) {
       return false;
     }
     if (zone.isPresent() && TimeZones.find(zone.get()).isEmpty()) {
@@ -109,7 +121,7 @@ final class CronJobReconciliation {
           "invalid timeZone: \"%s\": unknown time zone %s".formatted(zone.get(), zone.get()));
       return false;
     }
-    return !cronJob.flag("spec", "suspend");
+    return !cronJob.spec().suspend().orElse(false);
   }
 
   void reportUnparseableSchedule(ParseException failure) {
@@ -119,7 +131,7 @@ final class CronJobReconciliation {
   }
 
   private String scheduleText() {
-    return cronJob.text("spec", "schedule").orElse("");
+    return cronJob.spec().schedule();
   }
 
   /// Creates a Job for the latest scheduled time that has passed, unless that Job exists.
@@ -136,9 +148,7 @@ final class CronJobReconciliation {
     }
     // A longer deadline has no effect, and could exceed the range of `Instant`.
     Optional<Long> deadline =
-        cronJob
-            .integer("spec", "startingDeadlineSeconds")
-            .filter(seconds -> seconds <= Integer.MAX_VALUE);
+        cronJob.spec().startingDeadlineSeconds().filter(seconds -> seconds <= Integer.MAX_VALUE);
     Instant since =
         deadline.map(now::minusSeconds).filter(earliest -> earliest.isAfter(last)).orElse(last);
     if (schedule.next(since).isEmpty()) {
@@ -176,9 +186,8 @@ final class CronJobReconciliation {
   }
 
   private void start(ScheduledJob job) throws SpiException {
-    boolean isStarted =
-        status.active().stream().anyMatch(reference -> reference.hasTextAt(job.name(), "name"));
-    String policy = cronJob.text("spec", "concurrencyPolicy").orElse("");
+    boolean isStarted = status.active().anyMatch(reference -> reference.name().equals(job.name()));
+    String policy = cronJob.spec().concurrencyPolicy();
     if (isStarted) {
       return;
     }
@@ -195,8 +204,8 @@ final class CronJobReconciliation {
   }
 
   private void deleteActive() throws SpiException {
-    for (ObjectValue reference : status.active()) {
-      Optional<SpiException> failure = delete(ObjectValue.of("metadata", reference));
+    for (ObjectReference reference : status.active()) {
+      Optional<SpiException> failure = delete(reference);
       if (failure.isPresent()) {
         throw failure.get();
       }
@@ -205,10 +214,9 @@ final class CronJobReconciliation {
 
   private void create(ScheduledJob job) throws SpiException {
     try {
-      ObjectValue created =
-          client.create(CronJobController.JOBS, ObjectMeta.namespace(cronJob), job.toValue());
+      Job created = client.create(cronJob.namespace(), job.toJob());
       recordNormal("SuccessfulCreate", "Created job " + job.name());
-      status = status.started(created, job.time());
+      addActive(created, job.time());
     } catch (ApiFailure e) {
       if (e.status().reason().equals("AlreadyExists")) {
         adoptIfOwn(job);
@@ -223,19 +231,15 @@ final class CronJobReconciliation {
   /// after it created the Job, before it wrote the status.
   private void adoptIfOwn(ScheduledJob job) throws SpiException {
     client
-        .fetch(CronJobController.JOBS, new ObjectKey(ObjectMeta.namespace(cronJob), job.name()), "")
-        .filter(
-            existing ->
-                OwnerReference.controllerOf(existing)
-                    .filter(owner -> owner.uid().equals(ObjectMeta.uid(cronJob)))
-                    .isPresent())
-        .ifPresent(existing -> status = status.started(existing, job.time()));
+        .fetch(Job.TYPE, new ObjectKey(cronJob.namespace(), job.name()))
+        .filter(existing -> existing.isControlledBy(cronJob))
+        .ifPresent(existing -> addActive(existing, job.time()));
   }
 
   /// Writes the status if it has changed.
   void writeStatus() throws SpiException {
-    if (!status.equals(CronJobStatus.of(cronJob))) {
-      var _ = client.update(CronJobController.CRON_JOBS, "status", status.applyTo(cronJob));
+    if (!status.equals(cronJob.status())) {
+      client.updateStatus(cronJob.withStatus(status));
     }
   }
 

@@ -1,51 +1,59 @@
 package io.binnacle.controllers.cronjob;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.batch.v1.CronJob;
+import io.binnacle.views.batch.v1.Job;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the finished Jobs of a CronJob that exceed its history limits.
+/// Evaluates the finished Jobs of a CronJob.
 final class JobHistory {
-  static final String COMPLETE = "Complete";
-  static final String FAILED = "Failed";
+  private static final String COMPLETE = "Complete";
+  private static final String FAILED = "Failed";
 
-  private static final Comparator<ObjectValue> BY_START =
-      Comparator.comparing(JobHistory::startTime).thenComparing(ObjectMeta::name);
+  private static final Comparator<Job> BY_START =
+      Comparator.comparing(JobHistory::startTime).thenComparing(Job::name);
 
   private JobHistory() {}
 
-  private static Instant startTime(ObjectValue job) {
-    return Timestamps.parse(job.text("status", "startTime")).orElse(Instant.MAX);
+  private static Instant startTime(Job job) {
+    return job.status().startTime().orElse(Instant.MAX);
   }
 
   /// Returns the type of the condition by which a Job has finished: `Complete` or `Failed`; empty
   /// if it is running.
-  static Optional<String> finishedCondition(ObjectValue job) {
+  static Optional<String> finishedCondition(Job job) {
     return Stream.of(COMPLETE, FAILED).filter(type -> Conditions.isTrue(job, type)).findFirst();
   }
 
+  /// Returns when the last successful Job ended, even if it has been deleted.
+  static Optional<Instant> lastSuccess(CronJob cronJob, List<Job> jobs) {
+    Stream<Instant> ends =
+        jobs.stream()
+            .filter(job -> Conditions.isTrue(job, COMPLETE))
+            .flatMap(job -> job.status().completionTime().stream());
+    return Stream.concat(cronJob.status().lastSuccessfulTime().stream(), ends)
+        .max(Instant::compareTo);
+  }
+
   /// Returns the oldest finished Jobs, as many as exceed the limits of the CronJob.
-  static List<ObjectValue> surplus(ObjectValue cronJob, List<ObjectValue> all) {
-    List<ObjectValue> jobs = all.stream().filter(job -> !ObjectMeta.isBeingDeleted(job)).toList();
+  static List<Job> surplus(CronJob cronJob, List<Job> all) {
+    List<Job> jobs = all.stream().filter(job -> !job.isBeingDeleted()).toList();
     return Stream.concat(
-            surplus(jobs, COMPLETE, cronJob.integer("spec", "successfulJobsHistoryLimit")),
-            surplus(jobs, FAILED, cronJob.integer("spec", "failedJobsHistoryLimit")))
+            surplus(jobs, COMPLETE, cronJob.spec().successfulJobsHistoryLimit()),
+            surplus(jobs, FAILED, cronJob.spec().failedJobsHistoryLimit()))
         .toList();
   }
 
-  private static Stream<ObjectValue> surplus(
-      List<ObjectValue> jobs, String condition, Optional<Long> limit) {
-    List<ObjectValue> ended =
+  private static Stream<Job> surplus(List<Job> jobs, String condition, Optional<Integer> limit) {
+    List<Job> ended =
         jobs.stream()
             .filter(job -> finishedCondition(job).equals(Optional.of(condition)))
             .sorted(BY_START)
             .toList();
-    return ended.stream().limit(Math.max(0, ended.size() - limit.orElse((long) ended.size())));
+    return ended.stream().limit(Math.max(0, ended.size() - limit.orElse(ended.size())));
   }
 }

@@ -1,12 +1,14 @@
 package io.binnacle.controllers.daemonset;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.PodTemplate;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.controllers.common.workload.PodControl;
+import io.binnacle.views.apps.v1.DaemonSet;
+import io.binnacle.views.core.v1.NodeAffinity;
+import io.binnacle.views.core.v1.NodeSelector;
+import io.binnacle.views.core.v1.NodeSelectorRequirement;
+import io.binnacle.views.core.v1.NodeSelectorTerm;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.Toleration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,47 +19,37 @@ final class DaemonPod {
   static final String HASH = "controller-revision-hash";
   private static final String GENERATION_LABEL = "pod-template-generation";
   private static final String GENERATION_ANNOTATION = "deprecated.daemonset.template.generation";
-
-  /// The path of the `NodeSelector` in the `spec` of a pod.
-  static final String[] REQUIRED_AFFINITY = {
-    "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"
-  };
+  private static final String NAME_FIELD = "metadata.name";
 
   private DaemonPod() {}
-
-  static ObjectValue templateOf(ObjectValue daemonSet) {
-    return daemonSet.object("spec", "template").orElse(ObjectValue.empty());
-  }
 
   /// Returns the tolerations of a pod, including those by which pods of DaemonSets stay on nodes
   /// with problems.
   ///
   /// @param spec the `spec` of the template
-  static List<ObjectValue> tolerations(ObjectValue spec) {
-    List<ObjectValue> tolerations = new ArrayList<>(spec.objects("tolerations"));
+  static List<Toleration> tolerations(PodSpec spec) {
+    List<Toleration> tolerations = new ArrayList<>(spec.tolerations());
     add(tolerations, "not-ready", "NoExecute");
     add(tolerations, "unreachable", "NoExecute");
     add(tolerations, "disk-pressure", "NoSchedule");
     add(tolerations, "memory-pressure", "NoSchedule");
     add(tolerations, "pid-pressure", "NoSchedule");
     add(tolerations, "unschedulable", "NoSchedule");
-    if (spec.flag("hostNetwork")) {
+    if (spec.hostNetwork()) {
       add(tolerations, "network-unavailable", "NoSchedule");
     }
     return tolerations;
   }
 
-  private static void add(List<ObjectValue> tolerations, String condition, String effect) {
-    ObjectValue toleration =
-        ObjectValue.builder()
-            .put("key", "node.kubernetes.io/" + condition)
-            .put("operator", "Exists")
-            .put("effect", effect)
-            .build();
+  private static void add(List<Toleration> tolerations, String condition, String effect) {
+    Toleration toleration =
+        new Toleration()
+            .withKey("node.kubernetes.io/" + condition)
+            .withOperator("Exists")
+            .withEffect(effect);
     // Replaces the same toleration with a time limit.
     tolerations.replaceAll(
-        existing ->
-            existing.without("tolerationSeconds").equals(toleration) ? toleration : existing);
+        own -> own.withTolerationSeconds(Optional.empty()).equals(toleration) ? toleration : own);
     if (!tolerations.contains(toleration)) {
       tolerations.add(toleration);
     }
@@ -66,66 +58,55 @@ final class DaemonPod {
   /// Returns a pod without a node affinity; see [#withNode].
   ///
   /// @param hash the hash of the revision
-  static ObjectValue of(ObjectValue daemonSet, String hash) {
-    ObjectValue template = templateOf(daemonSet);
-    ObjectValue pod =
-        PodTemplate.podOf(
-            template,
-            ObjectMeta.name(daemonSet),
-            OwnerReference.controller(DaemonSetController.KIND, daemonSet));
-    ObjectValue labels = ObjectMeta.labels(pod).with(HASH, Value.of(hash));
-    Optional<String> generation = generation(daemonSet);
-    if (generation.isPresent()) {
-      labels = labels.with(GENERATION_LABEL, Value.of(generation.get()));
-    }
-    List<ObjectValue> tolerations =
-        tolerations(template.object("spec").orElse(ObjectValue.empty()));
-    return pod.withAt(labels, "metadata", "labels")
-        .withAt(new ListValue(List.copyOf(tolerations)), "spec", "tolerations");
+  static Pod of(DaemonSet daemonSet, String hash) {
+    Pod pod =
+        PodControl.podOf(daemonSet.spec().template(), daemonSet)
+            .withLabel(HASH, hash)
+            .withSpec(spec -> spec.withTolerations(tolerations(spec)));
+    return generation(daemonSet).map(number -> pod.withLabel(GENERATION_LABEL, number)).orElse(pod);
   }
 
-  private static Optional<String> generation(ObjectValue daemonSet) {
-    return ObjectMeta.annotation(daemonSet, GENERATION_ANNOTATION);
+  private static Optional<String> generation(DaemonSet daemonSet) {
+    return daemonSet.annotation(GENERATION_ANNOTATION);
   }
 
-  static ObjectValue withNode(ObjectValue pod, String node) {
-    ObjectValue name =
-        ObjectValue.builder()
-            .put("key", "metadata.name")
-            .put("operator", "In")
-            .put("values", ListValue.of(Value.of(node)))
-            .build();
-    ObjectValue term = ObjectValue.of("matchFields", ListValue.of(name));
-    ObjectValue spec =
-        pod.object("spec")
-            .orElse(ObjectValue.empty())
-            .withAt(ObjectValue.of("nodeSelectorTerms", ListValue.of(term)), REQUIRED_AFFINITY);
-    return pod.with("spec", spec);
+  static Pod withNode(Pod pod, String node) {
+    NodeSelectorRequirement name =
+        new NodeSelectorRequirement()
+            .withKey(NAME_FIELD)
+            .withOperator("In")
+            .withValues(List.of(node));
+    NodeSelectorTerm term = new NodeSelectorTerm().withMatchFields(List.of(name));
+    NodeAffinity affinity =
+        pod.spec()
+            .affinity()
+            .nodeAffinity()
+            .withRequiredDuringSchedulingIgnoredDuringExecution(
+                new NodeSelector().withNodeSelectorTerms(List.of(term)));
+    return pod.withSpec(spec -> spec.withAffinity(spec.affinity().withNodeAffinity(affinity)));
   }
 
   /// Returns the node that a pod is or will be assigned to; empty if there is none.
-  static String nodeOf(ObjectValue pod) {
-    String node = Pods.node(pod);
+  static String nodeOf(Pod pod) {
+    String node = pod.spec().nodeName();
     return node.isEmpty() ? nodeOfAffinity(pod).orElse("") : node;
   }
 
-  private static Optional<String> nodeOfAffinity(ObjectValue pod) {
-    return pod.object("spec").flatMap(spec -> spec.object(REQUIRED_AFFINITY)).stream()
-        .flatMap(required -> required.objects("nodeSelectorTerms").stream())
-        .flatMap(term -> term.objects("matchFields").stream())
-        .filter(field -> field.hasTextAt("metadata.name", "key"))
-        .filter(field -> field.hasTextAt("In", "operator"))
-        .map(field -> field.texts("values"))
+  private static Optional<String> nodeOfAffinity(Pod pod) {
+    NodeAffinity affinity = pod.spec().affinity().nodeAffinity();
+    return affinity.requiredDuringSchedulingIgnoredDuringExecution().nodeSelectorTerms().stream()
+        .flatMap(term -> term.matchFields().stream())
+        .filter(field -> field.key().equals(NAME_FIELD) && field.operator().equals("In"))
+        .map(NodeSelectorRequirement::values)
         .filter(names -> names.size() == 1)
         .map(List::getFirst)
         .findFirst();
   }
 
   /// Whether a pod has the current template of its DaemonSet.
-  static boolean isUpdated(ObjectValue pod, ObjectValue daemonSet, String hash) {
-    ObjectValue labels = ObjectMeta.labels(pod);
-    return labels.hasTextAt(hash, HASH)
-        || (labels.has(GENERATION_LABEL)
-            && labels.text(GENERATION_LABEL).equals(generation(daemonSet)));
+  static boolean isUpdated(Pod pod, DaemonSet daemonSet, String hash) {
+    Optional<String> generation = pod.label(GENERATION_LABEL);
+    return pod.label(HASH).equals(Optional.of(hash))
+        || (generation.isPresent() && generation.equals(generation(daemonSet)));
   }
 }

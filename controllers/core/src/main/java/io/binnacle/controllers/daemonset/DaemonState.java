@@ -1,17 +1,21 @@
 package io.binnacle.controllers.daemonset;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.views.IntOrString;
+import io.binnacle.views.apps.v1.DaemonSet;
+import io.binnacle.views.apps.v1.RollingUpdateDaemonSet;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /// A DaemonSet with its nodes and pods.
 ///
@@ -19,31 +23,27 @@ import java.util.TreeSet;
 /// @param placements the placement for each node
 /// @param podsByNode the pods by the node that they are or will be assigned to, oldest first
 record DaemonState(
-    ObjectValue daemonSet,
+    DaemonSet daemonSet,
     String hash,
     Map<String, Placement> placements,
-    Map<String, List<ObjectValue>> podsByNode,
+    Map<String, List<Pod>> podsByNode,
     Instant now) {
 
   /// Pods on nodes come before others.
-  private static final Comparator<ObjectValue> OLDEST_FIRST =
-      Comparator.comparing((ObjectValue pod) -> Pods.node(pod).isEmpty())
-          .thenComparing(pod -> ObjectMeta.created(pod).orElse(Instant.MAX))
-          .thenComparing(ObjectMeta::name);
+  private static final Comparator<Pod> OLDEST_FIRST =
+      Comparator.comparing((Pod pod) -> pod.spec().nodeName().isEmpty())
+          .thenComparing(pod -> pod.metadata().creationTimestamp().orElse(Instant.MAX))
+          .thenComparing(Pod::name);
 
   static DaemonState of(
-      ObjectValue daemonSet,
-      String hash,
-      List<ObjectValue> nodes,
-      List<ObjectValue> pods,
-      Instant now) {
+      DaemonSet daemonSet, String hash, List<Node> nodes, List<Pod> pods, Instant now) {
     PlacementRules rules = PlacementRules.of(daemonSet);
     Map<String, Placement> placements = new LinkedHashMap<>();
-    nodes.forEach(node -> placements.put(ObjectMeta.name(node), rules.placementOn(node)));
-    Map<String, List<ObjectValue>> podsByNode = new LinkedHashMap<>();
+    nodes.forEach(node -> placements.put(node.name(), rules.placementOn(node)));
+    Map<String, List<Pod>> podsByNode = new LinkedHashMap<>();
     pods.stream()
         // An ended pod that only waits for its finalizers does not delay the next pod.
-        .filter(pod -> !(Pods.hasEnded(pod) && ObjectMeta.isBeingDeleted(pod)))
+        .filter(pod -> !(Pods.hasEnded(pod) && pod.isBeingDeleted()))
         .sorted(OLDEST_FIRST)
         .forEach(
             pod ->
@@ -52,7 +52,7 @@ record DaemonState(
     return new DaemonState(daemonSet, hash, placements, podsByNode, now);
   }
 
-  List<ObjectValue> podsOn(String node) {
+  List<Pod> podsOn(String node) {
     return podsByNode.getOrDefault(node, List.of());
   }
 
@@ -78,41 +78,37 @@ record DaemonState(
         placements.values().stream().filter(placement -> placement == Placement.MUST_RUN).count();
   }
 
-  boolean isUpdated(ObjectValue pod) {
+  boolean isUpdated(Pod pod) {
     return DaemonPod.isUpdated(pod, daemonSet, hash);
   }
 
-  boolean isAvailable(ObjectValue pod) {
+  boolean isAvailable(Pod pod) {
     return Pods.isAvailable(pod, minReadySeconds(), now);
   }
 
   int minReadySeconds() {
-    return FieldValues.number(daemonSet, "spec", "minReadySeconds");
+    return daemonSet.spec().minReadySeconds();
   }
 
   boolean updatesPods() {
-    return daemonSet.hasTextAt("RollingUpdate", "spec", "updateStrategy", "type");
+    return daemonSet.spec().updateStrategy().type().equals("RollingUpdate");
   }
 
   /// Returns how many nodes may have an old and a new pod at the same time.
   int maxSurge() {
-    return limit("maxSurge", desired());
+    return limit(RollingUpdateDaemonSet::maxSurge, desired());
   }
 
   int maxUnavailable() {
-    return limit("maxUnavailable", desired());
+    return limit(RollingUpdateDaemonSet::maxUnavailable, desired());
   }
 
   boolean allowsSurge() {
-    return limit("maxSurge", 1) > 0;
+    return limit(RollingUpdateDaemonSet::maxSurge, 1) > 0;
   }
 
-  private int limit(String field, int nodes) {
-    return updatesPods()
-        ? FieldValues.scaled(
-            daemonSet.at("spec", "updateStrategy", "rollingUpdate", field),
-            nodes,
-            /* roundsUp= */ true)
-        : 0;
+  private int limit(Function<RollingUpdateDaemonSet, Optional<IntOrString>> field, int nodes) {
+    Optional<IntOrString> limit = field.apply(daemonSet.spec().updateStrategy().rollingUpdate());
+    return updatesPods() && limit.isPresent() ? limit.get().scaledUp(nodes) : 0;
   }
 }

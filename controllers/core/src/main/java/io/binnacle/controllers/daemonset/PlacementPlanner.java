@@ -1,8 +1,7 @@
 package io.binnacle.controllers.daemonset;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +13,8 @@ final class PlacementPlanner {
   private final DaemonState state;
   private final FailedPodBackoff backoff;
   private final List<String> nodesWithoutPod = new ArrayList<>();
-  private final List<ObjectValue> surplus = new ArrayList<>();
-  private final List<ObjectValue> ended = new ArrayList<>();
+  private final List<Pod> surplus = new ArrayList<>();
+  private final List<Pod> ended = new ArrayList<>();
   private Optional<Duration> delay = Optional.empty();
 
   PlacementPlanner(DaemonState state, FailedPodBackoff backoff) {
@@ -26,7 +25,7 @@ final class PlacementPlanner {
         .filter(entry -> !state.placements().containsKey(entry.getKey()))
         .flatMap(entry -> entry.getValue().stream())
         // The pod garbage collector deletes pods that are assigned to a deleted node.
-        .filter(pod -> Pods.node(pod).isEmpty() && !ObjectMeta.isBeingDeleted(pod))
+        .filter(pod -> pod.spec().nodeName().isEmpty() && !pod.isBeingDeleted())
         .forEach(surplus::add);
   }
 
@@ -35,7 +34,7 @@ final class PlacementPlanner {
   }
 
   /// Returns the pods of the plan that are deleted because they have ended.
-  List<ObjectValue> ended() {
+  List<Pod> ended() {
     return ended;
   }
 
@@ -45,15 +44,14 @@ final class PlacementPlanner {
   }
 
   private void planNode(String node) {
-    List<ObjectValue> pods = state.podsOn(node);
-    List<ObjectValue> present =
-        pods.stream().filter(pod -> !ObjectMeta.isBeingDeleted(pod)).toList();
+    List<Pod> pods = state.podsOn(node);
+    List<Pod> present = pods.stream().filter(pod -> !pod.isBeingDeleted()).toList();
     Placement placement = state.placementOn(node);
     if (placement == Placement.MUST_NOT_RUN) {
       surplus.addAll(present);
       return;
     }
-    List<ObjectValue> running = present.stream().filter(pod -> !Pods.hasEnded(pod)).toList();
+    List<Pod> running = present.stream().filter(pod -> !Pods.hasEnded(pod)).toList();
     present.stream().filter(Pods::hasEnded).forEach(pod -> planDeletionOfEnded(pod, node));
     boolean hasRoom = pods.isEmpty() || (state.allowsSurge() && running.isEmpty());
     if (placement == Placement.MUST_RUN && hasRoom) {
@@ -66,11 +64,11 @@ final class PlacementPlanner {
     }
   }
 
-  private void planDeletionOfEnded(ObjectValue pod, String node) {
-    if (Pods.phase(pod).equals("Failed")) {
+  private void planDeletionOfEnded(Pod pod, String node) {
+    if (pod.status().phase().equals("Failed")) {
       FailedPodBackoff.Key key =
           new FailedPodBackoff.Key(
-              ObjectMeta.uid(state.daemonSet()), ObjectMeta.generation(state.daemonSet()), node);
+              state.daemonSet().uid(), state.daemonSet().metadata().generation(), node);
       Duration remaining = backoff.remaining(key, state.now());
       if (remaining.isPositive()) {
         delay =
@@ -87,9 +85,9 @@ final class PlacementPlanner {
 
   /// Keeps the oldest pod with the current template. Also keeps the oldest pod with an old
   /// template, if that pod is ready, until the pod with the current template is available.
-  private void planSurge(List<ObjectValue> running) {
-    List<ObjectValue> updated = running.stream().filter(state::isUpdated).toList();
-    List<ObjectValue> old = running.stream().filter(pod -> !state.isUpdated(pod)).toList();
+  private void planSurge(List<Pod> running) {
+    List<Pod> updated = running.stream().filter(state::isUpdated).toList();
+    List<Pod> old = running.stream().filter(pod -> !state.isUpdated(pod)).toList();
     updated.stream().skip(1).forEach(surplus::add);
     old.stream().skip(1).forEach(surplus::add);
     if (!updated.isEmpty()

@@ -1,11 +1,13 @@
 package io.binnacle.controllers.daemonset;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.RequiredNodes;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.View;
+import io.binnacle.views.apps.v1.DaemonSet;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.PodSpec;
 import java.util.List;
 
 /// Decides which nodes must have a pod of a DaemonSet: by the node name, the node selector, the
@@ -14,25 +16,24 @@ import java.util.List;
 /// @param nodeName empty if the template names no node
 record PlacementRules(String nodeName, RequiredNodes required, List<Toleration> tolerations) {
 
-  static PlacementRules of(ObjectValue daemonSet) {
-    ObjectValue template = DaemonPod.templateOf(daemonSet);
-    ObjectValue spec = template.object("spec").orElse(ObjectValue.empty());
+  static PlacementRules of(DaemonSet daemonSet) {
+    PodSpec spec = daemonSet.spec().template().spec();
     return new PlacementRules(
-        spec.text("nodeName").orElse(""),
-        RequiredNodes.of(template),
-        DaemonPod.tolerations(spec).stream().map(Toleration::parse).toList());
+        spec.nodeName(),
+        RequiredNodes.of(spec),
+        DaemonPod.tolerations(spec).stream().map(View::json).map(Toleration::parse).toList());
   }
 
-  Placement placementOn(ObjectValue node) {
-    if (!(nodeName.isEmpty() || nodeName.equals(ObjectMeta.name(node)))
-        || !(required.isUnrestricted() || required.includes(Node.of(node)))) {
+  Placement placementOn(Node node) {
+    if (!(nodeName.isEmpty() || nodeName.equals(node.name()))
+        || !(required.isUnrestricted() || required.includes(ParsedNode.of(node)))) {
       return Placement.MUST_NOT_RUN;
     }
-    List<Taint> noExecute = Taint.of(node, Taint.NO_EXECUTE);
+    List<Taint> noExecute = Taint.of(node.json(), Taint.NO_EXECUTE);
     if (!tolerates(Toleration.decidable(noExecute, tolerations))) {
       return Placement.MUST_NOT_RUN;
     }
-    return tolerates(noExecute) && tolerates(Taint.of(node, Taint.NO_SCHEDULE))
+    return tolerates(noExecute) && tolerates(Taint.of(node.json(), Taint.NO_SCHEDULE))
         ? Placement.MUST_RUN
         : Placement.MAY_STAY;
   }

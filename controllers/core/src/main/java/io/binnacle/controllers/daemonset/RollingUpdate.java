@@ -1,7 +1,6 @@
 package io.binnacle.controllers.daemonset;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +10,7 @@ import java.util.Optional;
 record RollingUpdate(DaemonState state) {
 
   /// The pods of a node that are not being deleted.
-  private record Pair(Optional<ObjectValue> updated, Optional<ObjectValue> old) {}
+  private record Pair(Optional<Pod> updated, Optional<Pod> old) {}
 
   PodPlan plan() {
     return state.maxSurge() == 0 ? planWithoutSurge() : planWithSurge();
@@ -19,10 +18,9 @@ record RollingUpdate(DaemonState state) {
 
   /// @return empty if the node has several pods of the same kind
   private Optional<Pair> pairOn(String node) {
-    List<ObjectValue> present =
-        state.podsOn(node).stream().filter(pod -> !ObjectMeta.isBeingDeleted(pod)).toList();
-    List<ObjectValue> updated = present.stream().filter(state::isUpdated).toList();
-    List<ObjectValue> old = present.stream().filter(pod -> !state.isUpdated(pod)).toList();
+    List<Pod> present = state.podsOn(node).stream().filter(pod -> !pod.isBeingDeleted()).toList();
+    List<Pod> updated = present.stream().filter(state::isUpdated).toList();
+    List<Pod> old = present.stream().filter(pod -> !state.isUpdated(pod)).toList();
     return updated.size() > 1 || old.size() > 1
         ? Optional.empty()
         : Optional.of(new Pair(updated.stream().findFirst(), old.stream().findFirst()));
@@ -30,13 +28,13 @@ record RollingUpdate(DaemonState state) {
 
   /// Deletes old pods; new ones follow when they are gone.
   private PodPlan planWithoutSurge() {
-    List<ObjectValue> unavailable = new ArrayList<>();
-    List<ObjectValue> candidates = new ArrayList<>();
+    List<Pod> unavailable = new ArrayList<>();
+    List<Pod> candidates = new ArrayList<>();
     int unavailableNodes = 0;
     for (String node : state.nodesInUse()) {
       Optional<Pair> pair = pairOn(node);
-      Optional<ObjectValue> updated = pair.flatMap(Pair::updated);
-      Optional<ObjectValue> old = pair.flatMap(Pair::old);
+      Optional<Pod> updated = pair.flatMap(Pair::updated);
+      Optional<Pod> old = pair.flatMap(Pair::old);
       if (old.isPresent() && updated.isEmpty()) {
         (state.isAvailable(old.get()) ? candidates : unavailable).add(old.get());
       } else if (old.isPresent() || updated.filter(state::isAvailable).isEmpty()) {
@@ -45,7 +43,7 @@ record RollingUpdate(DaemonState state) {
     }
     // With a limit of 0 nothing would be updated. That is right if no node can get a new pod.
     int limit = Math.max(state.desired() > 0 ? 1 : 0, state.maxUnavailable());
-    List<ObjectValue> surplus = new ArrayList<>(unavailable);
+    List<Pod> surplus = new ArrayList<>(unavailable);
     candidates.stream()
         .limit(Math.max(0, limit - unavailableNodes - unavailable.size()))
         .forEach(surplus::add);
@@ -54,8 +52,8 @@ record RollingUpdate(DaemonState state) {
 
   /// Creates new pods beside old ones, which are deleted when the new ones are available.
   private PodPlan planWithSurge() {
-    List<ObjectValue> surplus = new ArrayList<>();
-    List<ObjectValue> misplaced = new ArrayList<>();
+    List<Pod> surplus = new ArrayList<>();
+    List<Pod> misplaced = new ArrayList<>();
     List<String> nodesWithoutAvailablePod = new ArrayList<>();
     List<String> candidates = new ArrayList<>();
     int surge = 0;
@@ -66,8 +64,8 @@ record RollingUpdate(DaemonState state) {
         surge++;
         continue;
       }
-      Optional<ObjectValue> old = pair.get().old();
-      Optional<ObjectValue> updated = pair.get().updated();
+      Optional<Pod> old = pair.get().old();
+      Optional<Pod> updated = pair.get().updated();
       boolean isAvailable = old.or(() -> updated).filter(state::isAvailable).isPresent();
       available += isAvailable ? 1 : 0;
       if (old.isEmpty()) {

@@ -1,15 +1,10 @@
 package io.binnacle.controllers.deployment;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.Conditions.Condition;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.DeploymentCondition;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /// Reads and sets the conditions of Deployments, which have a `lastUpdateTime` in addition to the
@@ -21,51 +16,37 @@ final class DeploymentConditions {
 
   private DeploymentConditions() {}
 
-  static boolean hasReason(ObjectValue deployment, String type, String reason) {
+  static boolean hasReason(Deployment deployment, String type, String reason) {
     return Conditions.find(deployment, type)
-        .filter(condition -> condition.hasTextAt(reason, "reason"))
+        .filter(condition -> condition.reason().equals(reason))
         .isPresent();
-  }
-
-  static boolean isMissing(ObjectValue deployment, String type) {
-    return Conditions.find(deployment, type).isEmpty();
   }
 
   /// Returns a Deployment with a condition, or the Deployment itself if it has one with the same
   /// status and reason.
-  static ObjectValue with(ObjectValue deployment, Condition condition, Instant now) {
+  static Deployment with(Deployment deployment, Condition condition, Instant now) {
     boolean isUnchanged =
-        hasReason(deployment, condition.type(), condition.reason())
-            && status(deployment, condition.type()).equals(Optional.of(condition.status()));
+        withSameStatus(deployment, condition).isPresent()
+            && hasReason(deployment, condition.type(), condition.reason());
     return isUnchanged ? deployment : withUpdateTime(deployment, condition, now);
   }
 
-  private static Optional<String> status(ObjectValue deployment, String type) {
-    return Conditions.find(deployment, type).flatMap(condition -> condition.text("status"));
+  private static Optional<Condition> withSameStatus(Deployment deployment, Condition condition) {
+    return Conditions.find(deployment, condition.type())
+        .filter(found -> found.status().equals(condition.status()));
   }
 
   /// Returns a Deployment with a condition whose `lastUpdateTime` is `now`.
-  static ObjectValue withUpdateTime(ObjectValue deployment, Condition condition, Instant now) {
-    Value time = new TextValue(Timestamps.seconds(now));
-    Value transition =
-        status(deployment, condition.type()).equals(Optional.of(condition.status()))
-            ? Conditions.find(deployment, condition.type())
-                .flatMap(existing -> existing.get("lastTransitionTime"))
-                .orElse(time)
-            : time;
-    ObjectValue renewed =
-        ObjectValue.builder()
-            .put("type", condition.type())
-            .put("status", condition.status())
-            .put("lastUpdateTime", time)
-            .put("lastTransitionTime", transition)
-            .put("reason", condition.reason())
-            .put("message", condition.message())
-            .build();
-    List<Value> conditions =
-        new ArrayList<>(
-            Conditions.without(deployment, condition.type()).items("status", "conditions"));
-    conditions.add(renewed);
-    return deployment.withAt(new ListValue(conditions), "status", "conditions");
+  static Deployment withUpdateTime(Deployment deployment, Condition condition, Instant now) {
+    Optional<Instant> transition =
+        withSameStatus(deployment, condition)
+            .map(Condition::lastTransitionTime)
+            .orElse(Optional.of(now));
+    DeploymentCondition renewed =
+        DeploymentCondition.of(condition.json())
+            .withLastUpdateTime(now)
+            .withLastTransitionTime(transition);
+    return Conditions.without(deployment, condition.type())
+        .withStatus(status -> status.withConditions(status.conditions().plus(renewed)));
   }
 }

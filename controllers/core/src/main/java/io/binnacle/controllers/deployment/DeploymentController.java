@@ -1,24 +1,23 @@
 package io.binnacle.controllers.deployment;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ControllerRefManager;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,68 +25,61 @@ import java.util.List;
 import java.util.Optional;
 
 /// Rolls out the pod templates of Deployments by ReplicaSets.
-public final class DeploymentController implements Controller {
-  static final GroupVersionResource RESOURCE =
-      new GroupVersionResource("apps", "v1", "deployments");
-  static final GroupVersionKind KIND = new GroupVersionKind("apps", "v1", "Deployment");
-
-  private final Informer deployments;
-  private final Informer replicaSets;
-  private final ControllerRefManager refManager;
-  private final ControllerRefManager podRefManager;
+public final class DeploymentController implements TypedController {
+  private final TypedInformer<Deployment> deployments;
+  private final TypedInformer<ReplicaSet> replicaSets;
+  private final ControllerRefManager<Deployment, ReplicaSet> refManager;
+  private final ControllerRefManager<ReplicaSet, Pod> podRefManager;
   private final Clock clock;
 
   public DeploymentController(PluginContext context) {
-    this.deployments = context.informer(RESOURCE);
-    this.replicaSets = context.informer(ReplicaSets.RESOURCE);
-    this.refManager = new ControllerRefManager(RESOURCE, KIND, ReplicaSets.RESOURCE, replicaSets);
+    this.deployments = TypedInformer.of(context, Deployment.TYPE);
+    this.replicaSets = TypedInformer.of(context, ReplicaSet.TYPE);
+    this.refManager = new ControllerRefManager<>(deployments, replicaSets);
     this.podRefManager =
-        new ControllerRefManager(
-            ReplicaSets.RESOURCE, ReplicaSets.KIND, Pods.RESOURCE, context.informer(Pods.RESOURCE));
+        new ControllerRefManager<>(replicaSets, TypedInformer.of(context, Pod.TYPE));
     this.clock = context.clock();
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        ChangeTrigger.of(Trigger.self(RESOURCE)),
-        refManager.trigger(deployments, DeploymentController::selectorOf),
-        new ChangeTrigger(Pods.RESOURCE, this::affectedByPod));
+        Triggers.self(Deployment.TYPE),
+        refManager.trigger(DeploymentController::selectorOf),
+        Triggers.onChange(Pod.TYPE, this::affectedByPod));
   }
 
-  private static LabelSelector selectorOf(ObjectValue deployment) {
-    return LabelSelector.of(deployment.object("spec", "selector"));
+  private static LabelSelector selectorOf(Deployment deployment) {
+    return Selectors.of(deployment.spec().selector());
   }
 
   /// Returns the Deployment of an ended pod if its strategy is `Recreate`: it waits for the end of
   /// all old pods before it creates new ones.
-  private List<ObjectKey> affectedByPod(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private List<ObjectKey> affectedByPod(Optional<Pod> before, Optional<Pod> after) {
     if (before.isEmpty() || after.filter(pod -> !Pods.hasEnded(pod)).isPresent()) {
       return List.of();
     }
-    String namespace = ObjectMeta.namespace(before.get());
-    return OwnerReference.controllerOf(before.get())
-        .filter(owner -> owner.kind().kind().equals(ReplicaSets.KIND.kind()))
-        .flatMap(owner -> replicaSets.get(new ObjectKey(namespace, owner.name())))
-        .flatMap(OwnerReference::controllerOf)
-        .flatMap(owner -> deployments.get(new ObjectKey(namespace, owner.name())))
-        .filter(deployment -> !new DeploymentSpec(deployment).isRollingUpdate())
-        .map(deployment -> List.of(ObjectMeta.key(deployment)))
+    String namespace = before.get().namespace();
+    return before
+        .get()
+        .controllerRef()
+        .filter(owner -> owner.kind().equals("ReplicaSet"))
+        .flatMap(owner -> replicaSets.get(namespace, owner.name()))
+        .flatMap(ReplicaSet::controllerRef)
+        .flatMap(owner -> deployments.get(namespace, owner.name()))
+        .filter(deployment -> !RolloutLimits.of(deployment).isRollingUpdate())
+        .map(deployment -> List.of(deployment.key()))
         .orElse(List.of());
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client)
+  public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
-    Optional<ObjectValue> found = deployments.get(key);
+    Optional<Deployment> found = deployments.get(key);
     if (found.isEmpty()) {
       return new Result.Done();
     }
-    ObjectValue deployment =
-        found
-            .get()
-            .with("apiVersion", Value.of(KIND.apiVersion()))
-            .with("kind", Value.of(KIND.kind()));
+    Deployment deployment = found.get().withTypeMeta();
     Instant now = clock.instant();
     try {
       ReplicaSets owned =
@@ -96,7 +88,7 @@ public final class DeploymentController implements Controller {
           new Rollout(deployment, owned, podRefManager::controlledBy, client, now).advance();
       return next.<Result>map(time -> again(Duration.between(now, time)))
           .orElseGet(Result.Done::new);
-    } catch (ControllerClient.ApiFailure e) {
+    } catch (ApiFailure e) {
       if (ApiFailures.isNamespaceTerminating(e)) {
         return new Result.Done();
       }

@@ -1,33 +1,31 @@
 package io.binnacle.controllers.deployment;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.TemplateComparison;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.apps.v1.ReplicaSetStatus;
+import io.binnacle.views.core.v1.PodTemplateSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 
 /// The ReplicaSets of a Deployment.
 ///
 /// @param current the one with the current template; empty before it is created
 /// @param old those with former templates, oldest first
-record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
-  static final GroupVersionResource RESOURCE =
-      new GroupVersionResource("apps", "v1", "replicasets");
-  static final GroupVersionKind KIND = new GroupVersionKind("apps", "v1", "ReplicaSet");
+record ReplicaSets(Optional<ReplicaSet> current, List<ReplicaSet> old) {
 
   /// The label by which the pods of the ReplicaSets differ.
   static final String HASH_LABEL = "pod-template-hash";
 
-  static final Comparator<ObjectValue> BY_AGE =
+  static final Comparator<ReplicaSet> BY_AGE =
       Comparator.comparing(
-              (ObjectValue replicaSet) -> ObjectMeta.created(replicaSet).orElse(Instant.MAX))
-          .thenComparing(ObjectMeta::name);
+              (ReplicaSet set) -> set.metadata().creationTimestamp().orElse(Instant.MAX))
+          .thenComparing(ReplicaSet::name);
 
   ReplicaSets {
     old = List.copyOf(old);
@@ -35,9 +33,9 @@ record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
 
   /// Finds the current one among the ReplicaSets of a Deployment. Of several with the same
   /// template, the one with the latest revision has the pods; if that is a tie, the oldest wins.
-  static ReplicaSets of(ObjectValue deployment, List<ObjectValue> owned) {
-    List<ObjectValue> byAge = owned.stream().sorted(BY_AGE).toList();
-    Optional<ObjectValue> current =
+  static ReplicaSets of(Deployment deployment, List<ReplicaSet> owned) {
+    List<ReplicaSet> byAge = owned.stream().sorted(BY_AGE).toList();
+    Optional<ReplicaSet> current =
         byAge.stream()
             .filter(replicaSet -> hasTemplateOf(deployment, replicaSet))
             .min(Comparator.comparingLong(Revisions::of).reversed().thenComparing(BY_AGE));
@@ -48,47 +46,40 @@ record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
 
   /// Whether a ReplicaSet has the template of a Deployment. Compares the templates and not their
   /// hashes: other versions of Kubernetes compute other hashes.
-  static boolean hasTemplateOf(ObjectValue deployment, ObjectValue replicaSet) {
-    return TemplateComparison.isSame(template(replicaSet), template(deployment));
+  static boolean hasTemplateOf(Deployment deployment, ReplicaSet replicaSet) {
+    return TemplateComparison.isSame(
+        withoutHash(replicaSet.spec().template()).json(),
+        withoutHash(deployment.spec().template()).json());
   }
 
-  /// Returns the template of a Deployment or a ReplicaSet, without the label that differs between
-  /// them.
-  static ObjectValue template(ObjectValue workload) {
-    return workload
-        .object("spec", "template")
-        .orElse(ObjectValue.empty())
-        .withoutAt("metadata", "labels", HASH_LABEL);
+  /// Returns a template without the label that differs between a Deployment and its ReplicaSet.
+  static PodTemplateSpec withoutHash(PodTemplateSpec template) {
+    return template.withMetadata(meta -> meta.withLabels(meta.labels().without(HASH_LABEL)));
   }
 
-  List<ObjectValue> all() {
-    List<ObjectValue> all = new ArrayList<>(old);
+  List<ReplicaSet> all() {
+    List<ReplicaSet> all = new ArrayList<>(old);
     current.ifPresent(all::add);
     return all;
   }
 
   /// Returns the ReplicaSets that must have pods.
-  List<ObjectValue> active() {
+  List<ReplicaSet> active() {
     return all().stream().filter(replicaSet -> size(replicaSet) > 0).toList();
   }
 
   /// Returns the ReplicaSets with the new state of one of them.
-  ReplicaSets with(ObjectValue updated) {
-    String uid = ObjectMeta.uid(updated);
-    return new ReplicaSets(
-        current.map(replicaSet -> ObjectMeta.uid(replicaSet).equals(uid) ? updated : replicaSet),
-        old.stream()
-            .map(replicaSet -> ObjectMeta.uid(replicaSet).equals(uid) ? updated : replicaSet)
-            .toList());
+  ReplicaSets with(ReplicaSet updated) {
+    UnaryOperator<ReplicaSet> update = set -> set.uid().equals(updated.uid()) ? updated : set;
+    return new ReplicaSets(current.map(update), old.stream().map(update).toList());
   }
 
   /// Returns a ReplicaSet as [#with] has last replaced it.
-  ObjectValue newestVersionOf(ObjectValue replicaSet) {
-    String uid = ObjectMeta.uid(replicaSet);
-    return all().stream().filter(set -> ObjectMeta.uid(set).equals(uid)).findFirst().orElseThrow();
+  ReplicaSet newestVersionOf(ReplicaSet replicaSet) {
+    return all().stream().filter(set -> set.uid().equals(replicaSet.uid())).findAny().orElseThrow();
   }
 
-  ReplicaSets withCurrent(ObjectValue created) {
+  ReplicaSets withCurrent(ReplicaSet created) {
     return new ReplicaSets(Optional.of(created), old);
   }
 
@@ -98,16 +89,12 @@ record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
   }
 
   /// Returns the sum of a number in their statuses.
-  int total(String statusField) {
-    return all().stream().mapToInt(replicaSet -> status(replicaSet, statusField)).sum();
+  int total(ToIntFunction<ReplicaSetStatus> number) {
+    return all().stream().map(ReplicaSet::status).mapToInt(number).sum();
   }
 
   /// Returns how many pods a ReplicaSet must have.
-  static int size(ObjectValue replicaSet) {
-    return FieldValues.number(replicaSet, "spec", "replicas");
-  }
-
-  static int status(ObjectValue replicaSet, String field) {
-    return FieldValues.number(replicaSet, "status", field);
+  static int size(ReplicaSet replicaSet) {
+    return replicaSet.spec().replicas().orElse(0);
   }
 }

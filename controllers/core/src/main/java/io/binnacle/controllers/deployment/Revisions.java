@@ -1,12 +1,14 @@
 package io.binnacle.controllers.deployment;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.ApiObject;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.ReplicaSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,36 +33,34 @@ final class Revisions {
           MAX_REPLICAS,
           Rollback.ANNOTATION);
 
-  static final Comparator<ObjectValue> ORDER =
+  static final Comparator<ReplicaSet> ORDER =
       Comparator.comparingLong(Revisions::of).thenComparing(ReplicaSets.BY_AGE);
 
   private Revisions() {}
 
-  /// Returns the revision of a Deployment or ReplicaSet; 0 if it has none.
-  static long of(ObjectValue object) {
-    return number(object, REVISION).orElse(0L);
+  /// Returns the revision of a ReplicaSet; 0 if it has none.
+  static long of(ReplicaSet replicaSet) {
+    return number(replicaSet, REVISION).orElse(0L);
   }
 
-  static long latest(Collection<ObjectValue> replicaSets) {
+  static long latest(Collection<ReplicaSet> replicaSets) {
     return replicaSets.stream().mapToLong(Revisions::of).max().orElse(0);
   }
 
   /// Returns the `spec.replicas` that the Deployment had when this ReplicaSet was scaled.
-  static Optional<Integer> desiredReplicas(ObjectValue replicaSet) {
+  static Optional<Integer> desiredReplicas(ReplicaSet replicaSet) {
     return number(replicaSet, DESIRED_REPLICAS).map(Long::intValue);
   }
 
   /// Returns the maximum number of pods that the Deployment had when this ReplicaSet was scaled.
-  static Optional<Integer> maxReplicas(ObjectValue replicaSet) {
+  static Optional<Integer> maxReplicas(ReplicaSet replicaSet) {
     return number(replicaSet, MAX_REPLICAS).map(Long::intValue);
   }
 
   /// Returns the number in an annotation; empty if there is none or it is malformed.
-  private static Optional<Long> number(ObjectValue object, String annotation) {
+  private static Optional<Long> number(ReplicaSet replicaSet, String annotation) {
     try {
-      return ObjectMeta.annotation(object, annotation)
-          .map(Long::parseLong)
-          .filter(number -> number >= 0);
+      return replicaSet.annotation(annotation).map(Long::parseLong).filter(number -> number >= 0);
     } catch (NumberFormatException malformed) {
       return Optional.empty();
     }
@@ -68,21 +68,21 @@ final class Revisions {
 
   /// Returns a ReplicaSet with the annotations of its Deployment, and with `revision` unless its
   /// own is higher.
-  static ObjectValue withRevision(ObjectValue replicaSet, ObjectValue deployment, long revision) {
-    ObjectValue marked = copyAnnotations(deployment, replicaSet);
+  static ReplicaSet withRevision(ReplicaSet replicaSet, Deployment deployment, long revision) {
+    ReplicaSet marked = copyAnnotations(deployment, replicaSet);
     long before = of(replicaSet);
     if (before >= revision) {
       return marked;
     }
     if (before > 0) {
-      marked = annotate(marked, HISTORY, historyWith(before, replicaSet));
+      marked = marked.withAnnotation(HISTORY, historyWith(before, replicaSet));
     }
-    return annotate(marked, REVISION, Long.toString(revision));
+    return marked.withAnnotation(REVISION, Long.toString(revision));
   }
 
   /// Returns the earlier revisions and a further one, without the oldest if there are too many.
-  private static String historyWith(long revision, ObjectValue replicaSet) {
-    String history = ObjectMeta.annotation(replicaSet, HISTORY).orElse("");
+  private static String historyWith(long revision, ReplicaSet replicaSet) {
+    String history = replicaSet.annotation(HISTORY).orElse("");
     List<String> revisions = new ArrayList<>();
     if (!history.isEmpty()) {
       revisions.addAll(List.of(history.split(",")));
@@ -96,38 +96,27 @@ final class Revisions {
 
   /// Returns a ReplicaSet with the annotations that [ScalePlan] needs when the Deployment is scaled
   /// again.
-  static ObjectValue withReplicas(ObjectValue replicaSet, DeploymentSpec spec) {
-    return annotate(
-        annotate(replicaSet, DESIRED_REPLICAS, Integer.toString(spec.replicas())),
-        MAX_REPLICAS,
-        Integer.toString(spec.maxPods()));
+  static ReplicaSet withReplicas(ReplicaSet replicaSet, RolloutLimits limits) {
+    return replicaSet
+        .withAnnotation(DESIRED_REPLICAS, Integer.toString(limits.replicas()))
+        .withAnnotation(MAX_REPLICAS, Integer.toString(limits.maxPods()));
   }
 
   /// Returns an object with the annotations of another, except those in [#NOT_SHARED].
-  static ObjectValue copyAnnotations(ObjectValue from, ObjectValue to) {
-    ObjectValue annotations = from.object("metadata", "annotations").orElse(ObjectValue.empty());
-    ObjectValue copy = to;
-    for (String name : annotations.names()) {
-      if (!NOT_SHARED.contains(name)) {
-        copy = annotate(copy, name, annotations.text(name).orElse(""));
+  static <T extends ApiObject<T>> T copyAnnotations(ApiObject<?> from, T to) {
+    T copy = to;
+    for (Map.Entry<String, String> annotation : from.annotations().entrySet()) {
+      if (!NOT_SHARED.contains(annotation.getKey())) {
+        copy = copy.withAnnotation(annotation.getKey(), annotation.getValue());
       }
     }
     return copy;
   }
 
-  /// Returns an object without the annotations that [#copyAnnotations] copies.
-  static ObjectValue withoutSharedAnnotations(ObjectValue object) {
-    ObjectValue kept = object;
-    for (String name :
-        object.object("metadata", "annotations").orElse(ObjectValue.empty()).names()) {
-      if (!NOT_SHARED.contains(name)) {
-        kept = kept.withoutAt("metadata", "annotations", name);
-      }
-    }
-    return kept;
-  }
-
-  static ObjectValue annotate(ObjectValue object, String annotation, String value) {
-    return object.withAt(Value.of(value), "metadata", "annotations", annotation);
+  /// Returns a Deployment without the annotations that [#copyAnnotations] copies.
+  static Deployment withoutSharedAnnotations(Deployment deployment) {
+    Map<String, String> kept = new LinkedHashMap<>(deployment.annotations());
+    kept.keySet().retainAll(NOT_SHARED);
+    return deployment.withMetadata(metadata -> metadata.withAnnotations(kept));
   }
 }

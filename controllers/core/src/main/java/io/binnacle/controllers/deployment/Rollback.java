@@ -1,8 +1,9 @@
 package io.binnacle.controllers.deployment;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.core.v1.PodTemplateSpec;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -12,20 +13,21 @@ import java.util.Optional;
 ///
 /// @param deployment the Deployment without the annotation, and with the earlier template if it was
 ///   found
-record Rollback(ObjectValue deployment, EventType type, String reason, String message) {
+record Rollback(Deployment deployment, EventType type, String reason, String message) {
   static final String ANNOTATION = "deprecated.deployment.rollback.to";
 
   /// Returns the rollback that the annotation of a Deployment requests; empty if it has none.
-  static Optional<Rollback> of(ObjectValue deployment, ReplicaSets replicaSets) {
-    return ObjectMeta.annotation(deployment, ANNOTATION)
+  static Optional<Rollback> of(Deployment deployment, ReplicaSets replicaSets) {
+    return deployment
+        .annotation(ANNOTATION)
         .filter(revision -> revision.matches("\\d{1,18}"))
         .map(revision -> to(Long.parseLong(revision), deployment, replicaSets));
   }
 
-  private static Rollback to(long requested, ObjectValue deployment, ReplicaSets replicaSets) {
-    ObjectValue withoutRequest = deployment.withoutAt("metadata", "annotations", ANNOTATION);
+  private static Rollback to(long requested, Deployment deployment, ReplicaSets replicaSets) {
+    Deployment withoutRequest = deployment.withoutAnnotation(ANNOTATION);
     long revision = requested == 0 ? previous(replicaSets) : requested;
-    Optional<ObjectValue> target =
+    Optional<ReplicaSet> target =
         replicaSets.all().stream()
             .filter(replicaSet -> revision != 0 && Revisions.of(replicaSet) == revision)
             .findFirst();
@@ -38,7 +40,7 @@ record Rollback(ObjectValue deployment, EventType type, String reason, String me
               ? "Unable to find last revision."
               : "Unable to find the revision to rollback to.");
     }
-    String name = "deployment \"" + ObjectMeta.name(deployment) + "\"";
+    String name = "deployment \"" + deployment.name() + "\"";
     if (ReplicaSets.hasTemplateOf(deployment, target.get())) {
       return new Rollback(
           withoutRequest,
@@ -46,9 +48,10 @@ record Rollback(ObjectValue deployment, EventType type, String reason, String me
           "DeploymentRollbackTemplateUnchanged",
           "The rollback revision contains the same template as current " + name);
     }
-    ObjectValue restored =
+    PodTemplateSpec template = ReplicaSets.withoutHash(target.get().spec().template());
+    Deployment restored =
         Revisions.copyAnnotations(target.get(), Revisions.withoutSharedAnnotations(withoutRequest))
-            .withAt(ReplicaSets.template(target.get()), "spec", "template");
+            .withSpec(spec -> spec.withTemplate(template));
     return new Rollback(
         restored,
         EventType.NORMAL,

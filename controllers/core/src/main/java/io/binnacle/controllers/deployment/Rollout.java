@@ -1,15 +1,14 @@
 package io.binnacle.controllers.deployment;
 
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.deployment.ScalePlan.Resize;
-import io.binnacle.controllers.meta.Conditions.Condition;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,30 +20,32 @@ final class Rollout {
   private static final String PROGRESSING = DeploymentConditions.PROGRESSING;
   private static final String PAUSED = "DeploymentPaused";
 
-  private final ObjectValue stored;
-  private final DeploymentSpec spec;
-  private final Function<ObjectValue, List<ObjectValue>> podsOf;
-  private final ControllerClient client;
+  private final Deployment stored;
+  private final RolloutLimits limits;
+  private final boolean isPaused;
+  private final Function<ReplicaSet, List<Pod>> podsOf;
+  private final TypedClient client;
   private final RolloutControl control;
   private final Instant now;
 
   /// The Deployment with the changes of its status in this step.
-  private ObjectValue deployment;
+  private Deployment deployment;
 
   private ReplicaSets replicaSets;
 
   /// @param podsOf returns the pods of a ReplicaSet
   Rollout(
-      ObjectValue deployment,
+      Deployment deployment,
       ReplicaSets replicaSets,
-      Function<ObjectValue, List<ObjectValue>> podsOf,
-      ControllerClient client,
+      Function<ReplicaSet, List<Pod>> podsOf,
+      TypedClient client,
       Instant now) {
     this.stored = deployment;
-    this.spec = new DeploymentSpec(deployment);
+    this.limits = RolloutLimits.of(deployment);
+    this.isPaused = deployment.spec().paused();
     this.podsOf = podsOf;
     this.client = client;
-    this.control = new RolloutControl(client, spec);
+    this.control = new RolloutControl(client, deployment);
     this.now = now;
     this.deployment = deployment;
     this.replicaSets = replicaSets;
@@ -54,18 +55,18 @@ final class Rollout {
   ///
   /// @return when to reconcile the Deployment again even if no object changes
   Optional<Instant> advance() throws SpiException {
-    if (ObjectMeta.isBeingDeleted(stored)) {
+    if (stored.isBeingDeleted()) {
       updateCurrent();
       control.writeStatus(new RolloutStatus(replicaSets, now).withCounts(deployment));
       return Optional.empty();
     }
     recordPause();
     updateCurrent();
-    if (spec.isPaused() || isScaled()) {
+    if (isPaused || isScaled()) {
       for (Resize resize : plan().rescaled()) {
         resize(resize);
       }
-      if (spec.isPaused()) {
+      if (isPaused) {
         control.deleteOldReplicaSets(replicaSets.old());
       }
       control.writeStatus(new RolloutStatus(replicaSets, now).withCounts(deployment));
@@ -73,25 +74,25 @@ final class Rollout {
     }
     Optional<Rollback> rollback = Rollback.of(deployment, replicaSets);
     if (rollback.isPresent()) {
-      var _ = client.update(DeploymentController.RESOURCE, "", rollback.get().deployment());
+      client.update(rollback.get().deployment());
       client.recordEvent(
           stored, rollback.get().type(), rollback.get().reason(), rollback.get().message());
       return Optional.empty();
     }
-    if (spec.isRollingUpdate()) {
+    if (limits.isRollingUpdate()) {
       rollingUpdate();
-    } else if (spec.strategy().equals("Recreate")) {
+    } else if (stored.spec().strategy().type().equals("Recreate")) {
       recreate();
     } else {
       throw new SpiException(
           ErrorKind.CALLER,
           "UNKNOWN_STRATEGY",
-          "unexpected deployment strategy type: " + spec.strategy());
+          "unexpected deployment strategy type: " + stored.spec().strategy().type());
     }
-    ObjectValue updated = new RolloutStatus(replicaSets, now).withCountsAndConditions(deployment);
+    Deployment updated = new RolloutStatus(replicaSets, now).withCountsAndConditions(deployment);
     // Without replicas, the status is complete while old pods terminate. Recreate finds those pods
     // through their ReplicaSets.
-    if (RolloutStatus.isComplete(updated) && (spec.isRollingUpdate() || !hasOldPods())) {
+    if (RolloutStatus.isComplete(updated) && (limits.isRollingUpdate() || !hasOldPods())) {
       control.deleteOldReplicaSets(replicaSets.old());
     }
     control.writeStatus(updated);
@@ -99,28 +100,28 @@ final class Rollout {
   }
 
   private ScalePlan plan() {
-    return new ScalePlan(spec, replicaSets, FieldValues.number(stored, "status", "replicas"));
+    return new ScalePlan(limits, replicaSets, stored.status().replicas());
   }
 
   /// Records when a Deployment is paused and resumed, so that the pause does not count as time
   /// without progress.
   private void recordPause() {
     boolean wasPaused = DeploymentConditions.hasReason(deployment, PROGRESSING, PAUSED);
-    if (spec.progressDeadline().isEmpty()
-        || spec.isPaused() == wasPaused
+    if (limits.progressDeadline().isEmpty()
+        || isPaused == wasPaused
         || DeploymentConditions.hasReason(deployment, PROGRESSING, RolloutStatus.TIMED_OUT)) {
       return;
     }
     setProgress(
         "Unknown",
-        spec.isPaused() ? PAUSED : "DeploymentResumed",
-        spec.isPaused() ? "Deployment is paused" : "Deployment is resumed");
+        isPaused ? PAUSED : "DeploymentResumed",
+        isPaused ? "Deployment is paused" : "Deployment is resumed");
   }
 
   private void setProgress(String status, String reason, String message) {
     deployment =
         DeploymentConditions.with(
-            deployment, new Condition(PROGRESSING, status, reason, message), now);
+            deployment, Conditions.of(PROGRESSING, status, reason, message), now);
   }
 
   /// Updates the current ReplicaSet: sets the latest revision, and the annotations and
@@ -129,38 +130,32 @@ final class Rollout {
     if (replicaSets.current().isEmpty()) {
       return;
     }
-    ObjectValue current = replicaSets.current().get();
-    ObjectValue marked =
-        Revisions.withRevision(current, stored, Revisions.latest(replicaSets.old()) + 1);
-    long readySeconds = FieldValues.number(stored, "spec", "minReadySeconds");
-    if (readySeconds != FieldValues.number(current, "spec", "minReadySeconds")) {
-      marked = marked.withAt(Value.of(readySeconds), "spec", "minReadySeconds");
-    }
+    ReplicaSet current = replicaSets.current().get();
+    ReplicaSet marked =
+        Revisions.withRevision(current, stored, Revisions.latest(replicaSets.old()) + 1)
+            .withSpec(spec -> spec.withMinReadySeconds(stored.spec().minReadySeconds()));
     if (!marked.equals(current)) {
-      marked = client.update(ReplicaSets.RESOURCE, "", marked);
+      marked = client.update(marked);
       replicaSets = replicaSets.with(marked);
     }
     setRevision(Revisions.of(marked));
-    if (spec.progressDeadline().isPresent()
-        && DeploymentConditions.isMissing(deployment, PROGRESSING)) {
-      setProgress(
-          "True",
-          "FoundNewReplicaSet",
-          "Found new replica set \"" + ObjectMeta.name(marked) + "\"");
+    if (limits.progressDeadline().isPresent()
+        && Conditions.find(deployment, PROGRESSING).isEmpty()) {
+      setProgress("True", "FoundNewReplicaSet", "Found new replica set \"" + marked.name() + "\"");
     }
   }
 
   /// Sets the revision in the annotation of the Deployment, which is written together with the
   /// status.
   private void setRevision(long revision) {
-    deployment = Revisions.annotate(deployment, Revisions.REVISION, Long.toString(revision));
+    deployment = deployment.withAnnotation(Revisions.REVISION, Long.toString(revision));
   }
 
   /// Whether `spec.replicas` has changed since the ReplicaSets were scaled last.
   private boolean isScaled() {
     return replicaSets.active().stream()
         .flatMap(replicaSet -> Revisions.desiredReplicas(replicaSet).stream())
-        .anyMatch(desired -> desired != spec.replicas());
+        .anyMatch(desired -> desired != limits.replicas());
   }
 
   private void rollingUpdate() throws SpiException {
@@ -174,7 +169,7 @@ final class Rollout {
   /// Deletes all old pods before new ones are created.
   private void recreate() throws SpiException {
     boolean isReduced = false;
-    for (ObjectValue replicaSet : replicaSets.old()) {
+    for (ReplicaSet replicaSet : replicaSets.old()) {
       if (ReplicaSets.size(replicaSet) > 0) {
         resize(new Resize(replicaSet, 0));
         isReduced = true;
@@ -189,7 +184,7 @@ final class Rollout {
     return replicaSets.old().stream()
         .anyMatch(
             replicaSet ->
-                ReplicaSets.status(replicaSet, "replicas") > 0
+                replicaSet.status().replicas() > 0
                     || !podsOf.apply(replicaSet).stream().allMatch(Pods::hasEnded));
   }
 
@@ -202,7 +197,7 @@ final class Rollout {
       createCurrent(size);
       return false;
     }
-    ObjectValue current = replicaSets.current().get();
+    ReplicaSet current = replicaSets.current().get();
     if (ReplicaSets.size(current) == size) {
       return false;
     }
@@ -220,7 +215,7 @@ final class Rollout {
   }
 
   private void resize(Resize resize) throws SpiException {
-    ObjectValue newest = replicaSets.newestVersionOf(resize.replicaSet());
+    ReplicaSet newest = replicaSets.newestVersionOf(resize.replicaSet());
     replicaSets = replicaSets.with(control.resize(new Resize(newest, resize.size())));
   }
 }

@@ -1,89 +1,73 @@
 package io.binnacle.controllers.deployment;
 
 import io.binnacle.controllers.deployment.ScalePlan.Resize;
-import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.client.TypedClient;
 import java.util.List;
-import java.util.OptionalLong;
 
 /// Writes the changes of a rollout: scales ReplicaSets, deletes old ones, and updates the status of
 /// the Deployment.
-record RolloutControl(ControllerClient client, DeploymentSpec spec) {
+record RolloutControl(TypedClient client, Deployment stored) {
+  RolloutLimits limits() {
+    return RolloutLimits.of(stored);
+  }
 
   /// Gives a ReplicaSet its new size.
   ///
   /// @return its new state
-  ObjectValue resize(Resize resize) throws SpiException {
-    ObjectValue before = resize.replicaSet();
-    ObjectValue resized =
-        Revisions.withReplicas(before, spec).withAt(Value.of(resize.size()), "spec", "replicas");
+  ReplicaSet resize(Resize resize) throws SpiException {
+    ReplicaSet before = resize.replicaSet();
+    ReplicaSet resized =
+        Revisions.withReplicas(before, limits()).withSpec(spec -> spec.withReplicas(resize.size()));
     if (resized.equals(before)) {
       return before;
     }
-    ObjectValue updated = client.update(ReplicaSets.RESOURCE, "", resized);
+    ReplicaSet updated = client.update(resized);
     recordScaling(before, ReplicaSets.size(before), resize.size());
     return updated;
   }
 
-  void recordScaling(ObjectValue replicaSet, int from, int to) {
+  void recordScaling(ReplicaSet replicaSet, int from, int to) {
     if (from != to) {
       client.recordEvent(
-          spec.deployment(),
+          stored,
           EventType.NORMAL,
           "ScalingReplicaSet",
           "Scaled %s replica set %s from %d to %d"
-              .formatted(from < to ? "up" : "down", ObjectMeta.name(replicaSet), from, to));
+              .formatted(from < to ? "up" : "down", replicaSet.name(), from, to));
     }
   }
 
   /// Deletes the oldest ReplicaSets without pods if there are more than `revisionHistoryLimit`.
-  void deleteOldReplicaSets(List<ObjectValue> old) throws SpiException {
-    OptionalLong limit = spec.historyLimit();
-    if (limit.isEmpty()) {
-      return;
-    }
-    List<ObjectValue> byRevision =
+  void deleteOldReplicaSets(List<ReplicaSet> old) throws SpiException {
+
+    List<ReplicaSet> byRevision =
         old.stream()
-            .filter(replicaSet -> !ObjectMeta.isBeingDeleted(replicaSet))
+            .filter(replicaSet -> !replicaSet.isBeingDeleted())
             .sorted(Revisions.ORDER)
             .toList();
-    long surplus = Math.max(0, byRevision.size() - limit.getAsLong());
-    for (ObjectValue replicaSet : byRevision.stream().limit(surplus).toList()) {
+    int surplus = Math.max(0, byRevision.size() - limits().historyLimit());
+    for (ReplicaSet replicaSet : byRevision.stream().limit(surplus).toList()) {
       if (isUnused(replicaSet)) {
-        delete(replicaSet);
+        client.delete(replicaSet);
       }
     }
   }
 
-  private static boolean isUnused(ObjectValue replicaSet) {
+  private static boolean isUnused(ReplicaSet replicaSet) {
     return ReplicaSets.size(replicaSet) == 0
-        && ReplicaSets.status(replicaSet, "replicas") == 0
-        && ReplicaSets.status(replicaSet, "observedGeneration")
-            >= ObjectMeta.generation(replicaSet);
-  }
-
-  private void delete(ObjectValue replicaSet) throws SpiException {
-    try {
-      client.delete(
-          ReplicaSets.RESOURCE, ObjectMeta.key(replicaSet), ObjectMeta.deleteOptions(replicaSet));
-    } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e)) {
-        throw e;
-      }
-    }
+        && replicaSet.status().replicas() == 0
+        && replicaSet.status().observedGeneration() >= replicaSet.metadata().generation();
   }
 
   /// Writes a new state of the Deployment's status and annotations, if it differs from the stored
   /// one.
-  void writeStatus(ObjectValue updated) throws SpiException {
-    if (!updated.equals(spec.deployment())) {
-      var _ = client.update(DeploymentController.RESOURCE, "status", updated);
+  void writeStatus(Deployment updated) throws SpiException {
+    if (!updated.equals(stored)) {
+      client.updateStatus(updated);
     }
   }
 }

@@ -4,159 +4,143 @@ import static io.binnacle.controllers.deployment.DeploymentConditions.AVAILABLE;
 import static io.binnacle.controllers.deployment.DeploymentConditions.PROGRESSING;
 import static io.binnacle.controllers.deployment.DeploymentConditions.REPLICA_FAILURE;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.Conditions.Condition;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.DeploymentCondition;
+import io.binnacle.views.apps.v1.DeploymentStatus;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.apps.v1.ReplicaSetStatus;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Computes the `status` of a Deployment, which `kubectl rollout status` shows.
-final class RolloutStatus {
+record RolloutStatus(ReplicaSets replicaSets, Instant now) {
   static final String COMPLETE = "NewReplicaSetAvailable";
   static final String TIMED_OUT = "ProgressDeadlineExceeded";
 
-  private final ReplicaSets replicaSets;
-  private final Instant now;
-
-  RolloutStatus(ReplicaSets replicaSets, Instant now) {
-    this.replicaSets = replicaSets;
-    this.now = now;
-  }
-
   /// Returns a Deployment with the numbers of its pods and the condition `Available`.
-  ObjectValue withCounts(ObjectValue deployment) {
-    DeploymentSpec spec = new DeploymentSpec(deployment);
-    int available = replicaSets.total("availableReplicas");
-    ObjectValue.Builder status = ObjectValue.builder();
-    FieldValues.putUnlessZero(status, "observedGeneration", ObjectMeta.generation(deployment));
-    FieldValues.putUnlessZero(status, "replicas", replicaSets.total("replicas"));
-    FieldValues.putUnlessZero(
-        status,
-        "updatedReplicas",
-        replicaSets.current().map(set -> ReplicaSets.status(set, "replicas")).orElse(0));
-    FieldValues.putUnlessZero(status, "readyReplicas", replicaSets.total("readyReplicas"));
-    FieldValues.putUnlessZero(status, "availableReplicas", available);
-    FieldValues.putUnlessZero(
-        status, "unavailableReplicas", Math.max(0, replicaSets.totalSize() - available));
-    if (replicaSets.all().stream().allMatch(RolloutStatus::reportsTerminatingPods)) {
-      status.put("terminatingReplicas", replicaSets.total("terminatingReplicas"));
-    }
-    for (String kept : new String[] {"conditions", "collisionCount"}) {
-      deployment.at("status", kept).ifPresent(value -> status.put(kept, value));
-    }
-    boolean isAvailable = available >= spec.minAvailable();
-    return DeploymentConditions.with(
-        deployment.with("status", status.build()),
-        isAvailable
-            ? new Condition(
-                AVAILABLE,
-                "True",
-                "MinimumReplicasAvailable",
-                "Deployment has minimum availability.")
-            : new Condition(
-                AVAILABLE,
-                "False",
-                "MinimumReplicasUnavailable",
-                "Deployment does not have minimum availability."),
-        now);
+  Deployment withCounts(Deployment deployment) {
+    int available = replicaSets.total(ReplicaSetStatus::availableReplicas);
+    int terminating = replicaSets.total(status -> status.terminatingReplicas().orElse(0));
+    boolean isTerminatingKnown =
+        replicaSets.all().stream().allMatch(RolloutStatus::reportsTerminatingPods);
+    DeploymentStatus counted =
+        deployment
+            .status()
+            .withObservedGeneration(deployment.metadata().generation())
+            .withReplicas(replicaSets.total(ReplicaSetStatus::replicas))
+            .withUpdatedReplicas(
+                replicaSets.current().map(set -> set.status().replicas()).orElse(0))
+            .withReadyReplicas(replicaSets.total(ReplicaSetStatus::readyReplicas))
+            .withAvailableReplicas(available)
+            .withUnavailableReplicas(Math.max(0, replicaSets.totalSize() - available))
+            .withTerminatingReplicas(Optional.of(terminating).filter(_ -> isTerminatingKnown));
+    boolean isAvailable = available >= RolloutLimits.of(deployment).minAvailable();
+    Condition condition =
+        Conditions.of(
+            AVAILABLE,
+            isAvailable,
+            isAvailable ? "MinimumReplicasAvailable" : "MinimumReplicasUnavailable",
+            isAvailable
+                ? "Deployment has minimum availability."
+                : "Deployment does not have minimum availability.");
+    return DeploymentConditions.with(deployment.withStatus(counted), condition, now);
   }
 
   /// Whether the number of terminating pods is known; a new ReplicaSet has none yet.
-  private static boolean reportsTerminatingPods(ObjectValue replicaSet) {
-    return ReplicaSets.status(replicaSet, "observedGeneration") == 0
-        || replicaSet.at("status", "terminatingReplicas").isPresent();
+  private static boolean reportsTerminatingPods(ReplicaSet replicaSet) {
+    return replicaSet.status().observedGeneration() == 0
+        || replicaSet.status().terminatingReplicas().isPresent();
   }
 
   /// Returns a Deployment with the numbers of its pods and with all conditions.
-  ObjectValue withCountsAndConditions(ObjectValue before) {
-    ObjectValue counted = withCounts(before);
-    ObjectValue estimated =
-        new DeploymentSpec(before)
+  Deployment withCountsAndConditions(Deployment before) {
+    Deployment counted = withCounts(before);
+    Deployment estimated =
+        RolloutLimits.of(before)
             .progressDeadline()
             .map(deadline -> withProgress(before, counted, deadline))
             .orElseGet(() -> Conditions.without(counted, PROGRESSING));
     return withFailure(estimated);
   }
 
-  private ObjectValue withProgress(ObjectValue before, ObjectValue counted, Duration deadline) {
+  private Deployment withProgress(Deployment before, Deployment counted, Duration deadline) {
     boolean wasComplete =
         DeploymentConditions.hasReason(before, PROGRESSING, COMPLETE)
-            && number(counted, "replicas") == number(counted, "updatedReplicas");
+            && oldPods(counted.status()) == 0;
     if (wasComplete) {
       return counted;
     }
     String subject =
         replicaSets
             .current()
-            .map(set -> "ReplicaSet \"" + ObjectMeta.name(set) + "\"")
-            .orElseGet(() -> "Deployment \"" + ObjectMeta.name(before) + "\"");
+            .map(set -> "ReplicaSet \"" + set.name() + "\"")
+            .orElseGet(() -> "Deployment \"" + before.name() + "\"");
     if (isComplete(counted)) {
       String message = subject + " has successfully progressed.";
       return DeploymentConditions.with(
-          counted, new Condition(PROGRESSING, "True", COMPLETE, message), now);
+          counted, Conditions.of(PROGRESSING, "True", COMPLETE, message), now);
     }
-    if (hasProgressed(before, counted)) {
+    if (hasProgressed(before.status(), counted.status())) {
       String message = subject + " is progressing.";
       return DeploymentConditions.withUpdateTime(
-          counted, new Condition(PROGRESSING, "True", "ReplicaSetUpdated", message), now);
+          counted, Conditions.of(PROGRESSING, "True", "ReplicaSetUpdated", message), now);
     }
     if (progressTimeout(counted, deadline).filter(now::isAfter).isPresent()) {
       String message = subject + " has timed out progressing.";
       return DeploymentConditions.with(
-          counted, new Condition(PROGRESSING, "False", TIMED_OUT, message), now);
+          counted, Conditions.of(PROGRESSING, "False", TIMED_OUT, message), now);
     }
     return counted;
   }
 
   /// Whether all pods have the current template and are available, and there are no old pods.
-  static boolean isComplete(ObjectValue deployment) {
-    int replicas = new DeploymentSpec(deployment).replicas();
-    return Stream.of("replicas", "updatedReplicas", "availableReplicas")
-            .allMatch(field -> number(deployment, field) == replicas)
-        && number(deployment, "observedGeneration") >= ObjectMeta.generation(deployment);
+  static boolean isComplete(Deployment deployment) {
+    int replicas = RolloutLimits.of(deployment).replicas();
+    DeploymentStatus status = deployment.status();
+    return status.replicas() == replicas
+        && status.updatedReplicas() == replicas
+        && status.availableReplicas() == replicas
+        && status.observedGeneration() >= deployment.metadata().generation();
   }
 
-  private static boolean hasProgressed(ObjectValue before, ObjectValue after) {
-    return number(after, "updatedReplicas") > number(before, "updatedReplicas")
+  private static boolean hasProgressed(DeploymentStatus before, DeploymentStatus after) {
+    return after.updatedReplicas() > before.updatedReplicas()
         || oldPods(after) < oldPods(before)
-        || number(after, "readyReplicas") > number(before, "readyReplicas")
-        || number(after, "availableReplicas") > number(before, "availableReplicas");
+        || after.readyReplicas() > before.readyReplicas()
+        || after.availableReplicas() > before.availableReplicas();
   }
 
-  private static int oldPods(ObjectValue deployment) {
-    return number(deployment, "replicas") - number(deployment, "updatedReplicas");
-  }
-
-  private static int number(ObjectValue deployment, String field) {
-    return FieldValues.number(deployment, "status", field);
+  private static int oldPods(DeploymentStatus status) {
+    return status.replicas() - status.updatedReplicas();
   }
 
   /// Returns when the progress deadline of a rollout expires; empty if the rollout is complete or
   /// has no deadline.
-  static Optional<Instant> progressTimeout(ObjectValue deployment) {
+  static Optional<Instant> progressTimeout(Deployment deployment) {
     return isComplete(deployment)
         ? Optional.empty()
-        : new DeploymentSpec(deployment)
+        : RolloutLimits.of(deployment)
             .progressDeadline()
             .flatMap(deadline -> progressTimeout(deployment, deadline));
   }
 
-  private static Optional<Instant> progressTimeout(ObjectValue deployment, Duration deadline) {
-    return Conditions.find(deployment, PROGRESSING)
-        .filter(_ -> !DeploymentConditions.hasReason(deployment, PROGRESSING, COMPLETE))
-        .filter(_ -> !DeploymentConditions.hasReason(deployment, PROGRESSING, TIMED_OUT))
-        .flatMap(condition -> Timestamps.parse(condition.text("lastUpdateTime")))
+  private static Optional<Instant> progressTimeout(Deployment deployment, Duration deadline) {
+    return deployment
+        .status()
+        .conditions()
+        .find(condition -> condition.type().equals(PROGRESSING))
+        .filter(found -> !found.reason().equals(COMPLETE) && !found.reason().equals(TIMED_OUT))
+        .flatMap(DeploymentCondition::lastUpdateTime)
         .map(updated -> updated.plus(deadline));
   }
 
   /// Returns a Deployment with the condition `ReplicaFailure` of its current ReplicaSet, or else of
   /// an old one.
-  private ObjectValue withFailure(ObjectValue deployment) {
+  private Deployment withFailure(Deployment deployment) {
     return Stream.concat(replicaSets.current().stream(), replicaSets.old().stream())
         .flatMap(replicaSet -> Conditions.find(replicaSet, REPLICA_FAILURE).stream())
         .findFirst()
@@ -164,14 +148,8 @@ final class RolloutStatus {
         .orElseGet(() -> Conditions.without(deployment, REPLICA_FAILURE));
   }
 
-  private static ObjectValue withFailure(ObjectValue deployment, ObjectValue failure) {
-    Instant since = Timestamps.parse(failure.text("lastTransitionTime")).orElse(Instant.EPOCH);
-    Condition condition =
-        new Condition(
-            REPLICA_FAILURE,
-            failure.text("status").orElse("True"),
-            failure.text("reason").orElse(""),
-            failure.text("message").orElse(""));
-    return DeploymentConditions.with(deployment, condition, since);
+  private static Deployment withFailure(Deployment deployment, Condition failure) {
+    return DeploymentConditions.with(
+        deployment, failure, failure.lastTransitionTime().orElse(Instant.EPOCH));
   }
 }

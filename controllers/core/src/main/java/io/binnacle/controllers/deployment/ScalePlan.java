@@ -1,9 +1,8 @@
 package io.binnacle.controllers.deployment;
 
 import static io.binnacle.controllers.deployment.ReplicaSets.size;
-import static io.binnacle.controllers.deployment.ReplicaSets.status;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apps.v1.ReplicaSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,37 +11,37 @@ import java.util.Optional;
 /// Calculates how many pods each ReplicaSet of a Deployment must have.
 ///
 /// @param podsBefore the `status.replicas` of the Deployment
-record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
-  private static final Comparator<ObjectValue> LARGEST_FIRST =
-      Comparator.comparingInt((ObjectValue replicaSet) -> -size(replicaSet));
+record ScalePlan(RolloutLimits limits, ReplicaSets replicaSets, int podsBefore) {
+  private static final Comparator<ReplicaSet> LARGEST_FIRST =
+      Comparator.comparingInt((ReplicaSet replicaSet) -> -size(replicaSet));
 
   /// A ReplicaSet and its new size, which may be the same as before.
-  record Resize(ObjectValue replicaSet, int size) {}
+  record Resize(ReplicaSet replicaSet, int size) {}
 
   /// Returns how many pods the current ReplicaSet may have at this point of the rollout.
   int currentSize() {
     int size = replicaSets.current().map(ReplicaSets::size).orElse(0);
-    int missing = spec.replicas() - size;
-    if (!spec.isRollingUpdate() || missing <= 0) {
-      return spec.replicas();
+    int missing = limits.replicas() - size;
+    if (!limits.isRollingUpdate() || missing <= 0) {
+      return limits.replicas();
     }
-    int room = Math.max(0, spec.maxPods() - replicaSets.totalSize());
+    int room = Math.max(0, limits.maxPods() - replicaSets.totalSize());
     return size + Math.min(missing, room);
   }
 
   /// Returns which old ReplicaSets can have fewer pods at this point of a rolling update. As in
   /// Kubernetes, one that loses both unavailable and available pods is resized twice.
   List<Resize> scaledDownOld() {
-    List<ObjectValue> old =
+    List<ReplicaSet> old =
         replicaSets.old().stream().filter(replicaSet -> size(replicaSet) > 0).toList();
     int unavailable = replicaSets.current().map(set -> size(set) - available(set)).orElse(0);
-    int removable = replicaSets.totalSize() - spec.minAvailable() - unavailable;
+    int removable = replicaSets.totalSize() - limits.minAvailable() - unavailable;
     if (removable <= 0) {
       return List.of();
     }
     // Unavailable pods are removed first, whatever their age.
     int available = replicaSets.all().stream().mapToInt(ScalePlan::available).sum();
-    int surplus = Math.max(0, available - spec.minAvailable());
+    int surplus = Math.max(0, available - limits.minAvailable());
     int[] sizes = old.stream().mapToInt(ReplicaSets::size).toArray();
     List<Resize> reduced = new ArrayList<>();
     for (int i = 0; i < sizes.length; i++) {
@@ -64,23 +63,23 @@ record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
   }
 
   /// Returns how many available pods will remain: a ReplicaSet deletes those beyond its size.
-  private static int available(ObjectValue replicaSet) {
-    return Math.min(size(replicaSet), status(replicaSet, "availableReplicas"));
+  private static int available(ReplicaSet replicaSet) {
+    return Math.min(size(replicaSet), replicaSet.status().availableReplicas());
   }
 
   /// Returns the sizes after `spec.replicas` has changed, or while the Deployment is paused:
   /// several ReplicaSets keep their proportions, so that scaling does not hasten a rollout.
   List<Resize> rescaled() {
-    List<ObjectValue> active = replicaSets.active();
+    List<ReplicaSet> active = replicaSets.active();
     if (active.isEmpty()) {
       return replicaSets
           .current()
           .or(() -> replicaSets.old().stream().max(ReplicaSets.BY_AGE))
-          .map(newest -> List.of(new Resize(newest, spec.replicas())))
+          .map(newest -> List.of(new Resize(newest, limits.replicas())))
           .orElse(List.of());
     }
     if (active.size() == 1) {
-      return List.of(new Resize(active.getFirst(), spec.replicas()));
+      return List.of(new Resize(active.getFirst(), limits.replicas()));
     }
     if (replicaSets.current().filter(this::isComplete).isPresent()) {
       return replicaSets.old().stream()
@@ -88,22 +87,22 @@ record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
           .map(replicaSet -> new Resize(replicaSet, 0))
           .toList();
     }
-    return spec.isRollingUpdate()
+    return limits.isRollingUpdate()
         ? proportional(active)
         : active.stream().map(replicaSet -> new Resize(replicaSet, size(replicaSet))).toList();
   }
 
-  private boolean isComplete(ObjectValue current) {
-    return size(current) == spec.replicas()
-        && status(current, "availableReplicas") == spec.replicas()
-        && Revisions.desiredReplicas(current).equals(Optional.of(spec.replicas()));
+  private boolean isComplete(ReplicaSet current) {
+    return size(current) == limits.replicas()
+        && current.status().availableReplicas() == limits.replicas()
+        && Revisions.desiredReplicas(current).equals(Optional.of(limits.replicas()));
   }
 
-  private List<Resize> proportional(List<ObjectValue> active) {
-    int allowed = spec.replicas() > 0 ? spec.maxPods() : 0;
+  private List<Resize> proportional(List<ReplicaSet> active) {
+    int allowed = limits.replicas() > 0 ? limits.maxPods() : 0;
     int change = allowed - replicaSets.totalSize();
     // Of equal ReplicaSets the newest grows first and the oldest shrinks first.
-    List<ObjectValue> ordered =
+    List<ReplicaSet> ordered =
         active.stream()
             .sorted(
                 LARGEST_FIRST.thenComparing(
@@ -119,22 +118,22 @@ record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
     shares[0] += remaining;
     List<Resize> resized = new ArrayList<>();
     for (int i = 0; i < shares.length; i++) {
-      ObjectValue replicaSet = ordered.get(i);
+      ReplicaSet replicaSet = ordered.get(i);
       resized.add(new Resize(replicaSet, Math.max(0, size(replicaSet) + shares[i])));
     }
     return resized;
   }
 
   /// Returns by how much a ReplicaSet must grow or shrink to keep its share of all pods.
-  private int proportionalChange(ObjectValue replicaSet) {
+  private int proportionalChange(ReplicaSet replicaSet) {
     int size = size(replicaSet);
-    if (spec.replicas() == 0) {
+    if (limits.replicas() == 0) {
       return -size;
     }
     int totalBefore =
         Revisions.maxReplicas(replicaSet).filter(total -> total > 0).orElse(podsBefore);
     return totalBefore == 0
         ? 0
-        : (int) Math.round((double) size * spec.maxPods() / totalBefore) - size;
+        : (int) Math.round((double) size * limits.maxPods() / totalBefore) - size;
   }
 }

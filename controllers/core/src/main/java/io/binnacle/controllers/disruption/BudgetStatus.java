@@ -1,23 +1,24 @@
 package io.binnacle.controllers.disruption;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.ListView;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
+import io.binnacle.views.policy.v1.PodDisruptionBudget;
+import io.binnacle.views.policy.v1.PodDisruptionBudgetSpec;
+import io.binnacle.views.policy.v1.PodDisruptionBudgetStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Computes the status of a PodDisruptionBudget: how many pods may be evicted now.
 ///
 /// @param pods the pods that the budget selects
-record BudgetStatus(ObjectValue budget, List<ObjectValue> pods, Instant now) {
+record BudgetStatus(PodDisruptionBudget budget, List<Pod> pods, Instant now) {
   private static final String CONDITION = "DisruptionAllowed";
 
   /// How long after its eviction a pod must be seen as being deleted. After that it is assumed that
@@ -27,113 +28,95 @@ record BudgetStatus(ObjectValue budget, List<ObjectValue> pods, Instant now) {
   /// Returns the budget with its new status; the same as before if nothing has changed.
   ///
   /// @param expected how many pods there should be
-  ObjectValue update(int expected) {
+  PodDisruptionBudget update(int expected) {
     int desiredHealthy = desiredHealthy(expected);
     int currentHealthy = (int) pods.stream().filter(this::isHealthy).count();
     // A budget without pods allows nothing, so that its first pods are safe until they are counted.
     int allowed = expected <= 0 ? 0 : Math.max(0, currentHealthy - desiredHealthy);
-    ObjectValue.Builder status = ObjectValue.builder();
-    if (ObjectMeta.generation(budget) != 0) {
-      status.put("observedGeneration", ObjectMeta.generation(budget));
-    }
-    ObjectValue disrupted = disruptedPods();
-    if (!disrupted.isEmpty()) {
-      status.put("disruptedPods", disrupted);
-    }
-    status
-        .put("disruptionsAllowed", allowed)
-        .put("currentHealthy", currentHealthy)
-        .put("desiredHealthy", desiredHealthy)
-        .put("expectedPods", expected);
-    budget.at("status", "conditions").ifPresent(value -> status.put("conditions", value));
-    return withCondition(
-        budget.with("status", status.build()),
-        allowed > 0,
-        allowed > 0 ? "SufficientPods" : "InsufficientPods",
-        "");
+    PodDisruptionBudgetStatus status =
+        budget
+            .status()
+            .withObservedGeneration(budget.metadata().generation())
+            .withDisruptedPods(disruptedPods())
+            .withDisruptionsAllowed(allowed)
+            .withCurrentHealthy(currentHealthy)
+            .withDesiredHealthy(desiredHealthy)
+            .withExpectedPods(expected);
+    return withStatus(status, allowed > 0 ? "SufficientPods" : "InsufficientPods", "");
   }
 
   /// Returns the budget with a status that allows no evictions, since it could not be computed.
-  ObjectValue forbidDisruptions(String message) {
-    return withCondition(
-        budget.withAt(Value.of(0), "status", "disruptionsAllowed"),
-        /* isAllowed= */ false,
-        "SyncFailed",
-        message);
+  PodDisruptionBudget forbidDisruptions(String message) {
+    return withStatus(budget.status().withDisruptionsAllowed(0), "SyncFailed", message);
   }
 
   private int desiredHealthy(int expected) {
-    Optional<Value> maxUnavailable = budget.at("spec", "maxUnavailable");
-    return maxUnavailable.isPresent()
-        ? Math.max(0, expected - FieldValues.scaled(maxUnavailable, expected, /* roundsUp= */ true))
-        : FieldValues.scaled(budget.at("spec", "minAvailable"), expected, /* roundsUp= */ true);
+    PodDisruptionBudgetSpec spec = budget.spec();
+    return spec.maxUnavailable()
+        .map(limit -> Math.max(0, expected - limit.scaledUp(expected)))
+        .or(() -> spec.minAvailable().map(limit -> limit.scaledUp(expected)))
+        .orElse(0);
   }
 
-  private boolean isHealthy(ObjectValue pod) {
-    return !ObjectMeta.isBeingDeleted(pod)
+  private boolean isHealthy(Pod pod) {
+    return !pod.isBeingDeleted()
         && Pods.isReady(pod)
         && deletionDeadline(pod).filter(now::isBefore).isEmpty();
   }
 
   /// Returns until when an evicted pod must be seen as being deleted; empty for other pods.
-  private Optional<Instant> deletionDeadline(ObjectValue pod) {
-    return Timestamps.parse(budget.text("status", "disruptedPods", ObjectMeta.name(pod)))
-        .map(evicted -> evicted.plus(DELETION_TIMEOUT));
+  private Optional<Instant> deletionDeadline(Pod pod) {
+    return budget
+        .status()
+        .disruptedPods()
+        .find(pod.name())
+        .map(time -> time.plus(DELETION_TIMEOUT));
   }
 
   /// Returns the evicted pods that are not yet being deleted.
-  private ObjectValue disruptedPods() {
-    ObjectValue.Builder disrupted = ObjectValue.builder();
-    for (ObjectValue pod : pods) {
-      if (!ObjectMeta.isBeingDeleted(pod)
-          && deletionDeadline(pod).filter(deadline -> !deadline.isBefore(now)).isPresent()) {
-        String name = ObjectMeta.name(pod);
-        budget
-            .at("status", "disruptedPods", name)
-            .ifPresent(evicted -> disrupted.put(name, evicted));
-      }
+  private Map<String, Instant> disruptedPods() {
+    Map<String, Instant> disrupted = new LinkedHashMap<>();
+    for (Pod pod : pods) {
+      deletionDeadline(pod)
+          .filter(deadline -> !pod.isBeingDeleted() && !deadline.isBefore(now))
+          .ifPresent(deadline -> disrupted.put(pod.name(), deadline.minus(DELETION_TIMEOUT)));
     }
-    return disrupted.build();
+    return disrupted;
   }
 
   /// Returns the evicted pods that have not been deleted in time.
-  List<ObjectValue> notDeleted() {
+  List<Pod> notDeleted() {
     return pods.stream()
-        .filter(pod -> !ObjectMeta.isBeingDeleted(pod))
+        .filter(pod -> !pod.isBeingDeleted())
         .filter(pod -> deletionDeadline(pod).filter(now::isAfter).isPresent())
         .toList();
   }
 
   /// Returns when the first evicted pod counts as healthy again if it is not deleted until then.
   Optional<Instant> nextDeadline() {
-    return pods.stream()
-        .filter(pod -> !ObjectMeta.isBeingDeleted(pod))
-        .flatMap(pod -> deletionDeadline(pod).stream())
-        .filter(deadline -> !deadline.isBefore(now))
-        .min(Instant::compareTo);
+    return disruptedPods().values().stream()
+        .min(Instant::compareTo)
+        .map(evicted -> evicted.plus(DELETION_TIMEOUT));
   }
 
-  private ObjectValue withCondition(
-      ObjectValue updated, boolean isAllowed, String reason, String message) {
-    String status = isAllowed ? "True" : "False";
-    Optional<ObjectValue> before = Conditions.find(updated, CONDITION);
-    ObjectValue.Builder condition =
-        ObjectValue.builder().put("type", CONDITION).put("status", status);
-    updated
-        .at("status", "observedGeneration")
-        .ifPresent(generation -> condition.put("observedGeneration", generation));
-    condition
-        .put(
-            "lastTransitionTime",
-            before
-                .filter(previous -> previous.hasTextAt(status, "status"))
-                .flatMap(previous -> previous.text("lastTransitionTime"))
-                .orElseGet(() -> Timestamps.seconds(now)))
-        .put("reason", reason)
-        .put("message", message);
-    List<Value> conditions = new ArrayList<>(updated.items("status", "conditions"));
-    before.ifPresent(conditions::remove);
-    conditions.add(condition.build());
-    return updated.withAt(new ListValue(conditions), "status", "conditions");
+  /// Returns the budget with a status and the matching condition, which always comes last.
+  private PodDisruptionBudget withStatus(
+      PodDisruptionBudgetStatus status, String reason, String message) {
+    String isAllowed = status.disruptionsAllowed() > 0 ? Conditions.TRUE : Conditions.FALSE;
+    Instant since =
+        Conditions.find(budget, CONDITION)
+            .filter(before -> before.status().equals(isAllowed))
+            .flatMap(Condition::lastTransitionTime)
+            .orElse(now);
+    Condition condition =
+        new Condition()
+            .withType(CONDITION)
+            .withStatus(isAllowed)
+            .withObservedGeneration(status.observedGeneration())
+            .withLastTransitionTime(since)
+            .withReason(reason)
+            .withMessage(message);
+    ListView<Condition> others = status.conditions().filter(old -> !old.type().equals(CONDITION));
+    return budget.withStatus(status.withConditions(others.plus(condition)));
   }
 }

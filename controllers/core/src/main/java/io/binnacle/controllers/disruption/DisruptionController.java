@@ -2,25 +2,29 @@ package io.binnacle.controllers.disruption;
 
 import io.binnacle.apimachinery.selector.GoLabelSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.PodsByLabel;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.pod.PodsByLabel;
+import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.IntOrString;
+import io.binnacle.views.ResourceType;
+import io.binnacle.views.View;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.OwnerReference;
+import io.binnacle.views.policy.v1.PodDisruptionBudget;
+import io.binnacle.views.policy.v1.PodDisruptionBudgetSpec;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,19 +35,16 @@ import java.util.Optional;
 
 /// Maintains the status of PodDisruptionBudgets, by which the API server decides whether a pod may
 /// be evicted.
-public final class DisruptionController implements Controller {
-  private static final GroupVersionResource BUDGETS =
-      new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
-
-  private final Informer budgets;
-  private final Informer pods;
+public final class DisruptionController implements TypedController {
+  private final TypedInformer<PodDisruptionBudget> budgets;
+  private final TypedInformer<Pod> pods;
   private final PodsByLabel podsByLabel;
   private final WorkloadScales scales;
   private final Clock clock;
 
   public DisruptionController(PluginContext context) {
-    this.budgets = context.informer(BUDGETS);
-    this.pods = context.informer(Pods.RESOURCE);
+    this.budgets = TypedInformer.of(context, PodDisruptionBudget.TYPE);
+    this.pods = TypedInformer.of(context, Pod.TYPE);
     this.podsByLabel = new PodsByLabel(pods);
     this.scales = new WorkloadScales(context);
     this.clock = context.clock();
@@ -52,16 +53,15 @@ public final class DisruptionController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     List<ChangeTrigger> triggers = new ArrayList<>();
-    triggers.add(ChangeTrigger.of(Trigger.self(BUDGETS)));
-    triggers.add(new ChangeTrigger(Pods.RESOURCE, this::affectedByPod));
-    for (GroupVersionResource workload : WorkloadScales.WORKLOADS.values()) {
-      triggers.add(new ChangeTrigger(workload, this::affectedByWorkload));
+    triggers.add(Triggers.self(PodDisruptionBudget.TYPE));
+    triggers.add(Triggers.onChange(Pod.TYPE, this::affectedByPod));
+    for (ResourceType<?> workload : WorkloadScales.WORKLOADS) {
+      triggers.add(new ChangeTrigger(workload.resource(), this::affectedByWorkload));
     }
     return triggers;
   }
 
-  private Collection<ObjectKey> affectedByPod(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private Collection<ObjectKey> affectedByPod(Optional<Pod> before, Optional<Pod> after) {
     List<ObjectKey> affected = new ArrayList<>();
     after.ifPresent(pod -> affected.addAll(StaleDisruption.keysOf(pod)));
     if (!before.map(PodState::of).equals(after.map(PodState::of))) {
@@ -81,83 +81,69 @@ public final class DisruptionController implements Controller {
       Optional<OwnerReference> controller,
       boolean isReady,
       boolean isBeingDeleted) {
-    static PodState of(ObjectValue pod) {
+    static PodState of(Pod pod) {
       return new PodState(
-          ObjectMeta.labels(pod),
-          OwnerReference.controllerOf(pod),
-          Pods.isReady(pod),
-          ObjectMeta.isBeingDeleted(pod));
+          pod.labels().json(), pod.controllerRef(), Pods.isReady(pod), pod.isBeingDeleted());
     }
   }
 
-  /// Returns the budgets that select an object with labels.
-  private List<ObjectKey> budgetsOf(ObjectValue labelled) {
-    return budgets.list(ObjectMeta.namespace(labelled)).stream()
-        .filter(budget -> selector(budget).selects(labelled))
-        .map(ObjectMeta::key)
+  /// Returns the budgets that select a pod.
+  private List<ObjectKey> budgetsOf(Pod pod) {
+    return budgets.list(pod.namespace()).stream()
+        .filter(budget -> selector(budget).selects(pod.json()))
+        .map(PodDisruptionBudget::key)
         .toList();
   }
 
-  private static LabelSelector selector(ObjectValue budget) {
-    return LabelSelector.of(budget.object("spec", "selector"));
+  private static LabelSelector selector(PodDisruptionBudget budget) {
+    return Selectors.of(budget.spec().selector());
   }
 
   /// Returns the budgets of the pods of a workload whose scale has changed.
   private Collection<ObjectKey> affectedByWorkload(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    boolean hasSameScale =
-        before
-            .flatMap(workload -> workload.integer("spec", "replicas"))
-            .equals(after.flatMap(workload -> workload.integer("spec", "replicas")));
-    return hasSameScale
-        ? List.of()
-        : after.flatMap(DisruptionController::templateOf).map(this::budgetsOf).orElse(List.of());
-  }
-
-  /// Returns the template of a workload's pods, with its namespace.
-  private static Optional<ObjectValue> templateOf(ObjectValue workload) {
-    return workload
-        .object("spec", "template")
+    // All workloads have `replicas` and `template` where a ReplicaSet has them.
+    Optional<Integer> replicas = before.flatMap(json -> ReplicaSet.of(json).spec().replicas());
+    return after
+        .map(ReplicaSet::of)
+        .filter(workload -> !workload.spec().replicas().equals(replicas))
         .map(
-            template ->
-                template.withAt(Value.of(ObjectMeta.namespace(workload)), "metadata", "namespace"));
+            workload ->
+                Pod.of(workload.spec().template().json()).withNamespace(workload.namespace()))
+        .map(this::budgetsOf)
+        .orElse(List.of());
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     Optional<ObjectKey> podKey = StaleDisruption.podOf(key);
     if (podKey.isPresent()) {
-      Optional<ObjectValue> pod = pods.get(podKey.get());
+      Optional<Pod> pod = pods.get(podKey.get());
       pod.ifPresent(found -> reportOverlap(found, client));
       return pod.isEmpty()
           ? new Result.Done()
           : StaleDisruption.reconcile(pod.get(), clock.instant(), client);
     }
-    Optional<ObjectValue> budget = budgets.get(key);
+    Optional<PodDisruptionBudget> budget = budgets.get(key);
     return budget.isEmpty() ? new Result.Done() : reconcile(budget.get(), client);
   }
 
-  private Result reconcile(ObjectValue budget, ControllerClient client) throws SpiException {
-    ObjectValue matchLabels =
-        budget.object("spec", "selector", "matchLabels").orElse(ObjectValue.empty());
-    List<ObjectValue> selected =
-        podsByLabel.select(ObjectMeta.namespace(budget), matchLabels, selector(budget));
-    ObjectValue regarding =
-        budget
-            .with("apiVersion", Value.of(BUDGETS.apiVersion()))
-            .with("kind", Value.of("PodDisruptionBudget"));
+  private Result reconcile(PodDisruptionBudget budget, TypedClient client) throws SpiException {
+    List<Pod> selected =
+        podsByLabel.select(
+            budget.namespace(), budget.spec().selector().matchLabels(), selector(budget));
     if (selected.isEmpty()) {
-      client.recordEvent(regarding, EventType.NORMAL, "NoPods", "No matching pods found");
+      client.recordEvent(budget, EventType.NORMAL, "NoPods", "No matching pods found");
     }
     Instant now = clock.instant();
     BudgetStatus status = new BudgetStatus(budget, selected, now);
     int expected;
     try {
-      expected = expectedPods(regarding, selected, client);
+      expected = expectedPods(budget, selected, client);
     } catch (SpiException e) {
       String message = String.valueOf(e.getMessage());
       client.recordEvent(
-          regarding,
+          budget,
           EventType.WARNING,
           "CalculateExpectedPodCountFailed",
           "Failed to calculate the number of expected pods: " + message);
@@ -175,27 +161,29 @@ public final class DisruptionController implements Controller {
         .orElseGet(Result.Done::new);
   }
 
-  private static void write(ObjectValue budget, ObjectValue updated, ControllerClient client)
+  private static void write(
+      PodDisruptionBudget budget, PodDisruptionBudget updated, TypedClient client)
       throws SpiException {
     if (!updated.equals(budget)) {
-      var _ = client.update(BUDGETS, "status", updated);
+      client.updateStatus(updated);
     }
   }
 
   /// Returns how many pods there should be. If `minAvailable` is a number, that is the number of
   /// existing pods. A budget without a rule expects none, and so allows no evictions.
-  private int expectedPods(ObjectValue budget, List<ObjectValue> selected, ControllerClient client)
+  private int expectedPods(PodDisruptionBudget budget, List<Pod> selected, TypedClient client)
       throws SpiException {
-    Optional<Value> rule =
-        budget.at("spec", "maxUnavailable").or(() -> budget.at("spec", "minAvailable"));
-    if (rule.isEmpty()) {
-      return 0;
-    }
-    if (budget.at("spec", "maxUnavailable").isEmpty() && rule.get() instanceof NumberValue) {
-      return selected.size();
+    PodDisruptionBudgetSpec spec = budget.spec();
+    if (spec.maxUnavailable().isEmpty()) {
+      if (spec.minAvailable().isEmpty()) {
+        return 0;
+      }
+      if (spec.minAvailable().get() instanceof IntOrString.Int) {
+        return selected.size();
+      }
     }
     int expected = scales.expectedPods(selected, client);
-    if (selected.stream().anyMatch(pod -> OwnerReference.controllerOf(pod).isEmpty())) {
+    if (selected.stream().anyMatch(pod -> pod.controllerRef().isEmpty())) {
       client.recordEvent(
           budget,
           EventType.WARNING,
@@ -204,33 +192,32 @@ public final class DisruptionController implements Controller {
                   + " a result, the status of the PDB cannot be calculated correctly, which may"
                   + " result in undefined behavior. To account for these pods please set"
                   + " \".spec.minAvailable\" field of the PDB to an integer value.")
-              .formatted(GoLabelSelector.format(budget.object("spec", "selector"))));
+              .formatted(GoLabelSelector.format(spec.selector().toOptional().map(View::json))));
     }
     return expected;
   }
 
   /// The API server rejects every eviction of a pod that has more than one budget.
-  private void reportOverlap(ObjectValue pod, ControllerClient client) {
+  private void reportOverlap(Pod pod, TypedClient client) {
     List<ObjectKey> selecting = budgetsOf(pod);
     if (selecting.size() > 1) {
       client.recordEvent(
-          ObjectMeta.withType(pod, Pods.KIND),
+          pod,
           EventType.WARNING,
           "MultiplePodDisruptionBudgets",
           "Pod \"%s\"/\"%s\" matches multiple PodDisruptionBudgets.  Chose \"%s\" arbitrarily."
-              .formatted(
-                  ObjectMeta.namespace(pod), ObjectMeta.name(pod), selecting.getFirst().name()));
+              .formatted(pod.namespace(), pod.name(), selecting.getFirst().name()));
     }
   }
 
   private static void reportNotDeleted(
-      ObjectValue budget, List<ObjectValue> pods, ControllerClient client) {
-    for (ObjectValue pod : pods) {
+      PodDisruptionBudget budget, List<Pod> pods, TypedClient client) {
+    for (Pod pod : pods) {
       client.recordEvent(
-          pod.with("apiVersion", Value.of("v1")).with("kind", Value.of("Pod")),
+          pod,
           EventType.WARNING,
           "NotDeleted",
-          "Pod was expected by PDB " + ObjectMeta.key(budget) + " to be deleted but it wasn't");
+          "Pod was expected by PDB " + budget.key() + " to be deleted but it wasn't");
     }
   }
 }

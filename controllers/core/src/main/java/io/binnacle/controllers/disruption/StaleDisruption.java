@@ -1,18 +1,16 @@
 package io.binnacle.controllers.disruption;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodCondition;
+import io.binnacle.views.core.v1.PodStatus;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,13 +28,13 @@ final class StaleDisruption {
   private StaleDisruption() {}
 
   /// Returns the queue key of a pod with the condition; none for other pods.
-  static List<ObjectKey> keysOf(ObjectValue pod) {
+  static List<ObjectKey> keysOf(Pod pod) {
     return disruptedSince(pod).isPresent() ? List.of(keyOf(pod)) : List.of();
   }
 
   /// Returns the queue key of a pod.
-  static ObjectKey keyOf(ObjectValue pod) {
-    return new ObjectKey(ObjectMeta.namespace(pod), KEY_PREFIX + ObjectMeta.name(pod));
+  static ObjectKey keyOf(Pod pod) {
+    return new ObjectKey(pod.namespace(), KEY_PREFIX + pod.name());
   }
 
   /// Returns the key of the pod that a key of the queue stands for; empty for a budget.
@@ -47,20 +45,19 @@ final class StaleDisruption {
   }
 
   /// Returns since when a pod that has not been deleted has the condition.
-  private static Optional<Instant> disruptedSince(ObjectValue pod) {
-    if (ObjectMeta.isBeingDeleted(pod) || Pods.hasEnded(pod)) {
+  private static Optional<Instant> disruptedSince(Pod pod) {
+    if (pod.isBeingDeleted() || Pods.hasEnded(pod)) {
       return Optional.empty();
     }
     return Conditions.find(pod, CONDITION)
-        .filter(condition -> condition.hasTextAt("True", "status"))
+        .filter(condition -> condition.status().equals(Conditions.TRUE))
         // A kubelet may take any time to terminate a pod.
-        .filter(condition -> !condition.hasTextAt("TerminationByKubelet", "reason"))
-        .flatMap(condition -> Timestamps.parse(condition.text("lastTransitionTime")));
+        .filter(condition -> !condition.reason().equals("TerminationByKubelet"))
+        .flatMap(Condition::lastTransitionTime);
   }
 
   /// Resets the condition if it is older than the timeout.
-  static Result reconcile(ObjectValue pod, Instant now, ControllerClient client)
-      throws SpiException {
+  static Result reconcile(Pod pod, Instant now, TypedClient client) throws SpiException {
     Optional<Instant> deadline = disruptedSince(pod).map(since -> since.plus(TIMEOUT));
     if (deadline.isEmpty()) {
       return new Result.Done();
@@ -68,22 +65,14 @@ final class StaleDisruption {
     if (now.isBefore(deadline.get())) {
       return new Result.Again(Duration.between(now, deadline.get()));
     }
-    ObjectValue condition =
-        ObjectValue.builder()
-            .put("type", CONDITION)
-            .put("status", "False")
-            .put("observedGeneration", ObjectMeta.generation(pod))
-            .put("lastTransitionTime", Timestamps.seconds(now))
-            .put("reason", NullValue.NULL)
-            .put("message", NullValue.NULL)
-            .build();
-    Value change =
-        ObjectValue.builder()
-            .put("metadata", ObjectValue.of("uid", Value.of(ObjectMeta.uid(pod))))
-            .put("status", ObjectValue.of("conditions", ListValue.of(condition)))
-            .build();
-    var _ =
-        client.patch(Pods.RESOURCE, ObjectMeta.key(pod), "status", Patch.strategicMerge(change));
+    PodCondition condition =
+        new PodCondition()
+            .withType(CONDITION)
+            .withStatus(Conditions.FALSE)
+            .withObservedGeneration(pod.metadata().generation())
+            .withLastTransitionTime(now)
+            .withJson(json -> json.with("reason", NullValue.NULL).with("message", NullValue.NULL));
+    Pods.patchStatus(pod, new PodStatus().withConditions(List.of(condition)), client);
     return new Result.Done();
   }
 }

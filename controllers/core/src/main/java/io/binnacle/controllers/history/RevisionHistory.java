@@ -1,26 +1,25 @@
 package io.binnacle.controllers.history;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.meta.ApiFailures;
+import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.meta.ContentHash;
-import io.binnacle.controllers.meta.ControllerRefManager;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.ResourceObject;
+import io.binnacle.views.apps.v1.ControllerRevision;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.PodTemplateSpec;
+import io.binnacle.views.meta.v1.ObjectMeta;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /// Maintains a ControllerRevision for each template of the workloads of one kind. Thread-safe.
 ///
@@ -28,45 +27,47 @@ import java.util.function.Function;
 /// List<Revision> revisions = history.claim(workload, selector, client);
 /// RevisionHistory.Current current = history.current(workload, revisions, client);
 /// ```
-public final class RevisionHistory {
-  public static final GroupVersionResource RESOURCE =
-      new GroupVersionResource("apps", "v1", "controllerrevisions");
+///
+/// @param <O> the workloads
+public final class RevisionHistory<O extends ResourceObject<O>> {
 
   /// The maximum length of a workload's name in that of a revision.
   private static final int MAX_PREFIX = 223;
 
-  private final GroupVersionKind ownerKind;
+  private final ControllerRefManager<O, ControllerRevision> refManager;
   private final String hashLabel;
-  private final ControllerRefManager refManager;
+  private final Function<O, PodTemplateSpec> templateOf;
+  private final ToIntFunction<O> collisionsOf;
 
-  /// @param owners the resource of the workloads, e.g. `statefulsets`
   /// @param hashLabel the label in which a revision has its hash
-  /// @param revisions the informer of [#RESOURCE]
+  /// @param collisionsOf returns the `status.collisionCount` of a workload
   public RevisionHistory(
-      GroupVersionResource owners,
-      GroupVersionKind ownerKind,
+      PluginContext context,
+      TypedInformer<O> workloads,
       String hashLabel,
-      Informer revisions) {
-    this.ownerKind = ownerKind;
+      Function<O, PodTemplateSpec> templateOf,
+      ToIntFunction<O> collisionsOf) {
+    this.refManager =
+        new ControllerRefManager<>(workloads, TypedInformer.of(context, ControllerRevision.TYPE));
     this.hashLabel = hashLabel;
-    this.refManager = new ControllerRefManager(owners, ownerKind, RESOURCE, revisions);
+    this.templateOf = templateOf;
+    this.collisionsOf = collisionsOf;
   }
 
   /// The revision of a workload's current template.
   ///
   /// @param collisions the `status.collisionCount` that the workload must have from now on
-  public record Current(Revision revision, long collisions) {}
+  public record Current(Revision revision, int collisions) {}
 
   /// Returns the trigger that reconciles the workload of a changed revision, as
   /// [ControllerRefManager#trigger] does.
-  public ChangeTrigger trigger(
-      Informer workloads, Function<ObjectValue, LabelSelector> selectorOf) {
-    return refManager.trigger(workloads, selectorOf);
+  public ChangeTrigger trigger(Function<O, LabelSelector> selectorOf) {
+    return refManager.trigger(selectorOf);
   }
 
   /// Returns the revisions of a workload, oldest first, after it has adopted those without a
   /// controller.
-  public List<Revision> claim(ObjectValue owner, LabelSelector selector, ControllerClient client)
+  public List<Revision> claim(O owner, LabelSelector selector, TypedClient client)
       throws SpiException {
     return refManager.claim(owner, selector, client).stream()
         .map(Revision::new)
@@ -78,111 +79,80 @@ public final class RevisionHistory {
   /// it if there is none.
   ///
   /// @param revisions the revisions of the workload, oldest first
-  public Current current(ObjectValue owner, List<Revision> revisions, ControllerClient client)
+  public Current current(O owner, List<Revision> revisions, TypedClient client)
       throws SpiException {
-    long collisions = collisionsOf(owner);
+    int collisions = collisionsOf.applyAsInt(owner);
     Optional<Revision> same = withTemplateOf(owner, revisions);
     long next = nextNumber(revisions);
     if (same.isEmpty()) {
-      return create(owner, next, collisions, client);
+      return create(owner, next, client);
     }
     if (same.get().equals(revisions.getLast())) {
       return new Current(same.get(), collisions);
     }
-    ObjectValue renumbered = same.get().object().with("revision", Value.of(next));
-    return new Current(new Revision(client.update(RESOURCE, "", renumbered)), collisions);
+    ControllerRevision renumbered = same.get().object().withRevision(next);
+    return new Current(new Revision(client.update(renumbered)), collisions);
   }
 
   /// Returns the revision of the current template; if there is none, the one that [#current] would
   /// create.
-  public Current currentWithoutWriting(ObjectValue owner, List<Revision> revisions) {
-    long collisions = collisionsOf(owner);
+  public Current currentWithoutWriting(O owner, List<Revision> revisions) {
+    int collisions = collisionsOf.applyAsInt(owner);
     return new Current(
         withTemplateOf(owner, revisions)
             .orElseGet(() -> new Revision(revisionOf(owner, nextNumber(revisions), collisions))),
         collisions);
   }
 
-  private static long collisionsOf(ObjectValue owner) {
-    return owner.integer("status", "collisionCount").orElse(0L);
-  }
-
-  private static Optional<Revision> withTemplateOf(ObjectValue owner, List<Revision> revisions) {
-    return revisions.reversed().stream().filter(each -> each.isTemplateOf(owner)).findFirst();
+  private Optional<Revision> withTemplateOf(O owner, List<Revision> revisions) {
+    PodTemplateSpec template = templateOf.apply(owner);
+    return revisions.reversed().stream().filter(each -> each.hasTemplate(template)).findFirst();
   }
 
   private static long nextNumber(List<Revision> revisions) {
     return revisions.isEmpty() ? 1 : revisions.getLast().number() + 1;
   }
 
-  private Current create(
-      ObjectValue owner, long number, long knownCollisions, ControllerClient client)
-      throws SpiException {
-    long collisions = knownCollisions;
-    while (true) {
-      ObjectValue revision = revisionOf(owner, number, collisions);
+  private Current create(O owner, long number, TypedClient client) throws SpiException {
+    for (int collisions = collisionsOf.applyAsInt(owner); ; collisions++) {
+      ControllerRevision revision = revisionOf(owner, number, collisions);
       try {
-        ObjectValue created = client.create(RESOURCE, ObjectMeta.namespace(owner), revision);
-        return new Current(new Revision(created), collisions);
+        return new Current(new Revision(client.create(owner.namespace(), revision)), collisions);
       } catch (ApiFailure e) {
         if (!e.status().reason().equals("AlreadyExists")) {
           throw e;
         }
-        Optional<Revision> existing =
-            client
-                .fetch(
-                    RESOURCE,
-                    new ObjectKey(ObjectMeta.namespace(owner), ObjectMeta.name(revision)),
-                    "")
-                .map(Revision::new);
-        if (existing.isPresent() && existing.get().isTemplateOf(owner)) {
+        ObjectKey key = new ObjectKey(owner.namespace(), revision.name());
+        Optional<Revision> existing = client.fetch(ControllerRevision.TYPE, key).map(Revision::new);
+        if (existing.isPresent() && existing.get().hasTemplate(templateOf.apply(owner))) {
           return new Current(existing.get(), collisions);
         }
-        collisions++;
       }
     }
   }
 
-  private ObjectValue revisionOf(ObjectValue owner, long number, long collisions) {
-    ObjectValue data = Revision.dataOf(owner);
+  private ControllerRevision revisionOf(O owner, long number, int collisions) {
+    PodTemplateSpec template = templateOf.apply(owner);
+    ObjectValue data = Revision.dataOf(template);
     String hash = ContentHash.of(data, OptionalLong.of(collisions));
-    String name = ObjectMeta.name(owner);
-    String prefix = name.length() > MAX_PREFIX ? name.substring(0, MAX_PREFIX) : name;
-    ObjectValue labels =
-        owner.object("spec", "template", "metadata", "labels").orElse(ObjectValue.empty());
-    ObjectValue.Builder metadata =
-        ObjectValue.builder()
-            .put("name", prefix + "-" + hash)
-            .put("labels", labels.with(hashLabel, Value.of(hash)));
-    owner
-        .at("metadata", "annotations")
-        .ifPresent(annotations -> metadata.put("annotations", annotations));
-    metadata.put(
-        "ownerReferences", ListValue.of(OwnerReference.controller(ownerKind, owner).toValue()));
-    return ObjectValue.builder()
-        .put("apiVersion", RESOURCE.apiVersion())
-        .put("kind", "ControllerRevision")
-        .put("metadata", metadata.build())
-        .put("data", data)
-        .put("revision", number)
-        .build();
+    String prefix = owner.name().substring(0, Math.min(owner.name().length(), MAX_PREFIX));
+    ObjectMeta metadata =
+        new ObjectMeta()
+            .withName(prefix + "-" + hash)
+            .withLabels(template.metadata().labels().with(hashLabel, hash))
+            .withAnnotations(owner.annotations())
+            .withOwnerReferences(List.of(owner.asControllerRef()));
+    return new ControllerRevision().withMetadata(metadata).withData(data).withRevision(number);
   }
 
   /// Deletes the oldest unused revisions.
   ///
   /// @param count how many to delete; none if negative
   /// @param unused revisions that no pod has, oldest first
-  public static void deleteOldest(long count, List<Revision> unused, ControllerClient client)
+  public static void deleteOldest(long count, List<Revision> unused, TypedClient client)
       throws SpiException {
     for (Revision revision : unused.stream().limit(Math.max(0, count)).toList()) {
-      try {
-        ObjectValue object = revision.object();
-        client.delete(RESOURCE, ObjectMeta.key(object), ObjectMeta.deleteOptions(object));
-      } catch (ApiFailure e) {
-        if (!ApiFailures.isNotFound(e)) {
-          throw e;
-        }
-      }
+      client.delete(revision.object());
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +17,7 @@ record Backoff(int failures, Instant lastFailure) {
   private static final Duration LONGEST = Duration.ofMinutes(10);
 
   /// Returns the state after more pods have ended.
-  Backoff after(List<ObjectValue> succeeded, List<ObjectValue> failed) {
+  Backoff after(List<Pod> succeeded, List<Pod> failed) {
     Optional<Instant> lastSuccess = succeeded.stream().map(EndTime::of).max(Instant::compareTo);
     List<Instant> newFailures =
         failed.stream()

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.util.Optional;
 
 /// Reads the annotations of the pods of indexed Jobs: the index of a pod, and the failures of
@@ -18,23 +17,21 @@ final class CompletionIndex {
 
   private CompletionIndex() {}
 
-  static Optional<Integer> of(ObjectValue pod) {
+  static Optional<Integer> of(Pod pod) {
     return number(pod, INDEX);
   }
 
-  static int failures(ObjectValue pod) {
+  static int failures(Pod pod) {
     return number(pod, FAILURES).orElse(0);
   }
 
-  static int ignoredFailures(ObjectValue pod) {
+  static int ignoredFailures(Pod pod) {
     return number(pod, IGNORED_FAILURES).orElse(0);
   }
 
-  private static Optional<Integer> number(ObjectValue pod, String annotation) {
+  private static Optional<Integer> number(Pod pod, String annotation) {
     try {
-      return ObjectMeta.annotation(pod, annotation)
-          .map(Integer::parseInt)
-          .filter(number -> number >= 0);
+      return pod.annotation(annotation).map(Integer::parseInt).filter(number -> number >= 0);
     } catch (NumberFormatException malformed) {
       return Optional.empty();
     }

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,46 +16,39 @@ final class EndTime {
 
   /// Returns when the last container ended. If that is not known, when the pod ceased to be ready,
   /// else when its deletion began, else when it was created.
-  static Instant of(ObjectValue pod) {
+  static Instant of(Pod pod) {
     return ofContainers(pod)
         .or(() -> ofReadiness(pod))
         .or(() -> ofDeletion(pod))
-        .or(() -> ObjectMeta.created(pod))
+        .or(() -> pod.metadata().creationTimestamp())
         .orElse(Instant.EPOCH);
   }
 
   /// Sidecars count too, since they end after the other containers.
-  private static Optional<Instant> ofContainers(ObjectValue pod) {
-    List<Optional<String>> sidecars =
-        pod.objects("spec", "initContainers").stream()
-            .filter(container -> container.hasTextAt("Always", "restartPolicy"))
-            .map(container -> container.text("name"))
-            .toList();
+  private static Optional<Instant> ofContainers(Pod pod) {
+    List<String> sidecars =
+        pod.spec().initContainers().stream().filter(Pods::isSidecar).map(Container::name).toList();
     List<Optional<Instant>> times =
         Stream.concat(
-                pod.objects("status", "containerStatuses").stream(),
-                pod.objects("status", "initContainerStatuses").stream()
-                    .filter(container -> sidecars.contains(container.text("name"))))
-            .map(container -> Timestamps.parse(container.text("state", "terminated", "finishedAt")))
+                pod.status().containerStatuses().stream(),
+                pod.status().initContainerStatuses().stream()
+                    .filter(container -> sidecars.contains(container.name())))
+            .map(container -> container.state().terminated().finishedAt())
             .toList();
     return times.stream().allMatch(Optional::isPresent)
         ? times.stream().flatMap(Optional::stream).max(Instant::compareTo)
         : Optional.empty();
   }
 
-  private static Optional<Instant> ofReadiness(ObjectValue pod) {
-    return Timestamps.parse(
-        Conditions.find(pod, "Ready")
-            .filter(ready -> ready.hasTextAt("False", "status"))
-            .flatMap(ready -> ready.text("lastTransitionTime")));
+  private static Optional<Instant> ofReadiness(Pod pod) {
+    return Conditions.find(pod, "Ready")
+        .filter(ready -> ready.status().equals(Conditions.FALSE))
+        .flatMap(Condition::lastTransitionTime);
   }
 
   /// `deletionTimestamp` is when the grace period ends.
-  private static Optional<Instant> ofDeletion(ObjectValue pod) {
-    return Timestamps.parse(pod.text("metadata", "deletionTimestamp"))
-        .map(
-            time ->
-                time.minusSeconds(
-                    FieldValues.number(pod, "metadata", "deletionGracePeriodSeconds")));
+  private static Optional<Instant> ofDeletion(Pod pod) {
+    int gracePeriod = pod.metadata().deletionGracePeriodSeconds().orElse(0L).intValue();
+    return pod.metadata().deletionTimestamp().map(time -> time.minusSeconds(gracePeriod));
   }
 }

@@ -1,7 +1,8 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.batch.v1.JobStatus;
+import io.binnacle.views.batch.v1.UncountedTerminatedPods;
+import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -20,28 +21,27 @@ import java.util.Set;
 /// @param tracked the uids of the pods with the finalizer
 /// @param ended the pods that must lose the finalizer
 /// @param isComplete whether no pods are left for the next reconciliation
-record EndedPods(
-    JobStatus status, Set<String> tracked, List<ObjectValue> ended, boolean isComplete) {
+record EndedPods(JobStatus status, Set<String> tracked, List<Pod> ended, boolean isComplete) {
   /// Limits the size of the status.
   private static final int MAX_UNCOUNTED = 500;
 
   /// @param outcome the outcome of the Job; empty if it is not decided
   static EndedPods of(JobState state, RetriedIndexes retried, Optional<JobOutcome> outcome) {
-    List<ObjectValue> candidates =
+    List<Pod> candidates =
         state.pods().stream()
             .filter(TrackingFinalizer::isOn)
             .sorted(Comparator.comparingInt(pod -> CompletionIndex.of(pod).orElse(-1)))
             .toList();
     Set<String> tracked = new HashSet<>();
-    candidates.forEach(pod -> tracked.add(ObjectMeta.uid(pod)));
-    JobStatus status = state.status().count(tracked);
-    Set<String> succeeded = new LinkedHashSet<>(status.uncounted(JobStatus.SUCCEEDED));
-    Set<String> failed = new LinkedHashSet<>(status.uncounted(JobStatus.FAILED));
-    boolean isJobBeingDeleted = ObjectMeta.isBeingDeleted(status.job());
+    candidates.forEach(pod -> tracked.add(pod.uid()));
+    JobStatus status = count(state.job().status(), tracked);
+    Set<String> succeeded = new LinkedHashSet<>(status.uncountedTerminatedPods().succeeded());
+    Set<String> failed = new LinkedHashSet<>(status.uncountedTerminatedPods().failed());
+    boolean isJobBeingDeleted = state.job().isBeingDeleted();
     boolean isFailure = outcome.filter(decided -> !decided.isSuccess()).isPresent();
-    List<ObjectValue> ended = new ArrayList<>();
+    List<Pod> ended = new ArrayList<>();
     int indexes = 0;
-    for (ObjectValue pod : candidates) {
+    for (Pod pod : candidates) {
       if (indexes + succeeded.size() + failed.size() >= MAX_UNCOUNTED) {
         return new EndedPods(
             withUncounted(status, succeeded, failed), tracked, ended, /* isComplete= */ false);
@@ -55,16 +55,16 @@ record EndedPods(
         continue;
       }
       ended.add(pod);
-      String uid = ObjectMeta.uid(pod);
+      String uid = pod.uid();
       if (hasSucceeded && !failed.contains(uid)) {
-        if (state.spec().isIndexed()) {
+        if (state.isIndexed()) {
           indexes++;
         } else {
           succeeded.add(uid);
         }
       } else if ((hasFailed || isFailure)
           && state.hasValidIndex(pod)
-          && state.spec().podFailurePolicy().decide(pod).isCounted()) {
+          && state.failurePolicy().decide(pod).isCounted()) {
         failed.add(uid);
       }
     }
@@ -74,8 +74,20 @@ record EndedPods(
 
   private static JobStatus withUncounted(
       JobStatus status, Set<String> succeeded, Set<String> failed) {
+    return status.withUncountedTerminatedPods(
+        uids -> uids.withSucceeded(List.copyOf(succeeded)).withFailed(List.copyOf(failed)));
+  }
+
+  /// Moves the uncounted pods that no longer have the finalizer to the counters.
+  ///
+  /// @param tracked the uids of the pods that still have it
+  static JobStatus count(JobStatus status, Set<String> tracked) {
+    UncountedTerminatedPods before = status.uncountedTerminatedPods();
+    List<String> succeeded = before.succeeded().filter(tracked::contains);
+    List<String> failed = before.failed().filter(tracked::contains);
     return status
-        .withUncounted(JobStatus.SUCCEEDED, List.copyOf(succeeded))
-        .withUncounted(JobStatus.FAILED, List.copyOf(failed));
+        .withUncountedTerminatedPods(before.withSucceeded(succeeded).withFailed(failed))
+        .withSucceeded(status.succeeded() + before.succeeded().size() - succeeded.size())
+        .withFailed(status.failed() + before.failed().size() - failed.size());
   }
 }

@@ -1,46 +1,42 @@
 package io.binnacle.controllers.job;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.meta.ConcurrentCalls;
-import io.binnacle.controllers.meta.ControllerRefManager;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.meta.RetryLimit;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.batch.v1.Job;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /// Runs the pods of Jobs until enough of them have succeeded or too many have failed.
 ///
 /// Its keys are those of Jobs. A key without a name stands for the pods of a namespace that have
 /// the finalizer but no controller.
-public final class JobController implements Controller {
-  static final GroupVersionResource JOBS = new GroupVersionResource("batch", "v1", "jobs");
-  static final GroupVersionKind KIND = new GroupVersionKind("batch", "v1", "Job");
+public final class JobController implements TypedController {
+  private static final String CONTROLLER = "kubernetes.io/job-controller";
+  private static final Indexer<Pod> TRACKING_JOB =
+      new Indexer<>(
+          Pod.TYPE, pod -> TrackingFinalizer.jobOf(pod).stream().map(ObjectKey::toString).toList());
 
-  private static final Function<ObjectValue, List<String>> TRACKING_JOB =
-      TrackingFinalizer::indexValues;
-
-  private final Informer jobs;
-  private final Informer.Index trackedPods;
-  private final ControllerRefManager refManager;
+  private final TypedInformer<Job> jobs;
+  private final TypedInformer.Index<Pod> trackedPods;
+  private final ControllerRefManager<Job, Pod> refManager;
   private final Clock clock;
   private final RetryLimit retryLimit = new RetryLimit();
   private final Map<ObjectKey, JobBackoff> backoffs = new ConcurrentHashMap<>();
@@ -49,12 +45,10 @@ public final class JobController implements Controller {
   private record JobBackoff(String uid, Backoff backoff) {}
 
   public JobController(PluginContext context) {
-    Informer pods = context.informer(Pods.RESOURCE);
-    this.jobs = context.informer(JOBS);
+    TypedInformer<Pod> pods = TypedInformer.of(context, Pod.TYPE);
+    this.jobs = TypedInformer.of(context, Job.TYPE);
     this.trackedPods = pods.index(TRACKING_JOB);
-    this.refManager =
-        new ControllerRefManager(JOBS, KIND, Pods.RESOURCE, pods)
-            .withFinalizer(TrackingFinalizer.NAME);
+    this.refManager = new ControllerRefManager<>(jobs, pods).withFinalizer(TrackingFinalizer.NAME);
     this.clock = context.clock();
   }
 
@@ -66,31 +60,28 @@ public final class JobController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        ChangeTrigger.of(Trigger.self(JOBS)),
-        refManager.trigger(jobs, JobController::selectorOf),
-        ChangeTrigger.of(
-            new Trigger(
-                Pods.RESOURCE,
-                pod -> TrackingFinalizer.isOn(pod) ? TrackingFinalizer.jobOf(pod) : List.of())));
+        Triggers.self(Job.TYPE),
+        refManager.trigger(JobController::selectorOf),
+        Triggers.of(Pod.TYPE, TrackingFinalizer::jobOf));
   }
 
-  private static LabelSelector selectorOf(ObjectValue job) {
-    return LabelSelector.of(job.object("spec", "selector"));
+  private static LabelSelector selectorOf(Job job) {
+    return Selectors.of(job.spec().selector());
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client)
+  public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
-    Optional<ObjectValue> found = jobs.get(key);
-    Optional<ObjectValue> running = found.filter(JobController::needsFinalizers);
+    Optional<Job> found = jobs.get(key);
+    Optional<Job> running = found.filter(JobController::needsFinalizers);
     releaseOrphans(key, running, client);
-    if (running.filter(job -> !JobSpec.of(job).isManagedElsewhere()).isEmpty()) {
+    if (running.filter(job -> !isManagedElsewhere(job)).isEmpty()) {
       backoffs.remove(key);
       return new Result.Done();
     }
-    ObjectValue job = running.get();
-    List<ObjectValue> pods = refManager.claim(job, selectorOf(job), client);
-    String uid = ObjectMeta.uid(job);
+    Job job = running.get();
+    List<Pod> pods = refManager.claim(job, selectorOf(job), client);
+    String uid = job.uid();
     Backoff backoff =
         Optional.ofNullable(backoffs.get(key))
             .filter(existing -> existing.uid().equals(uid))
@@ -108,37 +99,31 @@ public final class JobController implements Controller {
 
   /// Whether the pods of a Job keep their finalizer. If another controller manages the Job, that
   /// controller removes it.
-  private static boolean needsFinalizers(ObjectValue job) {
-    return !JobStatus.hasEnded(job) || JobSpec.of(job).isManagedElsewhere();
+  private static boolean needsFinalizers(Job job) {
+    return !JobConditions.hasEnded(job) || isManagedElsewhere(job);
+  }
+
+  private static boolean isManagedElsewhere(Job job) {
+    return !job.spec().managedBy().orElse(CONTROLLER).equals(CONTROLLER);
   }
 
   /// Removes the finalizer from pods that no running Job will count.
   ///
   /// @param running the Job with the key, if its pods need the finalizer
-  private void releaseOrphans(ObjectKey key, Optional<ObjectValue> running, ControllerClient client)
+  private void releaseOrphans(ObjectKey key, Optional<Job> running, TypedClient client)
       throws SpiException, InterruptedException {
-    List<ObjectValue> orphans = orphans(trackedPods.get(key.toString()), running);
+    List<Pod> orphans = orphans(trackedPods.get(key.toString()), running);
     if (!orphans.isEmpty() && !key.name().isEmpty()) {
       // The informer of pods may be ahead of that of Jobs.
       orphans =
-          orphans(orphans, client.fetch(JOBS, key, "").filter(JobController::needsFinalizers));
+          orphans(orphans, client.fetch(Job.TYPE, key).filter(JobController::needsFinalizers));
     }
     ConcurrentCalls.forEach(orphans, pod -> TrackingFinalizer.removeFromOrphan(pod, client))
         .check();
   }
 
   /// Returns the pods that a Job does not control.
-  private static List<ObjectValue> orphans(List<ObjectValue> pods, Optional<ObjectValue> job) {
-    return job.map(ObjectMeta::uid)
-        .map(
-            uid ->
-                pods.stream()
-                    .filter(
-                        pod ->
-                            OwnerReference.controllerOf(pod)
-                                .filter(owner -> owner.uid().equals(uid))
-                                .isEmpty())
-                    .toList())
-        .orElse(pods);
+  private static List<Pod> orphans(List<Pod> pods, Optional<Job> job) {
+    return pods.stream().filter(pod -> job.filter(pod::isControlledBy).isEmpty()).toList();
   }
 }

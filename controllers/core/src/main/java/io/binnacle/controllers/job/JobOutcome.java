@@ -1,7 +1,7 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.batch.v1.Job;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -9,8 +9,7 @@ import java.util.Optional;
 /// `FailureTarget`. The Job gets the condition `Complete` or `Failed` when all its pods have ended
 /// and are counted.
 record JobOutcome(boolean isSuccess, String reason, String message) {
-  static final String COMPLETE = "Complete";
-  static final String FAILED = "Failed";
+
   private static final String SUCCESS_CRITERIA_MET = "SuccessCriteriaMet";
   private static final String FAILURE_TARGET = "FailureTarget";
 
@@ -23,36 +22,30 @@ record JobOutcome(boolean isSuccess, String reason, String message) {
   }
 
   /// Returns the outcome that the status already announces.
-  static Optional<JobOutcome> announced(ObjectValue job) {
+  static Optional<JobOutcome> announced(Job job) {
     return announced(job, SUCCESS_CRITERIA_MET).or(() -> announced(job, FAILURE_TARGET));
   }
 
-  private static Optional<JobOutcome> announced(ObjectValue job, String type) {
+  private static Optional<JobOutcome> announced(Job job, String type) {
     return Conditions.find(job, type)
-        .filter(condition -> condition.hasTextAt("True", "status"))
+        .filter(condition -> condition.status().equals(Conditions.TRUE))
         .map(
-            condition ->
-                new JobOutcome(
-                    type.equals(SUCCESS_CRITERIA_MET),
-                    condition.text("reason").orElse(""),
-                    condition.text("message").orElse("")));
+            found ->
+                new JobOutcome(type.equals(SUCCESS_CRITERIA_MET), found.reason(), found.message()));
   }
 
-  /// Returns the status with the condition that announces the outcome.
-  JobStatus announce(JobStatus status, Instant now) {
-    return status.withCondition(
-        isSuccess ? SUCCESS_CRITERIA_MET : FAILURE_TARGET,
-        /* isTrue= */ true,
-        reason,
-        message,
-        now);
+  /// Returns the Job with the condition that announces the outcome.
+  Job announce(Job job, Instant now) {
+    return withCondition(job, isSuccess ? SUCCESS_CRITERIA_MET : FAILURE_TARGET, now);
   }
 
-  /// Returns the status with the condition `Complete` or `Failed`.
-  JobStatus conclude(JobStatus status, Instant now) {
-    JobStatus ended =
-        status.withCondition(
-            isSuccess ? COMPLETE : FAILED, /* isTrue= */ true, reason, message, now);
-    return isSuccess ? ended.withTime("completionTime", now) : ended;
+  /// Returns the Job with the condition `Complete` or `Failed`.
+  Job conclude(Job job, Instant now) {
+    Job ended = withCondition(job, isSuccess ? JobConditions.COMPLETE : JobConditions.FAILED, now);
+    return isSuccess ? ended.withStatus(status -> status.withCompletionTime(now)) : ended;
+  }
+
+  private Job withCondition(Job job, String type, Instant now) {
+    return JobConditions.with(job, Conditions.of(type, Conditions.TRUE, reason, message), now);
   }
 }

@@ -1,13 +1,11 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.PodTemplate;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
-import java.util.List;
+import io.binnacle.controllers.common.workload.PodControl;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.EnvVar;
+import io.binnacle.views.core.v1.EnvVarSource;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
 import java.util.Optional;
 
 /// Builds the pods of a Job.
@@ -19,72 +17,46 @@ final class JobPodTemplate {
 
   private final JobState state;
   private final RetriedIndexes retried;
-  private final String jobName;
-  private final ObjectValue pod;
+
+  private final Pod pod;
 
   JobPodTemplate(JobState state, RetriedIndexes retried) {
     this.state = state;
     this.retried = retried;
-    ObjectValue job = state.status().job();
-    this.jobName = ObjectMeta.name(job);
-    ObjectValue plain =
-        PodTemplate.podOf(
-            state.spec().value().object("template").orElse(ObjectValue.empty()),
-            jobName,
-            OwnerReference.controller(JobController.KIND, job));
-    this.pod = withFinalizer(state.spec().isIndexed() ? withVariable(plain) : plain);
-  }
-
-  private static ObjectValue withFinalizer(ObjectValue pod) {
-    if (TrackingFinalizer.isOn(pod)) {
-      return pod;
-    }
-    List<Value> finalizers = new ArrayList<>(pod.items("metadata", "finalizers"));
-    finalizers.add(Value.of(TrackingFinalizer.NAME));
-    return pod.withAt(new ListValue(finalizers), "metadata", "finalizers");
+    Pod plain =
+        PodControl.podOf(state.spec().template(), state.job())
+            .withFinalizer(TrackingFinalizer.NAME);
+    this.pod = state.isIndexed() ? plain.withSpec(JobPodTemplate::withVariable) : plain;
   }
 
   /// Adds an environment variable with the index to all containers.
-  private static ObjectValue withVariable(ObjectValue pod) {
-    ObjectValue changed = pod;
-    for (String field : new String[] {"initContainers", "containers"}) {
-      List<ObjectValue> containers = pod.objects("spec", field);
-      if (!containers.isEmpty()) {
-        List<Value> withVariable =
-            containers.stream().<Value>map(JobPodTemplate::withVariableInContainer).toList();
-        changed = changed.withAt(new ListValue(withVariable), "spec", field);
-      }
-    }
-    return changed;
+  private static PodSpec withVariable(PodSpec spec) {
+    return spec.withInitContainers(spec.initContainers().map(JobPodTemplate::withVariableInEnv))
+        .withContainers(spec.containers().map(JobPodTemplate::withVariableInEnv));
   }
 
-  private static ObjectValue withVariableInContainer(ObjectValue container) {
-    boolean isSet =
-        container.objects("env").stream()
-            .anyMatch(variable -> variable.hasTextAt(VARIABLE, "name"));
-    if (isSet) {
+  private static Container withVariableInEnv(Container container) {
+    if (container.env().anyMatch(variable -> variable.name().equals(VARIABLE))) {
       return container;
     }
-    Value fieldPath = Value.of("metadata.labels['" + CompletionIndex.INDEX + "']");
-    List<Value> env = new ArrayList<>(container.items("env"));
-    env.add(
-        ObjectValue.of("name", Value.of(VARIABLE))
-            .withAt(fieldPath, "valueFrom", "fieldRef", "fieldPath"));
-    return container.with("env", new ListValue(env));
+    String path = "metadata.labels['" + CompletionIndex.INDEX + "']";
+    EnvVarSource label = new EnvVarSource().withFieldRef(field -> field.withFieldPath(path));
+    return container.withEnv(
+        container.env().plus(new EnvVar().withName(VARIABLE).withValueFrom(label)));
   }
 
   /// Returns a pod without a name, which the API server generates.
-  ObjectValue podOf(Optional<Integer> index) {
+  Pod podOf(Optional<Integer> index) {
     return index.map(this::podWithIndex).orElse(pod);
   }
 
-  private ObjectValue podWithIndex(int index) {
-    Value text = Value.of(Integer.toString(index));
-    ObjectValue indexed =
-        pod.withAt(text, "metadata", "annotations", CompletionIndex.INDEX)
-            .withAt(text, "metadata", "labels", CompletionIndex.INDEX)
-            .withAt(Value.of(prefix(jobName, index)), "metadata", "generateName")
-            .withAt(Value.of(jobName + "-" + index), "spec", "hostname");
+  private Pod podWithIndex(int index) {
+    String jobName = state.job().name();
+    Pod indexed =
+        pod.withAnnotation(CompletionIndex.INDEX, Integer.toString(index))
+            .withLabel(CompletionIndex.INDEX, Integer.toString(index))
+            .withMetadata(metadata -> metadata.withGenerateName(prefix(jobName, index)))
+            .withSpec(spec -> spec.withHostname(jobName + "-" + index));
     return state.spec().backoffLimitPerIndex().isPresent()
         ? withFailures(indexed, retried.lastFailure(index))
         : indexed;
@@ -98,28 +70,19 @@ final class JobPodTemplate {
   }
 
   /// Adds the number of failures of the pods before this one.
-  private ObjectValue withFailures(ObjectValue indexed, Optional<ObjectValue> replaced) {
+  private Pod withFailures(Pod indexed, Optional<Pod> replaced) {
     int failures = replaced.map(CompletionIndex::failures).orElse(0);
     int ignored = replaced.map(CompletionIndex::ignoredFailures).orElse(0);
     if (replaced.isPresent()) {
-      if (state.spec().podFailurePolicy().decide(replaced.get()).isCounted()) {
+      if (state.failurePolicy().decide(replaced.get()).isCounted()) {
         failures++;
       } else {
         ignored++;
       }
     }
-    ObjectValue counted =
-        indexed.withAt(
-            Value.of(Integer.toString(failures)),
-            "metadata",
-            "annotations",
-            CompletionIndex.FAILURES);
+    Pod counted = indexed.withAnnotation(CompletionIndex.FAILURES, Integer.toString(failures));
     return ignored == 0
         ? counted
-        : counted.withAt(
-            Value.of(Integer.toString(ignored)),
-            "metadata",
-            "annotations",
-            CompletionIndex.IGNORED_FAILURES);
+        : counted.withAnnotation(CompletionIndex.IGNORED_FAILURES, Integer.toString(ignored));
   }
 }

@@ -1,18 +1,19 @@
 package io.binnacle.controllers.job;
 
+import io.binnacle.controllers.common.workload.PodControl;
 import io.binnacle.controllers.meta.ConcurrentCalls;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.PodControl;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.batch.v1.Job;
+import io.binnacle.views.batch.v1.JobStatus;
+import io.binnacle.views.batch.v1.UncountedTerminatedPods;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,53 +24,42 @@ import java.util.stream.Stream;
 /// One reconciliation of a Job that has not ended: changes its pods, then counts those that have
 /// ended.
 final class JobReconciliation {
-  private final ObjectValue job;
+  private final Job job;
   private final JobState state;
   private final RetriedIndexes retried;
   private final OutcomeRules rules;
   private final Backoff backoff;
-  private final ControllerClient client;
+  private final TypedClient client;
   private final PodControl podControl;
   private final Instant now;
 
   /// @param pods all pods of the Job
   /// @param backoff the delay after the pods that have been counted
-  JobReconciliation(
-      ObjectValue job,
-      List<ObjectValue> pods,
-      Backoff backoff,
-      ControllerClient client,
-      Instant now) {
+  JobReconciliation(Job job, List<Pod> pods, Backoff backoff, TypedClient client, Instant now) {
     this.job = job;
-    this.state = JobState.of(started(job, now), pods);
+    this.state = new JobState(started(job, now), pods);
     this.retried = RetriedIndexes.of(state);
     this.rules = new OutcomeRules(state, now);
     this.backoff = backoff.after(state.newSuccesses(), state.newFailures());
     this.client = client;
-    this.podControl = new PodControl(client, withType(job));
+    this.podControl = new PodControl(client, job);
     this.now = now;
   }
 
-  private static ObjectValue started(ObjectValue job, Instant now) {
-    JobStatus status = new JobStatus(job);
-    if (job.object("status", "uncountedTerminatedPods").isEmpty()) {
-      status = status.with("uncountedTerminatedPods", ObjectValue.empty());
+  private static Job started(Job job, Instant now) {
+    JobStatus status = job.status();
+    if (!status.uncountedTerminatedPods().isPresent()) {
+      status = status.withUncountedTerminatedPods(new UncountedTerminatedPods());
     }
-    return status.startTime().isPresent() || JobSpec.of(job).isSuspended()
-        ? status.job()
-        : status.withTime("startTime", now).job();
-  }
-
-  private static ObjectValue withType(ObjectValue job) {
-    return job.with("apiVersion", Value.of(JobController.KIND.apiVersion()))
-        .with("kind", Value.of(JobController.KIND.kind()));
+    boolean startsNow = status.startTime().isEmpty() && !job.spec().suspend().orElse(false);
+    return job.withStatus(startsNow ? status.withStartTime(now) : status);
   }
 
   /// @param counted receives the backoff when the status contains the pods that caused it
   Result run(Consumer<Backoff> counted) throws SpiException, InterruptedException {
     Optional<JobOutcome> decided = rules.decide();
     PodPlan plan =
-        decided.isPresent() || ObjectMeta.isBeingDeleted(job)
+        decided.isPresent() || job.isBeingDeleted()
             ? new PodPlan.Keep()
             : PodPlan.of(state, retried, backoff, now);
     PodChanges changes = decided.isPresent() ? deleteActive(decided.get()) : execute(plan);
@@ -78,11 +68,11 @@ final class JobReconciliation {
         decided.isPresent()
             ? decided.filter(_ -> changes.failure().isEmpty())
             : rules.byCompletions(changes.active());
-    JobStatus status = withPods(changes);
-    if (decided.isEmpty() && outcome.isEmpty() && !ObjectMeta.isBeingDeleted(job)) {
-      status = withSuspension(status);
+    Job updated = withPods(changes);
+    if (decided.isEmpty() && outcome.isEmpty() && !job.isBeingDeleted()) {
+      updated = withSuspension(updated);
     }
-    boolean hasEnded = countEndedPods(status, outcome, counted);
+    boolean hasEnded = countEndedPods(updated, outcome, counted);
     if (changes.failure().isPresent()) {
       throw changes.failure().get();
     }
@@ -98,14 +88,14 @@ final class JobReconciliation {
   }
 
   /// Removes the finalizer first, so that no later reconciliation counts the pod as failed.
-  private void deleteUncounted(ObjectValue pod) throws SpiException {
+  private void deleteUncounted(Pod pod) throws SpiException {
     TrackingFinalizer.remove(pod, client);
     podControl.delete(pod);
   }
 
   private PodChanges execute(PodPlan plan) throws InterruptedException {
     return switch (plan) {
-      case PodPlan.Delete(List<ObjectValue> pods) ->
+      case PodPlan.Delete(List<Pod> pods) ->
           PodChanges.delete(state.active(), pods, this::deleteUncounted);
       case PodPlan.Create(List<Optional<Integer>> indexes) -> {
         JobPodTemplate template = new JobPodTemplate(state, retried);
@@ -116,27 +106,30 @@ final class JobReconciliation {
     };
   }
 
-  private JobStatus withPods(PodChanges changes) {
-    return state
-        .status()
-        .withNumber("active", changes.active())
-        .with("ready", Value.of(changes.ready()))
-        .with("terminating", Value.of(state.terminating().size() + changes.deleted()));
+  private Job withPods(PodChanges changes) {
+    JobStatus status =
+        state
+            .job()
+            .status()
+            .withActive(changes.active())
+            .withReady(changes.ready())
+            .withTerminating(state.terminating().size() + changes.deleted());
+    return job.withStatus(status);
   }
 
   /// Sets the condition `Suspended`. The time while a Job is suspended does not count towards its
   /// deadline.
-  private JobStatus withSuspension(JobStatus status) {
-    if (state.spec().isSuspended()) {
-      JobStatus suspended =
-          status.withCondition(
-              JobStatus.SUSPENDED, /* isTrue= */ true, "JobSuspended", "Job suspended", now);
-      return suspended.equals(status) ? status : suspended.without("startTime");
-    }
-    JobStatus resumed =
-        status.withCondition(
-            JobStatus.SUSPENDED, /* isTrue= */ false, "JobResumed", "Job resumed", now);
-    return resumed.equals(status) ? status : resumed.withTime("startTime", now);
+  private Job withSuspension(Job before) {
+    boolean isSuspended = state.isSuspended();
+    Condition condition =
+        Conditions.of(
+            JobConditions.SUSPENDED,
+            isSuspended,
+            isSuspended ? "JobSuspended" : "JobResumed",
+            isSuspended ? "Job suspended" : "Job resumed");
+    Job after = JobConditions.with(before, condition, now);
+    Optional<Instant> start = isSuspended ? Optional.empty() : Optional.of(now);
+    return after.equals(before) ? before : after.withStatus(status -> status.withStartTime(start));
   }
 
   /// Counts the pods that have ended, and completes the Job if it has an outcome and all its pods
@@ -144,14 +137,13 @@ final class JobReconciliation {
   ///
   /// @return whether the Job has ended
   private boolean countEndedPods(
-      JobStatus status, Optional<JobOutcome> outcome, Consumer<Backoff> counted)
+      Job updated, Optional<JobOutcome> outcome, Consumer<Backoff> counted)
       throws SpiException, InterruptedException {
-    EndedPods endedPods =
-        EndedPods.of(new JobState(status, state.spec(), state.pods()), retried, outcome);
-    JobStatus indexed = withIndexes(endedPods.status());
-    JobStatus announced = outcome.map(decided -> decided.announce(indexed, now)).orElse(indexed);
-    JobStatus written = write(job, announced);
-    recordSuspension(written.job());
+    EndedPods endedPods = EndedPods.of(new JobState(updated, state.pods()), retried, outcome);
+    Job indexed = job.withStatus(withIndexes(endedPods.status()));
+    Job announced = outcome.map(decided -> decided.announce(indexed, now)).orElse(indexed);
+    Job written = write(job, announced);
+    recordSuspension(written);
     counted.accept(backoff);
 
     Set<String> tracked = ConcurrentHashMap.newKeySet();
@@ -161,49 +153,43 @@ final class JobReconciliation {
             endedPods.ended(),
             pod -> {
               TrackingFinalizer.remove(pod, client);
-              tracked.remove(ObjectMeta.uid(pod));
+              tracked.remove(pod.uid());
             });
-    JobStatus complete = written.count(new HashSet<>(tracked));
+    JobStatus status = EndedPods.count(written.status(), tracked);
+    Job complete = written.withStatus(status);
     boolean isOver =
         endedPods.isComplete()
             && finalizerRemoval.failure().isEmpty()
-            && complete.number("terminating") == 0
-            && Stream.of(JobStatus.SUCCEEDED, JobStatus.FAILED)
-                .allMatch(counter -> complete.uncounted(counter).isEmpty());
+            && status.terminating().orElse(0) == 0
+            && status.uncountedTerminatedPods().succeeded().isEmpty()
+            && status.uncountedTerminatedPods().failed().isEmpty();
     Optional<JobOutcome> reached = outcome.filter(_ -> isOver);
     var _ =
-        write(
-            written.job(),
-            reached.map(decided -> decided.conclude(complete, now)).orElse(complete));
-    reached.ifPresent(decided -> recordOutcome(decided, complete));
+        write(written, reached.map(decided -> decided.conclude(complete, now)).orElse(complete));
+    reached.ifPresent(decided -> recordOutcome(decided, status.succeeded()));
     finalizerRemoval.check();
     return reached.isPresent();
   }
 
   private JobStatus withIndexes(JobStatus status) {
-    if (!state.spec().isIndexed()) {
+    if (!state.isIndexed()) {
       return status;
     }
     IndexRanges succeeded = state.succeededIndexes();
-    JobStatus counted = status.withNumber(JobStatus.SUCCEEDED, succeeded.size());
-    counted =
-        succeeded.ranges().isEmpty()
-            ? counted.without("completedIndexes")
-            : counted.with("completedIndexes", Value.of(succeeded.toString()));
-    return state.spec().backoffLimitPerIndex().isPresent()
-        ? counted.with("failedIndexes", Value.of(state.failedIndexes().toString()))
-        : counted.without("failedIndexes");
+    return status
+        .withSucceeded(succeeded.size())
+        .withCompletedIndexes(succeeded.toString())
+        .withFailedIndexes(
+            state.spec().backoffLimitPerIndex().map(_ -> state.failedIndexes().toString()));
   }
 
-  private JobStatus write(ObjectValue before, JobStatus status) throws SpiException {
-    return status.job().equals(before)
-        ? status
-        : new JobStatus(client.update(JobController.JOBS, "status", status.job()));
+  private Job write(Job before, Job after) throws SpiException {
+    return after.equals(before) ? after : client.updateStatus(after);
   }
 
-  private void recordSuspension(ObjectValue written) {
-    boolean isSuspended = Conditions.isTrue(written, JobStatus.SUSPENDED);
-    if (isSuspended != Conditions.isTrue(job, JobStatus.SUSPENDED)) {
+  private void recordSuspension(Job written) {
+    boolean isSuspended = Conditions.isTrue(written, JobConditions.SUSPENDED);
+    if (isSuspended != Conditions.isTrue(job, JobConditions.SUSPENDED)) {
       record(
           EventType.NORMAL,
           isSuspended ? "Suspended" : "Resumed",
@@ -211,12 +197,12 @@ final class JobReconciliation {
     }
   }
 
-  private void recordOutcome(JobOutcome outcome, JobStatus status) {
+  private void recordOutcome(JobOutcome outcome, int succeeded) {
     if (!outcome.isSuccess()) {
       record(EventType.WARNING, outcome.reason(), outcome.message());
       return;
     }
-    int succeeded = status.number(JobStatus.SUCCEEDED);
+
     if (state.spec().completions().filter(completions -> succeeded > completions).isPresent()) {
       record(
           EventType.WARNING,
@@ -227,7 +213,7 @@ final class JobReconciliation {
   }
 
   private void record(EventType type, String reason, String message) {
-    client.recordEvent(podControl.owner(), type, reason, message);
+    client.recordEvent(job, type, reason, message);
   }
 
   /// Returns how long the Job may still run; empty if that is not limited.

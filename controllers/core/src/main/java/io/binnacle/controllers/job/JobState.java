@@ -1,8 +1,10 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.views.batch.v1.Job;
+import io.binnacle.views.batch.v1.JobSpec;
+import io.binnacle.views.batch.v1.UncountedTerminatedPods;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,111 +13,128 @@ import java.util.function.Predicate;
 /// A Job with its pods, and what follows from the states of the pods.
 ///
 /// @param pods all pods of the Job, of which those with the finalizer are not yet counted
-record JobState(JobStatus status, JobSpec spec, List<ObjectValue> pods) {
+record JobState(Job job, List<Pod> pods) {
+  JobSpec spec() {
+    return job.spec();
+  }
 
-  static JobState of(ObjectValue job, List<ObjectValue> pods) {
-    return new JobState(new JobStatus(job), JobSpec.of(job), pods);
+  /// Whether each pod has an index, and a pod must succeed for each index.
+  boolean isIndexed() {
+    return spec().completionMode().orElse("").equals("Indexed");
+  }
+
+  boolean isSuspended() {
+    return spec().suspend().orElse(false);
+  }
+
+  PodFailurePolicy failurePolicy() {
+    return new PodFailurePolicy(spec().podFailurePolicy().rules());
+  }
+
+  /// Whether pods that are being deleted are replaced only when they have ended.
+  boolean replacesOnlyEndedPods() {
+    return spec().podFailurePolicy().isPresent()
+        || spec().podReplacementPolicy().orElse("").equals("Failed");
   }
 
   /// Returns the pods that run or will run.
-  List<ObjectValue> active() {
+  List<Pod> active() {
     return pods.stream().filter(Pods::isActive).toList();
   }
 
   /// Returns the pods that are being deleted and have not ended.
-  List<ObjectValue> terminating() {
-    return pods.stream()
-        .filter(pod -> ObjectMeta.isBeingDeleted(pod) && !Pods.hasEnded(pod))
-        .toList();
+  List<Pod> terminating() {
+    return pods.stream().filter(pod -> pod.isBeingDeleted() && !Pods.hasEnded(pod)).toList();
   }
 
-  static boolean hasSucceeded(ObjectValue pod) {
-    return Pods.phase(pod).equals("Succeeded");
+  static boolean hasSucceeded(Pod pod) {
+    return pod.status().phase().equals("Succeeded");
   }
 
   /// Whether a pod has failed. One that is being deleted may never get that phase, for example
   /// because its node is gone; it counts too, unless the Job waits for its end.
-  boolean hasFailed(ObjectValue pod) {
-    return Pods.phase(pod).equals("Failed")
-        || (!spec.replacesOnlyEndedPods() && ObjectMeta.isBeingDeleted(pod) && !hasSucceeded(pod));
+  boolean hasFailed(Pod pod) {
+    return pod.status().phase().equals("Failed")
+        || (!replacesOnlyEndedPods() && pod.isBeingDeleted() && !hasSucceeded(pod));
   }
 
   /// Returns the pods that have succeeded since the status was written.
-  List<ObjectValue> newSuccesses() {
-    return endedSince(JobStatus.SUCCEEDED, JobState::hasSucceeded);
+  List<Pod> newSuccesses() {
+    return endedSince(uncounted().succeeded(), JobState::hasSucceeded);
   }
 
   /// Returns the pods that have failed since the status was written.
-  List<ObjectValue> newFailures() {
-    return endedSince(JobStatus.FAILED, this::hasFailed);
+  List<Pod> newFailures() {
+    return endedSince(uncounted().failed(), this::hasFailed);
   }
 
-  private List<ObjectValue> endedSince(String counter, Predicate<ObjectValue> hasEnded) {
-    Set<String> uncounted = Set.copyOf(status.uncounted(counter));
+  private UncountedTerminatedPods uncounted() {
+    return job.status().uncountedTerminatedPods();
+  }
+
+  private List<Pod> endedSince(List<String> uids, Predicate<Pod> hasEnded) {
+    Set<String> uncounted = Set.copyOf(uids);
     return pods.stream()
         .filter(TrackingFinalizer::isOn)
         .filter(hasEnded)
-        .filter(pod -> !uncounted.contains(ObjectMeta.uid(pod)) && hasValidIndex(pod))
+        .filter(pod -> !uncounted.contains(pod.uid()) && hasValidIndex(pod))
         .toList();
   }
 
   /// Whether a pod has an index of the Job, if it must have one.
-  boolean hasValidIndex(ObjectValue pod) {
-    return !spec.isIndexed() || index(pod).isPresent();
+  boolean hasValidIndex(Pod pod) {
+    return !isIndexed() || index(pod).isPresent();
   }
 
   /// Returns the index of a pod; empty if the Job has no such index.
-  Optional<Integer> index(ObjectValue pod) {
+  Optional<Integer> index(Pod pod) {
     return CompletionIndex.of(pod).filter(index -> index < completions());
   }
 
   /// Returns the number of indexes of an indexed Job.
   int completions() {
-    return spec.completions().orElse(0);
+    return spec().completions().orElse(0);
   }
 
   /// Returns how many pods have succeeded; for an indexed Job, how many indexes.
   int succeeded() {
-    return spec.isIndexed()
+    return isIndexed()
         ? succeededIndexes().size()
-        : status.number(JobStatus.SUCCEEDED)
-            + status.uncounted(JobStatus.SUCCEEDED).size()
-            + newSuccesses().size();
+        : job.status().succeeded() + uncounted().succeeded().size() + newSuccesses().size();
   }
 
   /// Returns how many pods have failed, without those that the policy ignores.
   int failed() {
-    PodFailurePolicy policy = spec.podFailurePolicy();
+    PodFailurePolicy policy = failurePolicy();
     long counted = newFailures().stream().filter(pod -> policy.decide(pod).isCounted()).count();
-    return status.number(JobStatus.FAILED)
-        + status.uncounted(JobStatus.FAILED).size()
-        + (int) counted;
+    return job.status().failed() + uncounted().failed().size() + (int) counted;
   }
 
   IndexRanges succeededIndexes() {
-    return indexes("completedIndexes", JobState::hasSucceeded);
+    return indexes(job.status().completedIndexes(), JobState::hasSucceeded);
   }
 
   /// Returns the indexes that are not retried, if `backoffLimitPerIndex` is set.
   IndexRanges failedIndexes() {
-    return spec.backoffLimitPerIndex()
-        .map(limit -> indexes("failedIndexes", pod -> isLastFailure(pod, limit)))
+    String recorded = job.status().failedIndexes().orElse("");
+    return spec()
+        .backoffLimitPerIndex()
+        .map(limit -> indexes(recorded, pod -> isLastFailure(pod, limit)))
         .orElse(IndexRanges.NONE);
   }
 
-  private IndexRanges indexes(String field, Predicate<ObjectValue> isMember) {
+  private IndexRanges indexes(String recorded, Predicate<Pod> isMember) {
     List<Integer> added =
         pods.stream()
             .filter(pod -> TrackingFinalizer.isOn(pod) && isMember.test(pod))
             .flatMap(pod -> index(pod).stream())
             .toList();
-    return IndexRanges.parse(status.job().text("status", field).orElse(""), completions())
-        .with(IndexRanges.of(added));
+    return IndexRanges.parse(recorded, completions()).with(IndexRanges.of(added));
   }
 
-  private boolean isLastFailure(ObjectValue pod, int limit) {
+  private boolean isLastFailure(Pod pod, int limit) {
     return hasFailed(pod)
-        && switch (spec.podFailurePolicy().decide(pod).action()) {
+        && switch (failurePolicy().decide(pod).action()) {
           case FAIL_INDEX -> true;
           case IGNORE -> false;
           case COUNT, FAIL_JOB -> CompletionIndex.failures(pod) >= limit;

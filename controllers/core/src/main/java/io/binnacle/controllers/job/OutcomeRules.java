@@ -1,9 +1,10 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 record OutcomeRules(JobState state, Instant now) {
 
   Optional<JobOutcome> decide() {
-    return JobOutcome.announced(state.status().job())
+    return JobOutcome.announced(state.job())
         .or(this::byPodFailurePolicy)
         .or(this::byBackoffLimit)
         .or(this::byDeadline)
@@ -21,7 +22,7 @@ record OutcomeRules(JobState state, Instant now) {
   }
 
   private Optional<JobOutcome> byPodFailurePolicy() {
-    PodFailurePolicy policy = state.spec().podFailurePolicy();
+    PodFailurePolicy policy = state.failurePolicy();
     return state.pods().stream()
         .filter(state::hasFailed)
         .map(policy::decide)
@@ -31,10 +32,10 @@ record OutcomeRules(JobState state, Instant now) {
   }
 
   private Optional<JobOutcome> byBackoffLimit() {
-    int limit = state.spec().backoffLimit();
+    int limit = state.spec().backoffLimit().orElse(0);
+    boolean restartsContainers = state.spec().template().spec().restartPolicy().equals("OnFailure");
     boolean isExceeded =
-        state.failed() > limit
-            || (state.spec().restartsContainers() && restarts() >= Math.max(1, limit));
+        state.failed() > limit || (restartsContainers && restarts() >= Math.max(1, limit));
     return isExceeded
         ? Optional.of(
             JobOutcome.failure(
@@ -45,12 +46,11 @@ record OutcomeRules(JobState state, Instant now) {
   /// Returns how often containers of running pods have been restarted.
   private int restarts() {
     return state.pods().stream()
-        .filter(pod -> Pods.phase(pod).equals("Running") || Pods.phase(pod).equals("Pending"))
-        .flatMap(
-            pod ->
-                Stream.of("initContainerStatuses", "containerStatuses")
-                    .flatMap(field -> pod.objects("status", field).stream()))
-        .mapToInt(container -> FieldValues.number(container, "restartCount"))
+        .map(Pod::status)
+        .filter(status -> status.phase().equals("Running") || status.phase().equals("Pending"))
+        .flatMap(status -> Stream.of(status.initContainerStatuses(), status.containerStatuses()))
+        .flatMap(List::stream)
+        .mapToInt(ContainerStatus::restartCount)
         .sum();
   }
 
@@ -65,17 +65,13 @@ record OutcomeRules(JobState state, Instant now) {
 
   /// Returns how long the Job may still run; empty if that is not limited.
   Optional<Duration> timeToDeadline() {
-    return state.spec().isSuspended()
-        ? Optional.empty()
-        : state
-            .spec()
-            .activeDeadlineSeconds()
-            .flatMap(
-                seconds ->
-                    state
-                        .status()
-                        .startTime()
-                        .map(start -> Duration.between(now, start.plusSeconds(seconds))));
+    Optional<Instant> start = state.job().status().startTime().filter(_ -> !state.isSuspended());
+    return state
+        .spec()
+        .activeDeadlineSeconds()
+        // A longer deadline has no effect, and could exceed the range of `Instant`.
+        .filter(seconds -> seconds <= Integer.MAX_VALUE)
+        .flatMap(seconds -> start.map(time -> Duration.between(now, time.plusSeconds(seconds))));
   }
 
   private Optional<JobOutcome> byFailedIndexes() {
@@ -95,9 +91,7 @@ record OutcomeRules(JobState state, Instant now) {
   }
 
   private Optional<JobOutcome> bySuccessPolicy() {
-    return state
-        .spec()
-        .successPolicy()
+    return new SuccessPolicy(state.spec().successPolicy().rules())
         .firstMet(state.succeededIndexes(), state.completions())
         .map(rule -> JobOutcome.success("SuccessPolicy", "Matched rules at index " + rule));
   }

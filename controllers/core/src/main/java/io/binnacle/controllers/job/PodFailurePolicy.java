@@ -1,9 +1,9 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.batch.v1.PodFailurePolicyOnExitCodesRequirement;
+import io.binnacle.views.batch.v1.PodFailurePolicyRule;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// The `spec.podFailurePolicy` of a Job: what the failure of a pod means.
 ///
 /// @param rules the first that matches a pod decides; without one the failure counts
-record PodFailurePolicy(List<ObjectValue> rules) {
+record PodFailurePolicy(List<PodFailurePolicyRule> rules) {
 
   /// What happens after a failure.
   enum Action {
@@ -31,15 +31,13 @@ record PodFailurePolicy(List<ObjectValue> rules) {
     }
   }
 
-  Decision decide(ObjectValue pod) {
+  Decision decide(Pod pod) {
     for (int i = 0; i < rules.size(); i++) {
-      ObjectValue rule = rules.get(i);
+      PodFailurePolicyRule rule = rules.get(i);
       Optional<String> match =
-          rule.object("onExitCodes")
-              .map(exitCodes -> matchExitCode(exitCodes, pod))
-              .orElseGet(() -> matchCondition(rule, pod));
+          rule.onExitCodes().isPresent() ? matchExitCode(rule, pod) : matchCondition(rule, pod);
       if (match.isPresent()) {
-        return switch (rule.text("action").orElse("")) {
+        return switch (rule.action()) {
           case "Ignore" -> new Decision(Action.IGNORE, "");
           case "FailIndex" -> new Decision(Action.FAIL_INDEX, "");
           case "FailJob" ->
@@ -52,50 +50,43 @@ record PodFailurePolicy(List<ObjectValue> rules) {
   }
 
   /// Returns a description of the failure if the exit code of a container matches the rule.
-  private static Optional<String> matchExitCode(ObjectValue rule, ObjectValue pod) {
-    return Stream.of("containerStatuses", "initContainerStatuses")
-        .flatMap(field -> pod.objects("status", field).stream())
+  private static Optional<String> matchExitCode(PodFailurePolicyRule rule, Pod pod) {
+    return Stream.of(pod.status().containerStatuses(), pod.status().initContainerStatuses())
+        .flatMap(List::stream)
         .filter(container -> matches(rule, container))
         .findFirst()
         .map(
             container ->
                 "Container %s for pod %s failed with exit code %d"
-                    .formatted(
-                        container.text("name").orElse(""),
-                        ObjectMeta.key(pod),
-                        exitCode(container)));
+                    .formatted(container.name(), pod.key(), exitCode(container)));
   }
 
-  private static boolean matches(ObjectValue rule, ObjectValue container) {
-    long exitCode = exitCode(container);
-    boolean isListed = rule.items("values").contains(Value.of(exitCode));
-    return exitCode != 0
-        && (!rule.has("containerName") || rule.text("containerName").equals(container.text("name")))
-        && switch (rule.text("operator").orElse("")) {
+  private static boolean matches(PodFailurePolicyRule rule, ContainerStatus container) {
+    PodFailurePolicyOnExitCodesRequirement codes = rule.onExitCodes();
+    boolean isListed = codes.values().contains(exitCode(container));
+    return exitCode(container) != 0
+        && codes.containerName().map(container.name()::equals).orElse(true)
+        && switch (codes.operator()) {
           case "In" -> isListed;
           case "NotIn" -> !isListed;
           default -> false;
         };
   }
 
-  private static int exitCode(ObjectValue container) {
-    return FieldValues.number(container, "state", "terminated", "exitCode");
+  private static int exitCode(ContainerStatus container) {
+    return container.state().terminated().exitCode();
   }
 
-  private static Optional<String> matchCondition(ObjectValue rule, ObjectValue pod) {
-    List<ObjectValue> patterns = rule.objects("onPodConditions");
-    return pod.objects("status", "conditions").stream()
-        .filter(
+  private static Optional<String> matchCondition(PodFailurePolicyRule rule, Pod pod) {
+    return pod.status()
+        .conditions()
+        .find(
             condition ->
-                patterns.stream()
+                rule.onPodConditions()
                     .anyMatch(
                         pattern ->
-                            pattern.text("type").equals(condition.text("type"))
-                                && pattern.text("status").equals(condition.text("status"))))
-        .findFirst()
-        .map(
-            condition ->
-                "Pod %s has condition %s"
-                    .formatted(ObjectMeta.key(pod), condition.text("type").orElse("")));
+                            pattern.type().equals(condition.type())
+                                && pattern.status().equals(condition.status())))
+        .map(condition -> "Pod %s has condition %s".formatted(pod.key(), condition.type()));
   }
 }

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ sealed interface PodPlan {
   int MAX_CHANGES = 500;
 
   /// Delete surplus pods, which do not count as failed.
-  record Delete(List<ObjectValue> pods) implements PodPlan {}
+  record Delete(List<Pod> pods) implements PodPlan {}
 
   /// Create pods.
   ///
@@ -31,14 +31,14 @@ sealed interface PodPlan {
   record Keep() implements PodPlan {}
 
   static PodPlan of(JobState state, RetriedIndexes retried, Backoff backoff, Instant now) {
-    List<ObjectValue> active = state.active();
+    List<Pod> active = state.active();
     int desired = desired(state, active.size());
-    List<ObjectValue> surplus =
-        state.spec().isSuspended() ? active : surplus(state, active, active.size() - desired);
+    List<Pod> surplus =
+        state.isSuspended() ? active : surplus(state, active, active.size() - desired);
     if (!surplus.isEmpty()) {
       return new Delete(surplus.stream().limit(MAX_CHANGES).toList());
     }
-    int awaited = state.spec().replacesOnlyEndedPods() ? state.terminating().size() : 0;
+    int awaited = state.replacesOnlyEndedPods() ? state.terminating().size() : 0;
     int missing = Math.min(desired - active.size() - awaited, MAX_CHANGES);
     if (missing <= 0) {
       return new Keep();
@@ -51,16 +51,16 @@ sealed interface PodPlan {
       return new Wait(delay);
     }
     return new Create(
-        state.spec().isIndexed()
+        state.isIndexed()
             ? missingIndexes(state, missing).stream().map(Optional::of).toList()
             : Collections.nCopies(missing, Optional.empty()));
   }
 
   private static int desired(JobState state, int active) {
-    if (state.spec().isSuspended()) {
+    if (state.isSuspended()) {
       return 0;
     }
-    int parallelism = state.spec().parallelism();
+    int parallelism = state.spec().parallelism().orElse(0);
     int succeeded = state.succeeded();
     return state
         .spec()
@@ -71,14 +71,14 @@ sealed interface PodPlan {
 
   /// Returns the pods to delete: those without a valid index, all but one of those with the same
   /// index, and more if these are fewer than `count`.
-  private static List<ObjectValue> surplus(JobState state, List<ObjectValue> active, int count) {
-    List<ObjectValue> ordered = active.stream().sorted(RemovalOrder.OF_PODS).toList();
-    if (!state.spec().isIndexed()) {
+  private static List<Pod> surplus(JobState state, List<Pod> active, int count) {
+    List<Pod> ordered = active.stream().sorted(RemovalOrder.OF_PODS).toList();
+    if (!state.isIndexed()) {
       return ordered.subList(0, Math.max(0, count));
     }
-    List<ObjectValue> surplus = new ArrayList<>();
-    Map<Integer, ObjectValue> kept = new LinkedHashMap<>();
-    for (ObjectValue pod : ordered) {
+    List<Pod> surplus = new ArrayList<>();
+    Map<Integer, Pod> kept = new LinkedHashMap<>();
+    for (Pod pod : ordered) {
       Optional<Integer> index = state.index(pod);
       if (index.isEmpty()) {
         surplus.add(pod);
@@ -92,8 +92,8 @@ sealed interface PodPlan {
   }
 
   private static List<Integer> missingIndexes(JobState state, int count) {
-    List<ObjectValue> present = new ArrayList<>(state.active());
-    if (state.spec().replacesOnlyEndedPods()) {
+    List<Pod> present = new ArrayList<>(state.active());
+    if (state.replacesOnlyEndedPods()) {
       present.addAll(state.terminating());
     }
     return state

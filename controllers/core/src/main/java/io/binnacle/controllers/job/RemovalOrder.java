@@ -1,9 +1,8 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.Restarts;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.pod.Restarts;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -12,14 +11,15 @@ import java.util.List;
 final class RemovalOrder {
   private static final List<String> PHASES = List.of("Pending", "Unknown", "Running");
 
-  static final Comparator<ObjectValue> OF_PODS =
-      Comparator.comparing((ObjectValue pod) -> !Pods.node(pod).isEmpty())
-          .thenComparingInt(pod -> PHASES.indexOf(Pods.phase(pod)))
+  static final Comparator<Pod> OF_PODS =
+      Comparator.comparing((Pod pod) -> !pod.spec().nodeName().isEmpty())
+          .thenComparingInt(pod -> PHASES.indexOf(pod.status().phase()))
           .thenComparing(Pods::isReady)
           .thenComparing(pod -> Pods.readySince(pod).orElse(Instant.MAX), Comparator.reverseOrder())
           .thenComparing(Restarts.MOST_FIRST)
           .thenComparing(
-              pod -> ObjectMeta.created(pod).orElse(Instant.MAX), Comparator.reverseOrder())
+              pod -> pod.metadata().creationTimestamp().orElse(Instant.MAX),
+              Comparator.reverseOrder())
           .thenComparingInt(pod -> CompletionIndex.of(pod).orElse(-1));
 
   private RemovalOrder() {}

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,7 +17,7 @@ import java.util.Set;
 /// failures in the annotations of the new pod are derived from it.
 ///
 /// @param lastFailures the last failed pod of each index to retry
-record RetriedIndexes(Map<Integer, ObjectValue> lastFailures) {
+record RetriedIndexes(Map<Integer, Pod> lastFailures) {
 
   static RetriedIndexes of(JobState state) {
     if (state.spec().backoffLimitPerIndex().isEmpty()) {
@@ -27,8 +26,8 @@ record RetriedIndexes(Map<Integer, ObjectValue> lastFailures) {
     IndexRanges ended = state.succeededIndexes().with(state.failedIndexes());
     Set<Integer> active = new HashSet<>();
     state.active().forEach(pod -> CompletionIndex.of(pod).ifPresent(active::add));
-    Map<Integer, ObjectValue> lastFailures = new HashMap<>();
-    for (ObjectValue pod : state.pods()) {
+    Map<Integer, Pod> lastFailures = new HashMap<>();
+    for (Pod pod : state.pods()) {
       if (TrackingFinalizer.isOn(pod) && state.hasFailed(pod)) {
         state
             .index(pod)
@@ -39,24 +38,24 @@ record RetriedIndexes(Map<Integer, ObjectValue> lastFailures) {
     return new RetriedIndexes(Map.copyOf(lastFailures));
   }
 
-  private static ObjectValue later(ObjectValue first, ObjectValue second) {
+  private static Pod later(Pod first, Pod second) {
     return failures(first) <= failures(second) && !EndTime.of(second).isBefore(EndTime.of(first))
         ? second
         : first;
   }
 
-  private static int failures(ObjectValue pod) {
+  private static int failures(Pod pod) {
     return CompletionIndex.failures(pod) + CompletionIndex.ignoredFailures(pod);
   }
 
-  boolean mustKeep(ObjectValue pod) {
+  boolean mustKeep(Pod pod) {
     return CompletionIndex.of(pod)
         .flatMap(this::lastFailure)
-        .filter(last -> ObjectMeta.uid(last).equals(ObjectMeta.uid(pod)))
+        .filter(last -> last.uid().equals(pod.uid()))
         .isPresent();
   }
 
-  Optional<ObjectValue> lastFailure(int index) {
+  Optional<Pod> lastFailure(int index) {
     return Optional.ofNullable(lastFailures.get(index));
   }
 

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.batch.v1.SuccessPolicyRule;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,7 +8,7 @@ import java.util.Optional;
 /// succeeded.
 ///
 /// @param rules one of which must be met
-record SuccessPolicy(List<ObjectValue> rules) {
+record SuccessPolicy(List<SuccessPolicyRule> rules) {
 
   /// Returns the position of the first rule that is met.
   Optional<Integer> firstMet(IndexRanges succeeded, int completions) {
@@ -20,15 +20,15 @@ record SuccessPolicy(List<ObjectValue> rules) {
     return Optional.empty();
   }
 
-  private static boolean isMet(ObjectValue rule, IndexRanges succeeded, int completions) {
-    Optional<Long> count = rule.integer("succeededCount");
-    Optional<String> indexes = rule.text("succeededIndexes");
+  private static boolean isMet(SuccessPolicyRule rule, IndexRanges succeeded, int completions) {
+    Optional<Integer> count = rule.succeededCount();
+    Optional<String> indexes = rule.succeededIndexes();
     if (indexes.isEmpty()) {
       return count.filter(required -> succeeded.size() >= required).isPresent();
     }
     IndexRanges required = IndexRanges.parse(indexes.get(), completions);
     int met = required.sizeOfCommon(succeeded);
     return !required.ranges().isEmpty()
-        && met >= Math.min(required.size(), count.orElse(Long.MAX_VALUE));
+        && met >= Math.min(required.size(), count.orElse(Integer.MAX_VALUE));
   }
 }

@@ -1,17 +1,17 @@
 package io.binnacle.controllers.job;
 
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.ObjectMeta;
+import io.binnacle.views.meta.v1.OwnerReference;
 import java.util.List;
 
 /// The finalizer that prevents the removal of a pod until its Job has counted it as succeeded or
@@ -21,51 +21,41 @@ final class TrackingFinalizer {
 
   private TrackingFinalizer() {}
 
-  static boolean isOn(ObjectValue pod) {
-    return pod.texts("metadata", "finalizers").contains(NAME);
+  static boolean isOn(Pod pod) {
+    return pod.hasFinalizer(NAME);
   }
 
-  /// Returns the Job that must remove the finalizer from a pod. The name is empty if the pod has no
-  /// controller any more.
-  static List<ObjectKey> jobOf(ObjectValue pod) {
-    String namespace = ObjectMeta.namespace(pod);
-    return OwnerReference.controllerOf(pod)
-        .map(
-            owner ->
-                owner.kind().equals(JobController.KIND)
-                    ? List.of(new ObjectKey(namespace, owner.name()))
-                    : List.<ObjectKey>of())
-        .orElseGet(() -> List.of(new ObjectKey(namespace, "")));
-  }
-
-  /// Indexes the pods with the finalizer by [#jobOf].
-  static List<String> indexValues(ObjectValue pod) {
-    return isOn(pod) ? jobOf(pod).stream().map(ObjectKey::toString).toList() : List.of();
+  /// Returns the Job that must remove the finalizer from a pod; none if the pod lacks it. The name
+  /// is empty if the pod has no controller any more.
+  static List<ObjectKey> jobOf(Pod pod) {
+    if (!isOn(pod)) {
+      return List.of();
+    }
+    OwnerReference owner = pod.controllerRef().orElse(OwnerReference.TYPE.zero());
+    boolean isJob = owner.apiVersion().equals("batch/v1") && owner.kind().equals("Job");
+    return isJob || !owner.isPresent()
+        ? List.of(new ObjectKey(pod.namespace(), owner.name()))
+        : List.of();
   }
 
   /// Removes the finalizer, unless the pod is gone.
-  static void remove(ObjectValue pod, ControllerClient client) throws SpiException {
-    remove(pod, ObjectValue.builder(), client);
+  static void remove(Pod pod, TypedClient client) throws SpiException {
+    remove(pod, new ObjectMeta(), client);
   }
 
   /// Removes the finalizer if the pod has not changed: a Job may adopt it at the same time.
-  static void removeFromOrphan(ObjectValue pod, ControllerClient client) throws SpiException {
-    ObjectValue.Builder metadata = ObjectValue.builder();
-    pod.at("metadata", "resourceVersion")
-        .ifPresent(version -> metadata.put("resourceVersion", version));
-    remove(pod, metadata, client);
+  static void removeFromOrphan(Pod pod, TypedClient client) throws SpiException {
+    remove(pod, new ObjectMeta().withResourceVersion(pod.metadata().resourceVersion()), client);
   }
 
-  private static void remove(ObjectValue pod, ObjectValue.Builder metadata, ControllerClient client)
+  private static void remove(Pod pod, ObjectMeta preconditions, TypedClient client)
       throws SpiException {
-    metadata.put("$deleteFromPrimitiveList/finalizers", ListValue.of(Value.of(NAME)));
+    ObjectValue metadata =
+        preconditions
+            .json()
+            .with("$deleteFromPrimitiveList/finalizers", ListValue.of(Value.of(NAME)));
     try {
-      var _ =
-          client.patch(
-              Pods.RESOURCE,
-              ObjectMeta.key(pod),
-              "",
-              Patch.strategicMerge(ObjectValue.of("metadata", metadata.build())));
+      client.patch(pod, "", Patch.strategicMerge(ObjectValue.of("metadata", metadata)));
     } catch (ApiFailure e) {
       if (!ApiFailures.isNotFound(e)) {
         throw e;

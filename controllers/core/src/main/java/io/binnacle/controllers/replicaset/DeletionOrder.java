@@ -1,9 +1,8 @@
 package io.binnacle.controllers.replicaset;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.Restarts;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.pod.Restarts;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -22,33 +21,33 @@ final class DeletionOrder {
   private final Instant now;
 
   /// @param related the pods of the same application, by which pods that share a node are found
-  DeletionOrder(List<ObjectValue> related, Instant now) {
+  DeletionOrder(List<Pod> related, Instant now) {
     this.now = now;
     related.stream()
         .filter(Pods::isActive)
-        .forEach(pod -> podsByNode.merge(Pods.node(pod), 1, Integer::sum));
+        .forEach(pod -> podsByNode.merge(pod.spec().nodeName(), 1, Integer::sum));
   }
 
   /// Returns the pods to delete.
-  List<ObjectValue> first(int count, List<ObjectValue> pods) {
+  List<Pod> first(int count, List<Pod> pods) {
     return pods.stream().sorted(comparator()).limit(count).toList();
   }
 
-  private Comparator<ObjectValue> comparator() {
-    return Comparator.comparing((ObjectValue pod) -> !Pods.node(pod).isEmpty())
-        .thenComparingInt(pod -> PHASES.indexOf(Pods.phase(pod)))
+  private Comparator<Pod> comparator() {
+    return Comparator.comparing((Pod pod) -> !pod.spec().nodeName().isEmpty())
+        .thenComparingInt(pod -> PHASES.indexOf(pod.status().phase()))
         .thenComparing(Pods::isReady)
         .thenComparingInt(DeletionOrder::deletionCost)
-        .thenComparingInt(pod -> -podsByNode.getOrDefault(Pods.node(pod), 0))
+        .thenComparingInt(pod -> -podsByNode.getOrDefault(pod.spec().nodeName(), 0))
         .thenComparingInt(pod -> magnitude(Pods.readySince(pod)))
         .thenComparing(Restarts.MOST_FIRST)
-        .thenComparingInt(pod -> magnitude(ObjectMeta.created(pod)))
-        .thenComparing(ObjectMeta::uid);
+        .thenComparingInt(pod -> magnitude(pod.metadata().creationTimestamp()))
+        .thenComparing(Pod::uid);
   }
 
-  private static int deletionCost(ObjectValue pod) {
+  private static int deletionCost(Pod pod) {
     try {
-      return ObjectMeta.annotation(pod, DELETION_COST).map(Integer::parseInt).orElse(0);
+      return pod.annotation(DELETION_COST).map(Integer::parseInt).orElse(0);
     } catch (NumberFormatException malformed) {
       return 0;
     }

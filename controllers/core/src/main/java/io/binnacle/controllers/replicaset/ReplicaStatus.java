@@ -1,81 +1,73 @@
 package io.binnacle.controllers.replicaset;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.MapView;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.apps.v1.ReplicaSetStatus;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The `status` of a ReplicaSet or ReplicationController.
 ///
 /// @param active its pods that run or will run
-record ReplicaStatus(ObjectValue owner, List<ObjectValue> active, Instant now) {
+record ReplicaStatus(ReplicaSet owner, List<Pod> active, Instant now) {
   private static final String FAILURE = "ReplicaFailure";
 
   /// Returns the owner with its new status; the same as before if nothing has changed.
   ///
-  /// @param terminating how many of its pods are being deleted
+  /// @param terminating how many of its pods are being deleted; empty for a ReplicationController,
+  ///   which does not report them
   /// @param failure why pods could not be created or deleted
-  ObjectValue update(ReplicaKind kind, int terminating, Optional<SpiException> failure) {
-    LabelSelector templateLabels =
-        LabelSelector.of(
-            Optional.of(
-                ObjectValue.of(
-                    "matchLabels",
-                    owner
-                        .object("spec", "template", "metadata", "labels")
-                        .orElse(ObjectValue.empty()))));
-    ObjectValue.Builder status = ObjectValue.builder();
-    status.put("replicas", active.size());
-    FieldValues.putUnlessZero(
-        status, "fullyLabeledReplicas", active.stream().filter(templateLabels::selects).count());
-    FieldValues.putUnlessZero(
-        status, "readyReplicas", active.stream().filter(Pods::isReady).count());
-    FieldValues.putUnlessZero(
-        status,
-        "availableReplicas",
-        active.stream().filter(pod -> Pods.isAvailable(pod, minReadySeconds(), now)).count());
-    if (kind.isReplicaSet()) {
-      status.put("terminatingReplicas", terminating);
-    }
-    FieldValues.putUnlessZero(status, "observedGeneration", ObjectMeta.generation(owner));
-    owner.at("status", "conditions").ifPresent(value -> status.put("conditions", value));
-    return withFailure(owner.with("status", status.build()), failure);
+  ReplicaSet update(Optional<Integer> terminating, Optional<SpiException> failure) {
+    MapView<String> labels = owner.spec().template().metadata().labels();
+    LabelSelector hasLabels = Selectors.ofLabels(labels);
+    ReplicaSetStatus status =
+        owner
+            .status()
+            .withReplicas(active.size())
+            .withFullyLabeledReplicas(
+                count(pod -> labels.isEmpty() || hasLabels.selects(pod.json())))
+            .withReadyReplicas(count(Pods::isReady))
+            .withAvailableReplicas(count(this::isAvailable))
+            .withTerminatingReplicas(terminating)
+            .withObservedGeneration(owner.metadata().generation());
+    return withFailure(owner.withStatus(status), failure);
   }
 
-  private ObjectValue withFailure(ObjectValue updated, Optional<SpiException> failure) {
+  private int count(Predicate<Pod> state) {
+    return (int) active.stream().filter(state).count();
+  }
+
+  private ReplicaSet withFailure(ReplicaSet updated, Optional<SpiException> failure) {
     if (failure.isEmpty()) {
       return Conditions.without(updated, FAILURE);
     }
     if (Conditions.find(updated, FAILURE).isPresent()) {
       return updated;
     }
-    boolean lacksPods = active.size() < FieldValues.number(owner, "spec", "replicas");
-    return Conditions.with(
-        updated,
-        new Conditions.Condition(
-            FAILURE,
-            "True",
-            lacksPods ? "FailedCreate" : "FailedDelete",
-            (lacksPods ? "" : "unable to delete pods: ") + failure.get().getMessage()),
-        now);
+    boolean lacksPods = active.size() < owner.spec().replicas().orElse(0);
+    String reason = lacksPods ? "FailedCreate" : "FailedDelete";
+    String message = (lacksPods ? "" : "unable to delete pods: ") + failure.get().getMessage();
+    return Conditions.with(updated, Conditions.of(FAILURE, Conditions.TRUE, reason, message), now);
   }
 
-  private long minReadySeconds() {
-    return FieldValues.number(owner, "spec", "minReadySeconds");
+  private boolean isAvailable(Pod pod) {
+    return Pods.isAvailable(pod, owner.spec().minReadySeconds(), now);
   }
 
   /// Returns when the next ready pod becomes available; empty if all are.
   Optional<Instant> nextAvailability() {
     return active.stream()
-        .filter(pod -> !Pods.isAvailable(pod, minReadySeconds(), now))
+        .filter(pod -> !isAvailable(pod))
         .flatMap(pod -> Pods.readySince(pod).stream())
-        .map(since -> since.plusSeconds(minReadySeconds()))
+        .map(since -> since.plusSeconds(owner.spec().minReadySeconds()))
         .min(Instant::compareTo);
   }
 }

@@ -1,11 +1,12 @@
 package io.binnacle.controllers.statefulset;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.PodTemplate;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.controllers.common.workload.PodControl;
+import io.binnacle.views.ListView;
+import io.binnacle.views.apps.v1.StatefulSet;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodTemplateSpec;
+import io.binnacle.views.core.v1.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 /// volumes.
 ///
 /// @param ordinal the number at the end of the name
-record PodIdentity(StatefulSetSpec spec, int ordinal) {
+record PodIdentity(StatefulSetRules rules, int ordinal) {
   private static final Pattern NAME = Pattern.compile("(.*)-(0|[1-9][0-9]*)");
 
   /// The label with the name of the revision whose template a pod has.
@@ -26,9 +27,9 @@ record PodIdentity(StatefulSetSpec spec, int ordinal) {
   private static final String INDEX_LABEL = "apps.kubernetes.io/pod-index";
 
   /// Returns the ordinal of a pod; empty if its name does not belong to the StatefulSet.
-  static OptionalInt ordinalOf(ObjectValue pod, ObjectValue set) {
-    Matcher matcher = NAME.matcher(ObjectMeta.name(pod));
-    if (!matcher.matches() || !matcher.group(1).equals(ObjectMeta.name(set))) {
+  static OptionalInt ordinalOf(Pod pod, StatefulSet set) {
+    Matcher matcher = NAME.matcher(pod.name());
+    if (!matcher.matches() || !matcher.group(1).equals(set.name())) {
       return OptionalInt.empty();
     }
     try {
@@ -38,74 +39,57 @@ record PodIdentity(StatefulSetSpec spec, int ordinal) {
     }
   }
 
-  static String revisionOf(ObjectValue pod) {
-    return ObjectMeta.labels(pod).text(REVISION_LABEL).orElse("");
+  static String revisionOf(Pod pod) {
+    return pod.label(REVISION_LABEL).orElse("");
   }
 
   private String podName() {
-    return ObjectMeta.name(spec.set()) + "-" + ordinal;
+    return rules.set().name() + "-" + ordinal;
   }
 
   /// Returns a new pod.
   ///
   /// @param revision the name of the revision that has the template
-  ObjectValue podOf(ObjectValue template, String revision) {
-    ObjectValue pod =
-        PodTemplate.podOf(
-                template,
-                ObjectMeta.name(spec.set()),
-                OwnerReference.controller(StatefulSetController.KIND, spec.set()))
-            .withAt(Value.of(podName()), "metadata", "name")
-            .withAt(Value.of(revision), "metadata", "labels", REVISION_LABEL)
-            .withAt(Value.of(podName()), "spec", "hostname");
-    String service = spec.set().text("spec", "serviceName").orElse("");
+  Pod podOf(PodTemplateSpec template, String revision) {
+    String service = rules.set().spec().serviceName();
     return applyTo(
-        service.isEmpty()
-            ? pod.withoutAt("spec", "subdomain")
-            : pod.withAt(Value.of(service), "spec", "subdomain"));
+        PodControl.podOf(template, rules.set())
+            .withName(podName())
+            .withLabel(REVISION_LABEL, revision)
+            .withSpec(spec -> spec.withHostname(podName()).withSubdomain(service)));
   }
 
   /// Returns a pod with the labels and volumes of this identity; the pod itself if it has them.
-  ObjectValue applyTo(ObjectValue pod) {
-    ObjectValue named =
-        podName().equals(ObjectMeta.labels(pod).text(NAME_LABEL).orElse(""))
+  Pod applyTo(Pod pod) {
+    Pod named =
+        podName().equals(pod.label(NAME_LABEL).orElse(""))
             ? pod
-            : pod.withAt(Value.of(podName()), "metadata", "labels", NAME_LABEL)
-                .withAt(Value.of(Integer.toString(ordinal)), "metadata", "labels", INDEX_LABEL);
+            : pod.withLabel(NAME_LABEL, podName())
+                .withLabel(INDEX_LABEL, Integer.toString(ordinal));
     return withVolumes(named);
   }
 
-  private ObjectValue withVolumes(ObjectValue pod) {
-    List<ObjectValue> existing = pod.objects("spec", "volumes");
-    List<ObjectValue> claimed = spec.claimTemplates().stream().map(this::volumeOf).toList();
-    if (claimed.stream()
-        .allMatch(volume -> existing.stream().anyMatch(other -> isSame(other, volume)))) {
+  private Pod withVolumes(Pod pod) {
+    ListView<Volume> existing = pod.spec().volumes();
+    List<Volume> claimed = rules.claimTemplates().stream().map(this::volumeOf).toList();
+    if (claimed.stream().allMatch(volume -> existing.anyMatch(other -> isSame(other, volume)))) {
       return pod;
     }
-    List<Value> volumes = new ArrayList<>(claimed);
-    existing.stream()
-        .filter(volume -> claimed.stream().noneMatch(claim -> nameOf(claim).equals(nameOf(volume))))
-        .forEach(volumes::add);
-    return pod.withAt(new ListValue(volumes), "spec", "volumes");
+    List<String> names = claimed.stream().map(Volume::name).toList();
+    List<Volume> volumes = new ArrayList<>(claimed);
+    volumes.addAll(existing.filter(volume -> !names.contains(volume.name())));
+    return pod.withSpec(spec -> spec.withVolumes(volumes));
   }
 
-  private ObjectValue volumeOf(ObjectValue claimTemplate) {
-    ObjectValue source =
-        ObjectValue.of("claimName", Value.of(spec.claimName(claimTemplate, ordinal)));
-    return ObjectValue.builder()
-        .put("name", ObjectMeta.name(claimTemplate))
-        .put("persistentVolumeClaim", source)
-        .build();
+  private Volume volumeOf(PersistentVolumeClaim template) {
+    return new Volume()
+        .withName(template.name())
+        .withPersistentVolumeClaim(pvc -> pvc.withClaimName(rules.claimName(template, ordinal)));
   }
 
-  private static boolean isSame(ObjectValue volume, ObjectValue claimed) {
-    return nameOf(volume).equals(nameOf(claimed))
-        && volume
-            .text("persistentVolumeClaim", "claimName")
-            .equals(claimed.text("persistentVolumeClaim", "claimName"));
-  }
-
-  private static String nameOf(ObjectValue volume) {
-    return volume.text("name").orElse("");
+  private static boolean isSame(Volume volume, Volume claimed) {
+    String claimName = claimed.persistentVolumeClaim().claimName();
+    return volume.name().equals(claimed.name())
+        && volume.persistentVolumeClaim().claimName().equals(claimName);
   }
 }

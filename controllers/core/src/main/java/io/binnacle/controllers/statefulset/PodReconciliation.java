@@ -1,11 +1,10 @@
 package io.binnacle.controllers.statefulset;
 
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.meta.ConcurrentCalls;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,8 +19,8 @@ import java.util.Optional;
 /// @param update the revision of the present template
 /// @param current the revision from which a rolling update started
 record PodReconciliation(
-    StatefulSetSpec spec,
-    Map<Integer, ObjectValue> pods,
+    StatefulSetRules rules,
+    Map<Integer, Pod> pods,
     Revision current,
     Revision update,
     StatefulPods control,
@@ -30,10 +29,10 @@ record PodReconciliation(
   private static final int MAX_CREATIONS = 500;
 
   /// @return the pod that the rolling update has deleted
-  Optional<ObjectValue> advance() throws SpiException, InterruptedException {
-    boolean mayReplace = spec.isOrdered() ? advanceInOrder() : advanceInParallel();
-    Optional<ObjectValue> outdated =
-        mayReplace && spec.isRollingUpdate() ? nextOutdated() : Optional.empty();
+  Optional<Pod> advance() throws SpiException, InterruptedException {
+    boolean mayReplace = rules.isOrdered() ? advanceInOrder() : advanceInParallel();
+    Optional<Pod> outdated =
+        mayReplace && rules.isRollingUpdate() ? nextOutdated() : Optional.empty();
     if (outdated.isPresent()) {
       control.delete(outdated.get());
     }
@@ -45,7 +44,7 @@ record PodReconciliation(
   ///
   /// @return whether the pods are complete
   private boolean advanceInOrder() throws SpiException {
-    for (int ordinal : spec.ordinals()) {
+    for (int ordinal : rules.ordinals()) {
       if (!ensure(ordinal)) {
         return false;
       }
@@ -58,7 +57,7 @@ record PodReconciliation(
       return true;
     }
     // An unavailable pod is deleted only if it is the only one.
-    ObjectValue last = surplus.getFirst().pod();
+    Pod last = surplus.getFirst().pod();
     if (isAvailable(last) || surplus.stream().skip(1).allMatch(each -> isAvailable(each.pod()))) {
       control.delete(last);
     }
@@ -86,7 +85,7 @@ record PodReconciliation(
   private List<Integer> ordinalsToEnsure() {
     List<Integer> ordinals = new ArrayList<>();
     int missing = 0;
-    for (int ordinal : spec.ordinals()) {
+    for (int ordinal : rules.ordinals()) {
       if (!pods.containsKey(ordinal) && ++missing > MAX_CREATIONS) {
         break;
       }
@@ -96,12 +95,12 @@ record PodReconciliation(
   }
 
   /// A pod whose ordinal the StatefulSet no longer includes.
-  private record Surplus(int ordinal, ObjectValue pod) {}
+  private record Surplus(int ordinal, Pod pod) {}
 
   /// Returns the surplus pods, the one with the highest ordinal first.
   private List<Surplus> surplus() {
     return pods.entrySet().stream()
-        .filter(entry -> !spec.contains(entry.getKey()))
+        .filter(entry -> !rules.contains(entry.getKey()))
         .map(entry -> new Surplus(entry.getKey(), entry.getValue()))
         .sorted(Comparator.comparingInt(Surplus::ordinal).reversed())
         .toList();
@@ -111,9 +110,9 @@ record PodReconciliation(
   ///
   /// @return whether it is available
   private boolean ensure(int ordinal) throws SpiException {
-    Optional<ObjectValue> pod = pod(ordinal);
+    Optional<Pod> pod = pod(ordinal);
     if (pod.isEmpty()) {
-      control.create(ordinal, spec.isCreatedFromOldTemplate(ordinal) ? current : update);
+      control.create(ordinal, rules.isCreatedFromOldTemplate(ordinal) ? current : update);
       return false;
     }
     if (Pods.hasEnded(pod.get())) {
@@ -123,33 +122,33 @@ record PodReconciliation(
     boolean isAvailable = isAvailable(pod.get());
     // As in Kubernetes, an ordered StatefulSet stops at an unavailable pod. So a new retention
     // policy waits, and a pod that was scaled down takes its claims along if it is needed again.
-    if (isAvailable || !spec.isOrdered()) {
+    if (isAvailable || !rules.isOrdered()) {
       control.restore(pod.get(), ordinal);
-    } else if (Pods.phase(pod.get()).equals("Pending")) {
+    } else if (pod.get().status().phase().equals("Pending")) {
       control.restoreClaims(pod.get(), ordinal);
     }
     return isAvailable;
   }
 
-  private Optional<ObjectValue> pod(int ordinal) {
+  private Optional<Pod> pod(int ordinal) {
     return Optional.ofNullable(pods.get(ordinal));
   }
 
-  private boolean isAvailable(ObjectValue pod) {
-    return Pods.phase(pod).equals("Running")
-        && Pods.isAvailable(pod, spec.minReadySeconds(), now)
-        && !ObjectMeta.isBeingDeleted(pod);
+  private boolean isAvailable(Pod pod) {
+    return pod.status().phase().equals("Running")
+        && Pods.isAvailable(pod, rules.minReadySeconds(), now)
+        && !pod.isBeingDeleted();
   }
 
   /// Returns the last pod with an old template, unless one after it is not available yet.
-  private Optional<ObjectValue> nextOutdated() {
-    for (int ordinal : spec.ordinals().reversed()) {
-      Optional<ObjectValue> pod = pod(ordinal);
-      if (pod.isEmpty() || spec.keepsOldTemplate(ordinal)) {
+  private Optional<Pod> nextOutdated() {
+    for (int ordinal : rules.ordinals().reversed()) {
+      Optional<Pod> pod = pod(ordinal);
+      if (pod.isEmpty() || rules.keepsOldTemplate(ordinal)) {
         break;
       }
       boolean isOutdated = !PodIdentity.revisionOf(pod.get()).equals(update.name());
-      if (isOutdated && !ObjectMeta.isBeingDeleted(pod.get())) {
+      if (isOutdated && !pod.get().isBeingDeleted()) {
         return pod;
       }
       if (!isAvailable(pod.get())) {

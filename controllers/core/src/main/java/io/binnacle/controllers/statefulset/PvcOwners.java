@@ -1,82 +1,68 @@
 package io.binnacle.controllers.statefulset;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.ListView;
+import io.binnacle.views.ResourceObject;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.OwnerReference;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// The owners of a pod's claim, by which garbage collection deletes it as
 /// `spec.persistentVolumeClaimRetentionPolicy` says: with the StatefulSet, with a surplus pod, or
 /// never.
-record PvcOwners(StatefulSetSpec spec, ObjectValue pod, int ordinal) {
+record PvcOwners(StatefulSetRules rules, Pod pod, int ordinal) {
 
   /// Returns a claim with its owners; the claim itself if it has them.
-  ObjectValue applyTo(ObjectValue claim) {
-    List<OwnerReference> existing = OwnerReference.of(claim);
+  PersistentVolumeClaim applyTo(PersistentVolumeClaim claim) {
+    ListView<OwnerReference> existing = claim.metadata().ownerReferences();
     // An earlier object with the same name owns the claim: garbage collection decides what happens
     // to it.
-    if (isStale(existing, StatefulSetController.KIND, spec.set())
-        || isStale(existing, Pods.KIND, pod)) {
+    if (existing.anyMatch(owner -> isStale(owner, rules.set()) || isStale(owner, pod))) {
       return claim;
     }
-    List<OwnerReference> owners = hasOtherController(claim) ? List.of() : owners();
-    Set<OwnerReference> expected = new HashSet<>(owners);
-    existing.stream().filter(owner -> !isSetOrPod(owner)).forEach(expected::add);
-    if (expected.equals(Set.copyOf(existing))) {
-      return claim;
+    List<OwnerReference> expected = new ArrayList<>(existing.filter(owner -> !isSetOrPod(owner)));
+    if (!hasOtherController(claim)) {
+      owner().ifPresent(expected::add);
     }
-    List<Value> references = new ArrayList<>();
-    claim.objects("metadata", "ownerReferences").stream()
-        .filter(reference -> !isSetOrPod(reference.text("uid").orElse("")))
-        .forEach(references::add);
-    owners.forEach(owner -> references.add(owner.toValue()));
-    return claim.withAt(new ListValue(references), "metadata", "ownerReferences");
+    return Set.copyOf(expected).equals(Set.copyOf(existing))
+        ? claim
+        : claim.withMetadata(metadata -> metadata.withOwnerReferences(expected));
   }
 
-  private List<OwnerReference> owners() {
-    boolean isSurplus = !spec.contains(ordinal);
-    if (isSurplus && spec.deletesClaimsOfSurplusPods()) {
-      return List.of(OwnerReference.controller(Pods.KIND, pod));
+  private Optional<OwnerReference> owner() {
+    boolean isSurplus = !rules.contains(ordinal);
+    if (isSurplus && rules.deletesClaimsOfSurplusPods()) {
+      return Optional.of(pod.asControllerRef());
     }
-    return spec.deletesClaimsWithSet()
-        ? List.of(OwnerReference.controller(StatefulSetController.KIND, spec.set()))
-        : List.of();
+    return Optional.of(rules.set().asControllerRef()).filter(_ -> rules.deletesClaimsWithSet());
   }
 
   /// Whether something else controls a claim that the StatefulSet should delete.
-  boolean hasOtherController(ObjectValue claim) {
-    return (spec.deletesClaimsWithSet() || spec.deletesClaimsOfSurplusPods())
-        && OwnerReference.controllerOf(claim).filter(owner -> !isSetOrPod(owner)).isPresent();
+  boolean hasOtherController(PersistentVolumeClaim claim) {
+    return (rules.deletesClaimsWithSet() || rules.deletesClaimsOfSurplusPods())
+        && claim.controllerRef().filter(owner -> !isSetOrPod(owner)).isPresent();
   }
 
   private boolean isSetOrPod(OwnerReference owner) {
-    return isSetOrPod(owner.uid());
-  }
-
-  private boolean isSetOrPod(String uid) {
-    return uid.equals(ObjectMeta.uid(spec.set())) || uid.equals(ObjectMeta.uid(pod));
+    return owner.uid().equals(rules.set().uid()) || owner.uid().equals(pod.uid());
   }
 
   /// Whether a claim belongs to an earlier pod with the same name, with which it will be deleted.
-  static boolean belongsToEarlierPod(ObjectValue claim, String podName) {
-    return OwnerReference.of(claim).stream()
-        .anyMatch(owner -> owner.kind().equals(Pods.KIND) && owner.name().equals(podName));
+  static boolean belongsToEarlierPod(PersistentVolumeClaim claim, Pod pod) {
+    return claim.metadata().ownerReferences().anyMatch(owner -> refersToNameOf(owner, pod));
   }
 
-  private static boolean isStale(
-      List<OwnerReference> owners, GroupVersionKind kind, ObjectValue object) {
-    return owners.stream()
-        .anyMatch(
-            owner ->
-                owner.kind().equals(kind)
-                    && owner.name().equals(ObjectMeta.name(object))
-                    && !owner.uid().equals(ObjectMeta.uid(object)));
+  private static boolean isStale(OwnerReference owner, ResourceObject<?> object) {
+    return refersToNameOf(owner, object) && !owner.uid().equals(object.uid());
+  }
+
+  private static boolean refersToNameOf(OwnerReference owner, ResourceObject<?> object) {
+    return owner.name().equals(object.name())
+        && GroupVersionKind.of(owner.apiVersion(), owner.kind())
+            .equals(object.resourceType().kind());
   }
 }

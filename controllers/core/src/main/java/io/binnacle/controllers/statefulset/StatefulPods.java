@@ -2,25 +2,23 @@ package io.binnacle.controllers.statefulset;
 
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
 import java.util.Optional;
 
 /// Creates, updates and deletes single pods of a StatefulSet with their claims, and records Events
 /// about this.
-record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims claims) {
+record StatefulPods(TypedClient client, StatefulSetRules rules, VolumeClaims claims) {
 
   /// Creates a pod after its claims. Does nothing while an earlier claim of the same name still has
   /// to be deleted.
   void create(int ordinal, Revision revision) throws SpiException {
-    ObjectValue pod = new PodIdentity(spec, ordinal).podOf(revision.template(), revision.name());
-    if (claims.belongToEarlierPod(ordinal, ObjectMeta.name(pod))) {
+    Pod pod = new PodIdentity(rules, ordinal).podOf(revision.template(), revision.name());
+    if (claims.belongToEarlierPod(ordinal, pod)) {
       return;
     }
     try {
@@ -30,7 +28,7 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
         recordFailure("Create", pod, deletions.get());
         return;
       }
-      var _ = client.create(Pods.RESOURCE, ObjectMeta.namespace(spec.set()), pod);
+      client.create(rules.set().namespace(), pod);
     } catch (SpiException e) {
       recordFailure("Create", pod, e);
       throw e;
@@ -39,17 +37,17 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
   }
 
   /// Restores the labels, volumes and claims of a pod if they are not as they must be.
-  void restore(ObjectValue pod, int ordinal) throws SpiException {
-    ObjectValue updated = new PodIdentity(spec, ordinal).applyTo(pod);
+  void restore(Pod pod, int ordinal) throws SpiException {
+    Pod updated = new PodIdentity(rules, ordinal).applyTo(pod);
     boolean isChanged = !updated.equals(pod);
-    boolean isPending = Pods.phase(pod).equals("Pending");
+    boolean isPending = pod.status().phase().equals("Pending");
     if (isPending || isChanged) {
       claims.create(pod, ordinal);
     }
     try {
       boolean hasNewOwners = claims.setOwners(pod, ordinal);
       if (isChanged) {
-        var _ = client.update(Pods.RESOURCE, "", updated);
+        client.update(updated);
       }
       // Kubernetes reports new owners of claims as an update of their pod, unless it is pending.
       if (isChanged || (hasNewOwners && !isPending)) {
@@ -62,7 +60,7 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
   }
 
   /// Creates the missing claims of a pending pod and sets their owners, but leaves the pod alone.
-  void restoreClaims(ObjectValue pod, int ordinal) throws SpiException {
+  void restoreClaims(Pod pod, int ordinal) throws SpiException {
     claims.create(pod, ordinal);
     try {
       var _ = claims.setOwners(pod, ordinal);
@@ -73,31 +71,28 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
   }
 
   /// Deletes a pod, unless it is being deleted already.
-  void delete(ObjectValue pod) throws SpiException {
-    if (ObjectMeta.isBeingDeleted(pod)) {
+  void delete(Pod pod) throws SpiException {
+    if (pod.isBeingDeleted()) {
       return;
     }
     try {
-      client.delete(Pods.RESOURCE, ObjectMeta.key(pod), ObjectMeta.deleteOptions(pod));
+      client.delete(pod);
     } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e)) {
-        recordFailure("Delete", pod, e);
-        throw e;
-      }
+      recordFailure("Delete", pod, e);
+      throw e;
     }
     recordSuccess("Delete", pod);
   }
 
-  private void recordSuccess(String action, ObjectValue pod) {
+  private void recordSuccess(String action, Pod pod) {
     client.recordEvent(
-        spec.set(),
+        rules.set(),
         EventType.NORMAL,
         "Successful" + action,
-        "%s Pod %s in StatefulSet %s successful"
-            .formatted(action, ObjectMeta.name(pod), ObjectMeta.name(spec.set())));
+        "%s Pod %s in StatefulSet %s successful".formatted(action, pod.name(), rules.set().name()));
   }
 
-  private void recordFailure(String action, ObjectValue pod, SpiException failure) {
+  private void recordFailure(String action, Pod pod, SpiException failure) {
     // A conflict is not worth an Event: the next attempt sees the other change.
     if (failure.kind() == ErrorKind.CONFLICT
         || (failure instanceof ApiFailure e && ApiFailures.isNamespaceTerminating(e))) {
@@ -106,12 +101,12 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
     recordFailure(action, pod, String.valueOf(failure.getMessage()));
   }
 
-  private void recordFailure(String action, ObjectValue pod, String error) {
+  private void recordFailure(String action, Pod pod, String error) {
     client.recordEvent(
-        spec.set(),
+        rules.set(),
         EventType.WARNING,
         "Failed" + action,
         "%s Pod %s in StatefulSet %s failed error: %s"
-            .formatted(action, ObjectMeta.name(pod), ObjectMeta.name(spec.set()), error));
+            .formatted(action, pod.name(), rules.set().name(), error));
   }
 }

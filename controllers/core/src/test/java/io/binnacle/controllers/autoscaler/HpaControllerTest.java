@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Custom resources stand for the APIs of metrics.
 @ResyncMayWrite("the controller polls, and reports a rescale's result in the next period")
 class HpaControllerTest {
+  private static final GroupVersionResource PODS = Pod.TYPE.resource();
   private static final GroupVersionResource AUTOSCALERS =
       new GroupVersionResource("autoscaling", "v2", "horizontalpodautoscalers");
   private static final GroupVersionResource DEPLOYMENTS =
@@ -82,7 +86,7 @@ class HpaControllerTest {
                     name, resource.group(), resource.resource(), resource.resource(), kind, kind));
     eventually(
         name + " is served",
-        () -> Conditions.isTrue(cluster.get(DEFINITIONS, name), "Established"));
+        () -> Conditions.isTrue(AnyObject.of(cluster.get(DEFINITIONS, name)), "Established"));
   }
 
   @AfterAll
@@ -125,8 +129,8 @@ class HpaControllerTest {
   }
 
   private static boolean hasReason(String name, String condition, String reason) {
-    return Conditions.find(cluster.get(AUTOSCALERS, name), condition)
-        .flatMap(found -> found.text("reason"))
+    return Conditions.find(AnyObject.of(cluster.get(AUTOSCALERS, name)), condition)
+        .map(Condition::reason)
         .equals(Optional.of(reason));
   }
 
@@ -145,16 +149,14 @@ class HpaControllerTest {
     createDeployment("web", 1);
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            PODS,
             """
             metadata: {name: web-1, labels: {app: web}}
             spec:
               containers: [{name: main, image: none, resources: {requests: {cpu: 100m}}}]
             """);
     cluster.runPod("web-1");
-    var _ =
-        cluster.patch(
-            Pods.RESOURCE, "web-1", "status", "status: {startTime: \"2020-01-01T00:00:00Z\"}");
+    var _ = cluster.patch(PODS, "web-1", "status", "status: {startTime: \"2020-01-01T00:00:00Z\"}");
     createAutoscaler(
         "web",
         "{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization:"
@@ -224,7 +226,7 @@ class HpaControllerTest {
         "a workload that is switched off stays so",
         () -> hasReason("idle", "ScalingActive", "ScalingDisabled"));
     assertThat(replicas("idle")).contains(0L);
-    ObjectValue idle = cluster.get(AUTOSCALERS, "idle");
+    HorizontalPodAutoscaler idle = HorizontalPodAutoscaler.of(cluster.get(AUTOSCALERS, "idle"));
     StatusDraft nextRound = new StatusDraft(idle, Instant.EPOCH);
     nextRound.finish(0, Optional.of(0), List.of());
     assertThat(nextRound.result()).as("the next round writes nothing").isEqualTo(idle);
@@ -261,8 +263,8 @@ class HpaControllerTest {
   }
 
   private static String messageOf(String name, String condition) {
-    return Conditions.find(cluster.get(AUTOSCALERS, name), condition)
-        .flatMap(found -> found.text("message"))
+    return Conditions.find(AnyObject.of(cluster.get(AUTOSCALERS, name)), condition)
+        .map(Condition::message)
         .orElse("");
   }
 }

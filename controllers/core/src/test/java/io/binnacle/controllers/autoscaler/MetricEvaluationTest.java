@@ -6,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.controllers.cluster.FakeApi;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
+import io.binnacle.views.autoscaling.v2.MetricSpec;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The workload has two replicas, and every metric has the value 100.
 class MetricEvaluationTest {
-  private static final ObjectValue READY_POD =
-      TestCluster.parse("status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}");
+  private static final Pod READY_POD =
+      Pod.of(
+          TestCluster.parse(
+              "status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}"));
 
   private static final String EMPTY_SELECTOR =
       "&LabelSelector{MatchLabels:map[string]string{},MatchExpressions:[]LabelSelectorRequirement{},}";
@@ -41,24 +44,25 @@ class MetricEvaluationTest {
         "GET /apis/external.metrics.k8s.io/v1beta1/namespaces/ns/length", "items: [value: '100']");
   }
 
-  private int replicas(String type, String selector, String target, List<ObjectValue> pods)
+  private int replicas(String type, String selector, String target, List<Pod> pods)
       throws SpiException {
     return evaluation(pods).evaluate(metric(type, selector, target)).replicas();
   }
 
-  private static ObjectValue metric(String type, String selector, String target) {
-    return TestCluster.parse(
-        """
+  private static MetricSpec metric(String type, String selector, String target) {
+    return MetricSpec.of(
+        TestCluster.parse(
+            """
         type: %s
         %s:
           describedObject: {apiVersion: example.com/v1, kind: Queue, name: a}
           metric: {name: length, selector: {%s}}
           target: {%s}
         """
-            .formatted(type, type.toLowerCase(Locale.ROOT), selector, target));
+                .formatted(type, type.toLowerCase(Locale.ROOT), selector, target)));
   }
 
-  private MetricEvaluation evaluation(List<ObjectValue> pods) {
+  private MetricEvaluation evaluation(List<Pod> pods) {
     Duration period = Duration.ofMinutes(1);
     return new MetricEvaluation(
         new MetricsApis(api.client(), "ns"),
@@ -123,7 +127,7 @@ class MetricEvaluationTest {
         """
             .formatted(requests);
 
-    assertThat(PodRequests.of(List.of(TestCluster.parse(pod)), "cpu", Optional.empty()))
+    assertThat(PodRequests.of(List.of(Pod.of(TestCluster.parse(pod))), "cpu", ""))
         .containsEntry("a", milliCpu);
   }
 
@@ -154,14 +158,19 @@ class MetricEvaluationTest {
           External # type: Value, averageValue: 1        # none external metric value: failed to get none external metric: unable to get
           """)
   void reportsAMissingMetricAsKubernetesDoes(String type, String target, String message) {
-    ObjectValue metric =
+    MetricSpec metric =
         metric(type, "", target)
-            .withAt(Value.of("none"), type.toLowerCase(Locale.ROOT), "metric", "name");
-    ObjectValue autoscaler = ObjectValue.empty().withAt(ListValue.of(metric), "spec", "metrics");
+            .withJson(
+                json ->
+                    json.withAt(Value.of("none"), type.toLowerCase(Locale.ROOT), "metric", "name"));
+    HorizontalPodAutoscaler autoscaler =
+        new HorizontalPodAutoscaler().withSpec(spec -> spec.withMetrics(List.of(metric)));
     StatusDraft status = new StatusDraft(autoscaler, Instant.EPOCH);
 
     assertThat(
-            MetricSummary.of(autoscaler, evaluation(List.of()), 2, status, api.client()).failure())
+            MetricSummary.of(
+                    autoscaler, evaluation(List.of()), 2, status, new TypedClient(api.client()))
+                .failure())
         .contains("first error is: failed to get " + message.replace("SELECTOR", EMPTY_SELECTOR));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.controllers.cluster.FakeApi;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,8 @@ class ScaleTargetTest {
         spec: {scaleTargetRef: {apiVersion: example.com/v1, kind: %s, name: a}}
         """
             .formatted(kind);
-    return ScaleTarget.fetch(TestCluster.parse(autoscaler), List.of(), api.client());
+    return ScaleTarget.fetch(
+        HorizontalPodAutoscaler.of(TestCluster.parse(autoscaler)), List.of(), api.client());
   }
 
   @ParameterizedTest

@@ -3,8 +3,9 @@ package io.binnacle.controllers.autoscaler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -19,15 +20,14 @@ class ScalingBehaviorTest {
   private String reason = "";
 
   private int decide(String behavior, int current, int recommended) {
-    ObjectValue autoscaler = TestCluster.parse("spec: {maxReplicas: 20%s}".formatted(behavior));
+    HorizontalPodAutoscaler autoscaler =
+        HorizontalPodAutoscaler.of(
+            TestCluster.parse("spec: {maxReplicas: 20%s}".formatted(behavior)));
     StatusDraft status = new StatusDraft(autoscaler, now);
     int decided =
-        new ScalingBehavior(autoscaler, 2, WINDOW, history, now)
+        new ScalingBehavior(autoscaler.spec(), 2, WINDOW, history, now)
             .decide(current, recommended, status);
-    reason =
-        Conditions.find(status.result(), "ScalingLimited")
-            .flatMap(condition -> condition.text("reason"))
-            .orElse("");
+    reason = Conditions.find(status.result(), "ScalingLimited").map(Condition::reason).orElse("");
     return decided;
   }
 

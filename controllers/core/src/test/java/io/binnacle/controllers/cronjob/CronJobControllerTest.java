@@ -7,10 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.batch.v1.CronJob;
+import io.binnacle.views.batch.v1.Job;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CronJobControllerTest {
-  private static final GroupVersionResource CRON_JOBS = CronJobController.CRON_JOBS;
-  private static final GroupVersionResource JOBS = CronJobController.JOBS;
+  private static final GroupVersionResource CRON_JOBS = CronJob.TYPE.resource();
+  private static final GroupVersionResource JOBS = Job.TYPE.resource();
   private static final ZoneId TOKYO = ZoneId.of("Asia/Tokyo");
 
   /// The day of most schedules, which is months away from today in both directions.
@@ -58,7 +59,7 @@ class CronJobControllerTest {
           .forEach(
               object ->
                   cluster.delete(
-                      resource, ObjectMeta.name(object), "propagationPolicy: Background"));
+                      resource, AnyObject.of(object).name(), "propagationPolicy: Background"));
     }
   }
 
@@ -99,7 +100,7 @@ class CronJobControllerTest {
   }
 
   private static List<String> jobs() {
-    return cluster.list(JOBS).stream().map(ObjectMeta::name).toList();
+    return cluster.list(JOBS).stream().map(AnyObject::of).map(AnyObject::name).toList();
   }
 
   private static int active() {
@@ -107,7 +108,7 @@ class CronJobControllerTest {
   }
 
   private static boolean hasEvent(String reason) {
-    String uid = ObjectMeta.uid(cronJob());
+    String uid = AnyObject.of(cronJob()).uid();
     return cluster.list(GroupVersionResource.core("events")).stream()
         .anyMatch(
             event ->
@@ -144,10 +145,10 @@ class CronJobControllerTest {
     create("@every 1s", "");
     eventually("a Job exists", () -> !jobs().isEmpty());
     ObjectValue job = cluster.list(JOBS).getFirst();
-    assertThat(ObjectMeta.name(job)).matches("report-[0-9]{8}");
-    assertThat(ObjectMeta.labels(job).text("app")).contains("report");
-    assertThat(OwnerReference.controllerOf(job).orElseThrow().uid())
-        .isEqualTo(ObjectMeta.uid(cronJob()));
+    assertThat(AnyObject.of(job).name()).matches("report-[0-9]{8}");
+    assertThat(AnyObject.of(job).label("app")).contains("report");
+    assertThat(AnyObject.of(job).controllerRef().orElseThrow().uid())
+        .isEqualTo(AnyObject.of(cronJob()).uid());
     eventually("the status has it", () -> active() >= 1);
     assertThat(cronJob().text("status", "lastScheduleTime")).isPresent();
     eventually("an event tells it", () -> hasEvent("SuccessfulCreate"));
@@ -161,8 +162,8 @@ class CronJobControllerTest {
     String name = "report-" + MIDNIGHT.getEpochSecond() / 60;
     eventually("the Job exists", () -> jobs().equals(List.of(name)));
     assertThat(
-            ObjectMeta.annotation(
-                cluster.get(JOBS, name), "batch.kubernetes.io/cronjob-scheduled-timestamp"))
+            AnyObject.of(cluster.get(JOBS, name))
+                .annotation("batch.kubernetes.io/cronjob-scheduled-timestamp"))
         .contains(DAY + "T00:00:00+09:00");
     eventually("the status has it", () -> active() == 1);
     assertThat(cronJob().text("status", "lastScheduleTime")).contains(MIDNIGHT.toString());
@@ -234,7 +235,7 @@ class CronJobControllerTest {
               spec:
                 template: {spec: {restartPolicy: Never, containers: [{name: main, image: none}]}}
               """
-                  .formatted(name, ObjectMeta.uid(owner)));
+                  .formatted(name, AnyObject.of(owner).uid()));
     }
     eventually("events wonder about them", () -> hasEvent("UnexpectedJob"));
     List.of("a", "b", "c").forEach(CronJobControllerTest::complete);

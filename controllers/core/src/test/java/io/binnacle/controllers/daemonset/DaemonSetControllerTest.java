@@ -5,14 +5,15 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.history.RevisionHistory;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.apps.v1.ControllerRevision;
+import io.binnacle.views.apps.v1.DaemonSet;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.OwnerReference;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -23,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DaemonSetControllerTest {
-  private static final GroupVersionResource DAEMON_SETS = DaemonSetController.DAEMON_SETS;
+  private static final GroupVersionResource REVISIONS = ControllerRevision.TYPE.resource();
+  private static final GroupVersionResource NODES = Node.TYPE.resource();
+  private static final GroupVersionResource PODS = Pod.TYPE.resource();
+  private static final GroupVersionResource DAEMON_SETS = DaemonSet.TYPE.resource();
 
   @TempDir static Path directory;
   private static TestCluster cluster;
@@ -44,19 +48,17 @@ class DaemonSetControllerTest {
   }
 
   private static void createNode(String name) {
-    var _ =
-        cluster.create(
-            Nodes.RESOURCE, "metadata: {name: %s, labels: {name: %s}}".formatted(name, name));
+    var _ = cluster.create(NODES, "metadata: {name: %s, labels: {name: %s}}".formatted(name, name));
   }
 
   @AfterEach
   void deleteAll() {
-    for (GroupVersionResource resource :
-        List.of(DAEMON_SETS, RevisionHistory.RESOURCE, Nodes.RESOURCE, Pods.RESOURCE)) {
+    for (GroupVersionResource resource : List.of(DAEMON_SETS, REVISIONS, NODES, PODS)) {
       cluster
           .list(resource)
           .forEach(
-              object -> cluster.delete(resource, ObjectMeta.name(object), "gracePeriodSeconds: 0"));
+              object ->
+                  cluster.delete(resource, AnyObject.of(object).name(), "gracePeriodSeconds: 0"));
     }
     eventually("no pods are left", () -> pods().isEmpty());
   }
@@ -78,11 +80,11 @@ class DaemonSetControllerTest {
   }
 
   private static List<ObjectValue> pods() {
-    return cluster.list(Pods.RESOURCE);
+    return cluster.list(PODS);
   }
 
   private static List<String> nodesWithPods() {
-    return pods().stream().map(DaemonPod::nodeOf).sorted().toList();
+    return pods().stream().map(Pod::of).map(DaemonPod::nodeOf).sorted().toList();
   }
 
   private static long podsWithImage(String image) {
@@ -90,13 +92,13 @@ class DaemonSetControllerTest {
   }
 
   private static int status(String field) {
-    return FieldValues.number(cluster.get(DAEMON_SETS, "agent"), "status", field);
+    return cluster.get(DAEMON_SETS, "agent").integer("status", field).orElse(0L).intValue();
   }
 
   private static void runAll() {
     pods().stream()
-        .filter(pod -> !Pods.isReady(pod))
-        .forEach(pod -> cluster.runPod(ObjectMeta.name(pod)));
+        .filter(pod -> !Pods.isReady(Pod.of(pod)))
+        .forEach(pod -> cluster.runPod(Pod.of(pod).name()));
   }
 
   private static void changeImage() {
@@ -113,14 +115,14 @@ class DaemonSetControllerTest {
     create("{}");
     eventually("each node has one", () -> nodesWithPods().equals(List.of("one", "three", "two")));
     ObjectValue pod = pods().getFirst();
-    assertThat(ObjectMeta.name(pod)).matches("agent-[a-z0-9]{5}");
-    assertThat(OwnerReference.controllerOf(pod).orElseThrow().kind())
-        .isEqualTo(DaemonSetController.KIND);
+    assertThat(Pod.of(pod).name()).matches("agent-[a-z0-9]{5}");
+    assertThat(Pod.of(pod).controllerRef().orElseThrow())
+        .extracting(OwnerReference::apiVersion, OwnerReference::kind)
+        .containsExactly("apps/v1", "DaemonSet");
     assertThat(pod.items("spec", "tolerations").toString())
         .contains("node.kubernetes.io/unschedulable");
-    String hash = ObjectMeta.labels(pod).text(DaemonPod.HASH).orElseThrow();
-    assertThat(cluster.get(RevisionHistory.RESOURCE, "agent-" + hash).integer("revision"))
-        .contains(1L);
+    String hash = Pod.of(pod).label(DaemonPod.HASH).orElseThrow();
+    assertThat(cluster.get(REVISIONS, "agent-" + hash).integer("revision")).contains(1L);
     eventually("the status counts them", () -> status("currentNumberScheduled") == 3);
     assertThat(status("numberUnavailable")).isEqualTo(3);
     runAll();
@@ -131,7 +133,7 @@ class DaemonSetControllerTest {
     createNode("four");
     eventually("a new node gets one", () -> nodesWithPods().contains("four"));
     eventually("the status counts it", () -> status("desiredNumberScheduled") == 4);
-    cluster.delete(Nodes.RESOURCE, "four", "");
+    cluster.delete(NODES, "four", "");
     eventually("the pod for a lost node is deleted", () -> !nodesWithPods().contains("four"));
     eventually("the status counts less", () -> status("desiredNumberScheduled") == 3);
     remains("three pods", () -> pods().size() == 3);
@@ -141,12 +143,10 @@ class DaemonSetControllerTest {
   void followsTaintsAndSelectors() {
     create("{}");
     eventually("each node has one", () -> pods().size() == 3);
-    var _ =
-        cluster.patch(Nodes.RESOURCE, "one", "", "spec: {taints: [{key: a, effect: NoSchedule}]}");
+    var _ = cluster.patch(NODES, "one", "", "spec: {taints: [{key: a, effect: NoSchedule}]}");
     eventually("one pod is misplaced", () -> status("numberMisscheduled") == 1);
     assertThat(pods()).hasSize(3);
-    var _ =
-        cluster.patch(Nodes.RESOURCE, "one", "", "spec: {taints: [{key: a, effect: NoExecute}]}");
+    var _ = cluster.patch(NODES, "one", "", "spec: {taints: [{key: a, effect: NoExecute}]}");
     eventually("it is deleted", () -> nodesWithPods().equals(List.of("three", "two")));
     var _ =
         cluster.patch(
@@ -169,7 +169,7 @@ class DaemonSetControllerTest {
       runAll();
     }
     eventually("all are updated", () -> status("updatedNumberScheduled") == 3);
-    assertThat(cluster.list(RevisionHistory.RESOURCE)).hasSize(2);
+    assertThat(cluster.list(REVISIONS)).hasSize(2);
   }
 
   @Test
@@ -193,15 +193,16 @@ class DaemonSetControllerTest {
     eventually("each node has one", () -> pods().size() == 3);
     changeImage();
     remains("no pod is replaced", () -> podsWithImage("old") == 3);
-    cluster.delete(Pods.RESOURCE, ObjectMeta.name(pods().getFirst()), "gracePeriodSeconds: 0");
+    cluster.delete(PODS, Pod.of(pods().getFirst()).name(), "gracePeriodSeconds: 0");
     eventually("a deleted one is", () -> podsWithImage("new") == 1 && pods().size() == 3);
     String old =
         pods().stream()
             .filter(pod -> imageOf(pod).equals("old"))
-            .map(ObjectMeta::name)
+            .map(AnyObject::of)
+            .map(AnyObject::name)
             .findFirst()
             .orElseThrow();
-    var _ = cluster.patch(Pods.RESOURCE, old, "status", "status: {phase: Failed}");
+    var _ = cluster.patch(PODS, old, "status", "status: {phase: Failed}");
     eventually("a failed one too", () -> podsWithImage("new") == 2 && pods().size() == 3);
   }
 

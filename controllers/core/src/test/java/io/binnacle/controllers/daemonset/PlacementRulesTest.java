@@ -3,6 +3,8 @@ package io.binnacle.controllers.daemonset;
 import static io.binnacle.controllers.cluster.TestCluster.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.views.apps.v1.DaemonSet;
+import io.binnacle.views.core.v1.Node;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -45,11 +47,12 @@ class PlacementRulesTest {
   }
 
   private static Placement placement(String spec, String taint) {
-    return PlacementRules.of(parse("spec: {template: {spec: %s}}".formatted(spec)))
+    return PlacementRules.of(DaemonSet.of(parse("spec: {template: {spec: %s}}".formatted(spec))))
         .placementOn(
-            parse(
-                "{metadata: {name: one, labels: {disk: ssd, size: '5'}}, spec: {taints: [%s]}}"
-                    .formatted(taint)));
+            Node.of(
+                parse(
+                    "{metadata: {name: one, labels: {disk: ssd, size: '5'}}, spec: {taints: [%s]}}"
+                        .formatted(taint))));
   }
 
   @ParameterizedTest

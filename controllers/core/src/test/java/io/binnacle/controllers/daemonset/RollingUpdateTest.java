@@ -3,7 +3,9 @@ package io.binnacle.controllers.daemonset;
 import static io.binnacle.controllers.cluster.TestCluster.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apps.v1.DaemonSet;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,19 +15,22 @@ class RollingUpdateTest {
   @ParameterizedTest
   @CsvSource({"10%, 0, 0", "0, 10%, 0", "1, 0, 1"})
   void percentagesOfNoNodesAllowNoDeletion(String maxUnavailable, String maxSurge, int deleted) {
-    ObjectValue daemonSet =
-        parse(
-            """
+    DaemonSet daemonSet =
+        DaemonSet.of(
+            parse(
+                """
             spec:
               updateStrategy:
                 type: RollingUpdate
                 rollingUpdate: {maxUnavailable: %s, maxSurge: %s}
             """
-                .formatted(maxUnavailable, maxSurge));
-    ObjectValue node =
-        parse("{metadata: {name: one}, spec: {taints: [{key: a, effect: NoSchedule}]}}");
-    ObjectValue pod =
-        parse("{spec: {nodeName: one}, status: {conditions: [{type: Ready, status: 'True'}]}}");
+                    .formatted(maxUnavailable, maxSurge)));
+    Node node =
+        Node.of(parse("{metadata: {name: one}, spec: {taints: [{key: a, effect: NoSchedule}]}}"));
+    Pod pod =
+        Pod.of(
+            parse(
+                "{spec: {nodeName: one}, status: {conditions: [{type: Ready, status: 'True'}]}}"));
     DaemonState state =
         DaemonState.of(daemonSet, "new", List.of(node), List.of(pod), Instant.EPOCH);
     assertThat(new RollingUpdate(state).plan().surplus()).hasSize(deleted);

@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.OwnerReference;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DeploymentControllerTest {
-  private static final GroupVersionResource DEPLOYMENTS = DeploymentController.RESOURCE;
-  private static final GroupVersionResource REPLICA_SETS = ReplicaSets.RESOURCE;
+  private static final GroupVersionResource PODS = Pod.TYPE.resource();
+  private static final GroupVersionResource DEPLOYMENTS = Deployment.TYPE.resource();
+  private static final GroupVersionResource REPLICA_SETS = ReplicaSet.TYPE.resource();
 
   @TempDir static Path directory;
   private static TestCluster cluster;
@@ -41,14 +46,14 @@ class DeploymentControllerTest {
 
   @AfterEach
   void deleteAll() {
-    for (GroupVersionResource resource : List.of(DEPLOYMENTS, REPLICA_SETS, Pods.RESOURCE)) {
+    for (GroupVersionResource resource : List.of(DEPLOYMENTS, REPLICA_SETS, PODS)) {
       eventually(
           "all are deleted",
           () -> {
             List<ObjectValue> left = cluster.list(resource);
             for (ObjectValue object : left) {
-              if (cluster.find(resource, ObjectMeta.name(object)).isPresent()) {
-                cluster.delete(resource, ObjectMeta.name(object), "gracePeriodSeconds: 0");
+              if (cluster.find(resource, AnyObject.of(object).name()).isPresent()) {
+                cluster.delete(resource, AnyObject.of(object).name(), "gracePeriodSeconds: 0");
               }
             }
             return left.isEmpty();
@@ -104,14 +109,14 @@ class DeploymentControllerTest {
 
   /// Returns the images of all pods, sorted: the order of the pods depends on template hashes.
   private static List<String> images() {
-    return cluster.list(Pods.RESOURCE).stream().map(pod -> imageOf(pod, "spec")).sorted().toList();
+    return cluster.list(PODS).stream().map(pod -> imageOf(pod, "spec")).sorted().toList();
   }
 
   /// Does the work of the kubelets: all pods run.
   private static void runPods() {
-    for (ObjectValue pod : cluster.list(Pods.RESOURCE)) {
-      if (!Pods.isReady(pod) && cluster.find(Pods.RESOURCE, ObjectMeta.name(pod)).isPresent()) {
-        cluster.runPod(ObjectMeta.name(pod));
+    for (ObjectValue pod : cluster.list(PODS)) {
+      if (!Pods.isReady(Pod.of(pod)) && cluster.find(PODS, Pod.of(pod).name()).isPresent()) {
+        cluster.runPod(Pod.of(pod).name());
       }
     }
   }
@@ -123,17 +128,17 @@ class DeploymentControllerTest {
           runPods();
           ObjectValue deployment = web();
           return size(image).equals(Optional.of(replicas))
-              && RolloutStatus.isComplete(deployment)
+              && RolloutStatus.isComplete(Deployment.of(deployment))
               && hasReason(deployment, "Progressing", "NewReplicaSetAvailable");
         });
   }
 
   private static boolean hasReason(ObjectValue deployment, String type, String reason) {
-    return DeploymentConditions.hasReason(deployment, type, reason);
+    return DeploymentConditions.hasReason(Deployment.of(deployment), type, reason);
   }
 
   private static Optional<String> revision(ObjectValue object) {
-    return ObjectMeta.annotation(object, Revisions.REVISION);
+    return AnyObject.of(object).annotation(Revisions.REVISION);
   }
 
   @Test
@@ -142,16 +147,16 @@ class DeploymentControllerTest {
         create("v1", 3, "strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}");
     eventually("its pods exist", () -> images().size() == 3);
     ObjectValue first = replicaSet("v1").orElseThrow();
-    String hash = ObjectMeta.labels(first).text(ReplicaSets.HASH_LABEL).orElseThrow();
-    assertThat(ObjectMeta.name(first)).isEqualTo("web-" + hash);
-    assertThat(OwnerReference.controllerOf(first).orElseThrow().uid())
-        .isEqualTo(ObjectMeta.uid(deployment));
+    String hash = AnyObject.of(first).label(ReplicaSets.HASH_LABEL).orElseThrow();
+    assertThat(AnyObject.of(first).name()).isEqualTo("web-" + hash);
+    assertThat(AnyObject.of(first).controllerRef().orElseThrow().uid())
+        .isEqualTo(AnyObject.of(deployment).uid());
     assertThat(first.text("spec", "selector", "matchLabels", ReplicaSets.HASH_LABEL))
         .contains(hash);
     eventually(
         "it is not available", () -> hasReason(web(), "Available", "MinimumReplicasUnavailable"));
     awaitRollout("v1", 3);
-    assertThat(Conditions.isTrue(web(), "Available")).isTrue();
+    assertThat(Conditions.isTrue(AnyObject.of(web()), "Available")).isTrue();
     assertThat(revision(web())).contains("1");
 
     setImage("v2");
@@ -168,8 +173,8 @@ class DeploymentControllerTest {
     awaitRollout("v1", 3);
     assertThat(revision(web())).contains("3");
     ObjectValue reused = replicaSet("v1").orElseThrow();
-    assertThat(ObjectMeta.uid(reused)).isEqualTo(ObjectMeta.uid(first));
-    assertThat(ObjectMeta.annotation(reused, Revisions.HISTORY)).contains("1");
+    assertThat(AnyObject.of(reused).uid()).isEqualTo(AnyObject.of(first).uid());
+    assertThat(AnyObject.of(reused).annotation(Revisions.HISTORY)).contains("1");
     String version = web().text("metadata", "resourceVersion").orElseThrow();
     remains(
         "nothing is written",
@@ -211,12 +216,12 @@ class DeploymentControllerTest {
   void recreatesOnlyWhenAllOldPodsAreGone() {
     var _ = create("v1", 2, "strategy: {type: Recreate}");
     awaitRollout("v1", 2);
-    String pod = ObjectMeta.name(cluster.list(Pods.RESOURCE).getFirst());
-    var _ = cluster.patch(Pods.RESOURCE, pod, "", "metadata: {finalizers: [example.com/wait]}");
+    String pod = Pod.of(cluster.list(PODS).getFirst()).name();
+    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
     setImage("v2");
     eventually("one old pod is left", () -> images().equals(List.of("v1")));
     remains("it holds up the new ones", () -> images().equals(List.of("v1")));
-    var _ = cluster.patch(Pods.RESOURCE, pod, "", "metadata: {finalizers: null}");
+    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
     eventually("the new pods exist", () -> images().equals(List.of("v2", "v2")));
     awaitRollout("v2", 2);
   }
@@ -225,12 +230,12 @@ class DeploymentControllerTest {
   void recreateKeepsAnOldReplicaSetWhileItsPodTerminates() {
     var _ = create("v1", 1, "strategy: {type: Recreate}\nrevisionHistoryLimit: 0");
     awaitRollout("v1", 1);
-    String pod = ObjectMeta.name(cluster.list(Pods.RESOURCE).getFirst());
-    var _ = cluster.patch(Pods.RESOURCE, pod, "", "metadata: {finalizers: [example.com/wait]}");
+    String pod = Pod.of(cluster.list(PODS).getFirst()).name();
+    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
     var _ = cluster.patch(DEPLOYMENTS, "web", "", "spec: {replicas: 0}");
     setImage("v2");
     remains("the old ReplicaSet", () -> replicaSet("v1").isPresent());
-    var _ = cluster.patch(Pods.RESOURCE, pod, "", "metadata: {finalizers: null}");
+    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
     eventually("the old ReplicaSet is deleted", () -> replicaSet("v1").isEmpty());
   }
 
@@ -250,10 +255,13 @@ class DeploymentControllerTest {
   void doesNotTreatUnknownStrategyAsRecreate() {
     var _ = create("v1", 1, "");
     awaitRollout("v1", 1);
-    ObjectValue imported = web().withAt(Value.of("Canary"), "spec", "strategy", "type");
-    ReplicaSets outdated = new ReplicaSets(Optional.empty(), cluster.list(REPLICA_SETS));
+    Deployment imported =
+        Deployment.of(web().withAt(Value.of("Canary"), "spec", "strategy", "type"));
+    ReplicaSets outdated =
+        new ReplicaSets(Optional.empty(), ReplicaSet.TYPE.views(cluster.list(REPLICA_SETS)));
     Rollout rollout =
-        new Rollout(imported, outdated, _ -> List.of(), cluster.client(), cluster.now());
+        new Rollout(
+            imported, outdated, _ -> List.of(), new TypedClient(cluster.client()), cluster.now());
     assertThatThrownBy(rollout::advance).hasMessage("unexpected deployment strategy type: Canary");
     assertThat(size("v1")).contains(1L);
   }
@@ -263,7 +271,7 @@ class DeploymentControllerTest {
     var _ = create("v1", 1, "progressDeadlineSeconds: 1");
     eventually(
         "the deadline is over", () -> hasReason(web(), "Progressing", "ProgressDeadlineExceeded"));
-    assertThat(Conditions.isTrue(web(), "Progressing")).isFalse();
+    assertThat(Conditions.isTrue(AnyObject.of(web()), "Progressing")).isFalse();
     awaitRollout("v1", 1);
   }
 
@@ -271,7 +279,7 @@ class DeploymentControllerTest {
   void usesAnotherNameIfOneIsTaken() {
     var _ = create("v1", 1, "");
     awaitRollout("v1", 1);
-    String name = ObjectMeta.name(replicaSet("v1").orElseThrow());
+    String name = AnyObject.of(replicaSet("v1").orElseThrow()).name();
     cluster.delete(DEPLOYMENTS, "web", "propagationPolicy: Background");
     var _ = create("v1", 1, "");
     eventually("a second one exists", () -> cluster.list(REPLICA_SETS).size() == 2);
@@ -289,14 +297,15 @@ class DeploymentControllerTest {
     cluster.delete(DEPLOYMENTS, "web", "propagationPolicy: Background");
     var _ =
         cluster.patch(
-            REPLICA_SETS, ObjectMeta.name(before), "", "metadata: {ownerReferences: null}");
+            REPLICA_SETS, AnyObject.of(before).name(), "", "metadata: {ownerReferences: null}");
     ObjectValue second = create("v1", 1, "");
     eventually(
         "it is adopted",
         () ->
-            OwnerReference.controllerOf(replicaSet("v1").orElseThrow())
+            AnyObject.of(replicaSet("v1").orElseThrow())
+                .controllerRef()
                 .map(OwnerReference::uid)
-                .equals(Optional.of(ObjectMeta.uid(second))));
+                .equals(Optional.of(AnyObject.of(second).uid())));
     awaitRollout("v1", 1);
     assertThat(cluster.list(REPLICA_SETS)).hasSize(1);
   }
@@ -318,7 +327,7 @@ class DeploymentControllerTest {
                   .equals(web().integer("metadata", "generation")));
       ObjectValue current = replicaSet("v1").orElseThrow();
       assertThat(current.integer("spec", "minReadySeconds")).contains(30L);
-      assertThat(ObjectMeta.annotation(current, "team")).contains("blue");
+      assertThat(AnyObject.of(current).annotation("team")).contains("blue");
       assertThat(size("v1")).contains(1L);
     } finally {
       change("metadata: {finalizers: null}");
@@ -333,6 +342,6 @@ class DeploymentControllerTest {
     awaitRollout("v2", 1);
     change("metadata: {annotations: {deprecated.deployment.rollback.to: '0'}}");
     awaitRollout("v1", 1);
-    assertThat(ObjectMeta.annotation(web(), Rollback.ANNOTATION)).isEmpty();
+    assertThat(AnyObject.of(web()).annotation(Rollback.ANNOTATION)).isEmpty();
   }
 }

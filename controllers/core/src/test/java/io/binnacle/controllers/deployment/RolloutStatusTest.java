@@ -3,8 +3,11 @@ package io.binnacle.controllers.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.DeploymentStatus;
+import io.binnacle.views.apps.v1.ReplicaSet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The deployment wants 3 pods and makes progress or not within 10 seconds. It has last made
 /// progress at 00:00:00.
 class RolloutStatusTest {
-  private static ObjectValue deployment(String status, String reason, String numbers) {
-    return TestCluster.parse(
-        """
+  private static Deployment deployment(String status, String reason, String numbers) {
+    return Deployment.of(
+        TestCluster.parse(
+            """
         metadata: {name: web, generation: 2}
         spec: {replicas: 3, progressDeadlineSeconds: 10}
         status:
@@ -29,18 +33,19 @@ class RolloutStatusTest {
             lastUpdateTime: "2020-01-01T00:00:00Z"
             lastTransitionTime: "2020-01-01T00:00:00Z"
         """
-            .formatted(numbers, status, reason));
+                .formatted(numbers, status, reason)));
   }
 
-  private static ObjectValue replicaSet(String name, int replicas, int available) {
-    return TestCluster.parse(
-        """
+  private static ReplicaSet replicaSet(String name, int replicas, int available) {
+    return ReplicaSet.of(
+        TestCluster.parse(
+            """
         metadata: {name: %s, uid: %s}
         spec: {replicas: %d}
         status:
           {replicas: %d, readyReplicas: %d, availableReplicas: %d, terminatingReplicas: 1}
         """
-            .formatted(name, name, replicas, replicas, available, available));
+                .formatted(name, name, replicas, replicas, available, available)));
   }
 
   private static Instant at(int second) {
@@ -61,7 +66,7 @@ class RolloutStatusTest {
     // Pods that fail after the rollout are no lack of progress.
     "30, True,    NewReplicaSetAvailable,   0, 3, 0, True,  NewReplicaSetAvailable,   0, 0",
   })
-  void tellsWhetherARolloutMakesProgress(
+  void reportsTheProgressOfARollout(
       int second,
       String statusBefore,
       String reasonBefore,
@@ -72,13 +77,12 @@ class RolloutStatusTest {
       String reason,
       int updated,
       int changed) {
-    ObjectValue before =
-        deployment(statusBefore, reasonBefore, "replicas: 3\n  updatedReplicas: 1");
+    Deployment before = deployment(statusBefore, reasonBefore, "replicas: 3\n  updatedReplicas: 1");
     ReplicaSets replicaSets =
         new ReplicaSets(
             Optional.of(replicaSet("new", current, available)), List.of(replicaSet("old", old, 0)));
-    ObjectValue after = new RolloutStatus(replicaSets, at(second)).withCountsAndConditions(before);
-    ObjectValue condition = Conditions.find(after, "Progressing").orElseThrow();
+    Deployment after = new RolloutStatus(replicaSets, at(second)).withCountsAndConditions(before);
+    ObjectValue condition = Conditions.find(after, "Progressing").orElseThrow().json();
     assertThat(condition.text("status")).contains(status);
     assertThat(condition.text("reason")).contains(reason);
     assertThat(condition.text("lastUpdateTime")).contains(at(updated).toString());
@@ -86,7 +90,7 @@ class RolloutStatusTest {
   }
 
   @Test
-  void looksAgainWhenTheDeadlineIsOver() {
+  void timesOutOnlyAnUnfinishedRollout() {
     String numbers = "replicas: 3";
     assertThat(RolloutStatus.progressTimeout(deployment("True", "ReplicaSetUpdated", numbers)))
         .contains(at(10));
@@ -95,8 +99,9 @@ class RolloutStatusTest {
     }
     String complete =
         "{replicas: 3, updatedReplicas: 3, availableReplicas: 3, observedGeneration: 2}";
-    ObjectValue done =
-        deployment("True", "ReplicaSetUpdated", "x: 0").with("status", TestCluster.parse(complete));
+    Deployment done =
+        deployment("True", "ReplicaSetUpdated", "x: 0")
+            .withStatus(DeploymentStatus.of(TestCluster.parse(complete)));
     assertThat(RolloutStatus.progressTimeout(done)).isEmpty();
   }
 
@@ -107,8 +112,8 @@ class RolloutStatusTest {
     ObjectValue status =
         new RolloutStatus(replicaSets, at(0))
             .withCounts(deployment("True", "ReplicaSetUpdated", "collisionCount: 4"))
-            .object("status")
-            .orElseThrow();
+            .status()
+            .json();
     assertThat(status.without("conditions"))
         .isEqualTo(
             TestCluster.parse(

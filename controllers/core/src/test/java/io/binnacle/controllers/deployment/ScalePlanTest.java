@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.deployment.ScalePlan.Resize;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.apps.v1.ReplicaSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,34 +18,36 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScalePlanTest {
   private static final String CURRENT = "v9";
 
-  private static DeploymentSpec spec(int replicas, String maxSurge, String maxUnavailable) {
-    return new DeploymentSpec(
-        TestCluster.parse(
-            """
+  private static RolloutLimits spec(int replicas, String maxSurge, String maxUnavailable) {
+    return RolloutLimits.of(
+        Deployment.of(
+            TestCluster.parse(
+                """
             spec:
               replicas: %d
               strategy:
                 type: RollingUpdate
                 rollingUpdate: {maxSurge: %s, maxUnavailable: %s}
             """
-                .formatted(replicas, maxSurge, maxUnavailable)));
+                    .formatted(replicas, maxSurge, maxUnavailable))));
   }
 
-  private static ObjectValue replicaSet(String name, int age, int replicas, int available) {
-    return TestCluster.parse(
-        """
+  private static ReplicaSet replicaSet(String name, int age, int replicas, int available) {
+    return ReplicaSet.of(
+        TestCluster.parse(
+            """
         metadata: {name: %s, uid: %s, creationTimestamp: "2020-01-0%dT00:00:00Z"}
         spec: {replicas: %d}
         status: {availableReplicas: %d}
         """
-            .formatted(name, name, age, replicas, available));
+                .formatted(name, name, age, replicas, available)));
   }
 
   /// Returns the sizes after a plan: first those of the old ReplicaSets, then the current one.
   private static String sizes(ReplicaSets replicaSets, List<Resize> plan) {
     Map<String, Integer> sizes = new TreeMap<>();
-    replicaSets.all().forEach(set -> sizes.put(ObjectMeta.name(set), ReplicaSets.size(set)));
-    plan.forEach(resize -> sizes.put(ObjectMeta.name(resize.replicaSet()), resize.size()));
+    replicaSets.all().forEach(set -> sizes.put(set.name(), ReplicaSets.size(set)));
+    plan.forEach(resize -> sizes.put(resize.replicaSet().name(), resize.size()));
     return String.join(" ", sizes.values().stream().map(String::valueOf).toList());
   }
 
@@ -134,8 +136,8 @@ class ScalePlanTest {
       int surge,
       String sizesBefore,
       String expected) {
-    DeploymentSpec before = spec(replicasBefore, String.valueOf(surgeBefore), "1");
-    List<ObjectValue> all = new ArrayList<>();
+    RolloutLimits before = spec(replicasBefore, String.valueOf(surgeBefore), "1");
+    List<ReplicaSet> all = new ArrayList<>();
     for (String size : sizesBefore.split(" ", -1)) {
       int number = all.size() + 1;
       all.add(
@@ -154,7 +156,7 @@ class ScalePlanTest {
   @CsvSource({"4, 5, 2 2, 2 3", "10, 14, 3 7, 4 10", "0, 3, 0 0, 0 3"})
   void withoutACurrentOneTheNewestGrowsFirst(
       int replicasBefore, int replicas, String sizesBefore, String expected) {
-    DeploymentSpec before = spec(replicasBefore, "0", "1");
+    RolloutLimits before = spec(replicasBefore, "0", "1");
     String[] sizes = sizesBefore.split(" ", -1);
     ReplicaSets replicaSets =
         new ReplicaSets(

@@ -3,9 +3,9 @@ package io.binnacle.controllers.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.policy.v1.PodDisruptionBudget;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,51 +33,55 @@ class BudgetStatusTest {
   })
   void countsPossibleDisruptions(
       String rule, int expected, int ready, long desired, long disruptions) {
-    ObjectValue status = new BudgetStatus(budget(rule, ""), pods(ready), NOW).update(expected);
-    assertThat(status.integer("status", "desiredHealthy")).contains(desired);
-    assertThat(status.integer("status", "currentHealthy")).contains((long) ready);
-    assertThat(status.integer("status", "disruptionsAllowed")).contains(disruptions);
+    PodDisruptionBudget status =
+        new BudgetStatus(budget(rule, ""), pods(ready), NOW).update(expected);
+    assertThat(status.json().integer("status", "desiredHealthy")).contains(desired);
+    assertThat(status.json().integer("status", "currentHealthy")).contains((long) ready);
+    assertThat(status.json().integer("status", "disruptionsAllowed")).contains(disruptions);
     assertThat(Conditions.isTrue(status, "DisruptionAllowed")).isEqualTo(disruptions > 0);
   }
 
   @Test
   void waitsForEvictedPodsToBeDeleted() {
-    ObjectValue budget =
+    PodDisruptionBudget budget =
         budget(
             "minAvailable: 1",
             "pod-0: 2030-01-01T00:09:00Z, pod-1: 2030-01-01T00:07:00Z, gone: 2030-01-01T00:09:00Z");
     BudgetStatus status = new BudgetStatus(budget, pods(3), NOW);
-    ObjectValue updated = status.update(3);
-    assertThat(updated.at("status", "disruptedPods"))
+    PodDisruptionBudget updated = status.update(3);
+    assertThat(updated.json().at("status", "disruptedPods"))
         .contains(TestCluster.parse("pod-0: 2030-01-01T00:09:00Z"));
-    assertThat(updated.integer("status", "currentHealthy")).contains(2L);
-    assertThat(status.notDeleted()).extracting(ObjectMeta::name).containsExactly("pod-1");
+    assertThat(updated.json().integer("status", "currentHealthy")).contains(2L);
+    assertThat(status.notDeleted()).extracting(Pod::name).containsExactly("pod-1");
     assertThat(status.nextDeadline()).contains(Instant.parse("2030-01-01T00:11:00Z"));
   }
 
   @Test
   void changesNothingTwice() {
-    ObjectValue updated = new BudgetStatus(budget("minAvailable: 1", ""), pods(2), NOW).update(2);
+    PodDisruptionBudget updated =
+        new BudgetStatus(budget("minAvailable: 1", ""), pods(2), NOW).update(2);
     assertThat(new BudgetStatus(updated, pods(2), NOW.plusSeconds(9)).update(2)).isEqualTo(updated);
   }
 
-  private static ObjectValue budget(String rule, String disrupted) {
-    return TestCluster.parse(
-        """
+  private static PodDisruptionBudget budget(String rule, String disrupted) {
+    return PodDisruptionBudget.of(
+        TestCluster.parse(
+            """
         metadata: {name: budget, generation: 1}
         spec: {%s}
         status: {disruptedPods: {%s}}
         """
-            .formatted(rule, disrupted));
+                .formatted(rule, disrupted)));
   }
 
-  private static List<ObjectValue> pods(int count) {
-    List<ObjectValue> pods = new ArrayList<>();
+  private static List<Pod> pods(int count) {
+    List<Pod> pods = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       pods.add(
-          TestCluster.parse(
-              "{metadata: {name: pod-%d}, status: {conditions: [{type: Ready, status: \"True\"}]}}"
-                  .formatted(i)));
+          Pod.of(
+              TestCluster.parse(
+                  "{metadata: {name: pod-%d}, status: {conditions: [{type: Ready, status: \"True\"}]}}"
+                      .formatted(i))));
     }
     return pods;
   }

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DisruptionControllerTest {
+  private static final GroupVersionResource PODS = Pod.TYPE.resource();
   private static final GroupVersionResource BUDGETS =
       new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
   private static final GroupVersionResource REPLICA_SETS =
@@ -54,7 +56,7 @@ class DisruptionControllerTest {
   private static void createPod(String name, String app, String kind, ObjectValue owner) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            PODS,
             """
             metadata:
               name: %s
@@ -62,7 +64,7 @@ class DisruptionControllerTest {
               ownerReferences: [{%s, name: %s, uid: %s, controller: true}]
             spec: {containers: [{name: main, image: none}]}
             """
-                .formatted(name, app, kind, ObjectMeta.name(owner), ObjectMeta.uid(owner)));
+                .formatted(name, app, kind, AnyObject.of(owner).name(), AnyObject.of(owner).uid()));
     cluster.runPod(name);
   }
 
@@ -96,7 +98,10 @@ class DisruptionControllerTest {
         .hasMessageContaining("disruption budget");
     createPod("web-2", "web", "apiVersion: apps/v1, kind: ReplicaSet", owner);
     eventually("one may be evicted", () -> hasNumbers("web", 2, 2, 1));
-    assertThat(Conditions.find(cluster.get(BUDGETS, "web"), "DisruptionAllowed").orElseThrow())
+    assertThat(
+            Conditions.find(AnyObject.of(cluster.get(BUDGETS, "web")), "DisruptionAllowed")
+                .orElseThrow()
+                .json())
         .satisfies(
             condition -> {
               assertThat(condition.text("reason")).contains("SufficientPods");
@@ -114,7 +119,7 @@ class DisruptionControllerTest {
         cluster
             .client()
             .create(
-                Pods.RESOURCE,
+                PODS,
                 new ObjectKey("default", pod),
                 "eviction",
                 TestCluster.parse(
@@ -144,7 +149,9 @@ class DisruptionControllerTest {
             """);
     eventually(
         "the resource is served",
-        () -> Conditions.isTrue(cluster.get(DEFINITIONS, "fleets.example.com"), "Established"));
+        () ->
+            Conditions.isTrue(
+                AnyObject.of(cluster.get(DEFINITIONS, "fleets.example.com")), "Established"));
     ObjectValue fleet =
         cluster.create(
             FLEETS,
@@ -173,9 +180,9 @@ class DisruptionControllerTest {
     eventually(
         "the condition says why",
         () ->
-            Conditions.find(cluster.get(BUDGETS, "lost"), "DisruptionAllowed")
-                .filter(condition -> condition.text("reason").equals(Optional.of("SyncFailed")))
-                .flatMap(condition -> condition.text("message"))
+            Conditions.find(AnyObject.of(cluster.get(BUDGETS, "lost")), "DisruptionAllowed")
+                .filter(condition -> condition.reason().equals("SyncFailed"))
+                .map(Condition::message)
                 .equals(Optional.of("configmaps does not implement the scale subresource")));
   }
 
@@ -186,8 +193,8 @@ class DisruptionControllerTest {
     createBudget("stray", "maxUnavailable: 1");
 
     assertThat(
-            Conditions.find(cluster.get(BUDGETS, "stray"), "DisruptionAllowed")
-                .flatMap(condition -> condition.text("message")))
+            Conditions.find(AnyObject.of(cluster.get(BUDGETS, "stray")), "DisruptionAllowed")
+                .map(Condition::message))
         .contains("jobs.batch does not implement the scale subresource");
   }
 
@@ -212,11 +219,10 @@ class DisruptionControllerTest {
   void takesBackDisruptionsThatNeverHappened() {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
-            "{metadata: {name: spared}, spec: {containers: [{name: main, image: none}]}}");
+            PODS, "{metadata: {name: spared}, spec: {containers: [{name: main, image: none}]}}");
     var _ =
         cluster.patch(
-            Pods.RESOURCE,
+            PODS,
             "spared",
             "status",
             """
@@ -230,9 +236,9 @@ class DisruptionControllerTest {
     eventually(
         "the condition is false",
         () ->
-            Conditions.find(cluster.get(Pods.RESOURCE, "spared"), "DisruptionTarget")
-                .filter(condition -> condition.text("status").equals(Optional.of("False")))
-                .filter(condition -> condition.text("reason").isEmpty())
+            Conditions.find(Pod.of(cluster.get(PODS, "spared")), "DisruptionTarget")
+                .filter(condition -> condition.status().equals("False"))
+                .filter(condition -> condition.reason().isEmpty())
                 .isPresent());
   }
 
@@ -240,7 +246,7 @@ class DisruptionControllerTest {
   void reportsPodsWithoutAControllerWithTheSelectorAsGoPrintsIt() {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            PODS,
             "{metadata: {name: loose, labels: {app: loose}}, spec: {containers: [{name: a, image: a}]}}");
     createBudget("loose", "maxUnavailable: 1");
 

@@ -6,6 +6,9 @@ import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.ContentHash;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.apps.v1.ControllerRevision;
+import io.binnacle.views.apps.v1.StatefulSet;
+import io.binnacle.views.core.v1.PodTemplateSpec;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -34,40 +37,52 @@ class RevisionTest {
   @Test
   void hasTheNameThatKubernetesGives() {
     OptionalLong none = OptionalLong.of(0);
-    assertThat(ContentHash.of(Revision.dataOf(WORKLOAD), none)).isEqualTo("776999688b");
+    assertThat(ContentHash.of(dataOf(WORKLOAD), none)).isEqualTo("776999688b");
     ObjectValue withNull =
         TestCluster.parse("{metadata: {creationTimestamp: null}}")
             .with("spec", WORKLOAD.at("spec", "template", "spec").orElseThrow())
             .withAt(Value.of("value"), "metadata", "annotations", "test")
             .withAt(Value.of("foo"), "metadata", "labels", "app");
     ObjectValue older = WORKLOAD.withAt(withNull, "spec", "template");
-    assertThat(ContentHash.of(Revision.dataOf(older), none)).isEqualTo("c77f6d978");
-    assertThat(new Revision(ObjectValue.of("data", Revision.dataOf(older))).isTemplateOf(WORKLOAD))
+    assertThat(ContentHash.of(dataOf(older), none)).isEqualTo("c77f6d978");
+    assertThat(revisionOf(older).hasTemplate(templateOf(WORKLOAD)))
         .as("a template that an older Kubernetes wrote is the same")
         .isTrue();
   }
 
   @Test
   void hasTheOrderOfMembersThatKubectlCompares() {
-    ObjectValue template = Revision.dataOf(WORKLOAD).object("spec", "template").orElseThrow();
+    ObjectValue template = dataOf(WORKLOAD).object("spec", "template").orElseThrow();
     assertThat(template.names()).containsExactly("$patch", "metadata", "spec");
     assertThat(template.objects("spec", "containers").getFirst().names()).isSorted();
   }
 
   @Test
   void restoresTheTemplate() {
-    Revision revision = new Revision(ObjectValue.of("data", Revision.dataOf(WORKLOAD)));
+    Revision revision = revisionOf(WORKLOAD);
     ObjectValue changed = WORKLOAD.withAt(Value.of("other"), "spec", "template", "metadata", "x");
-    assertThat(revision.isTemplateOf(changed)).isFalse();
-    assertThat(revision.restore(changed)).isEqualTo(WORKLOAD);
+    assertThat(revision.hasTemplate(templateOf(changed))).isFalse();
+    assertThat(revision.template()).isEqualTo(templateOf(WORKLOAD));
   }
 
   @Test
   void ignoresTheNotationOfQuantities() {
     String workload = "spec: {template: {spec: {overhead: {memory: '%s'}}}}";
-    ObjectValue data = Revision.dataOf(TestCluster.parse(workload.formatted("1Ki")));
-    Revision revision = new Revision(ObjectValue.of("data", data));
+    Revision revision = revisionOf(TestCluster.parse(workload.formatted("1Ki")));
 
-    assertThat(revision.isTemplateOf(TestCluster.parse(workload.formatted("1024")))).isTrue();
+    assertThat(revision.hasTemplate(templateOf(TestCluster.parse(workload.formatted("1024")))))
+        .isTrue();
+  }
+
+  private static PodTemplateSpec templateOf(ObjectValue workload) {
+    return StatefulSet.of(workload).spec().template();
+  }
+
+  private static ObjectValue dataOf(ObjectValue workload) {
+    return Revision.dataOf(templateOf(workload));
+  }
+
+  private static Revision revisionOf(ObjectValue workload) {
+    return new Revision(new ControllerRevision().withData(dataOf(workload)));
   }
 }

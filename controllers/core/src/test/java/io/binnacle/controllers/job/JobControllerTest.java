@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.batch.v1.Job;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JobControllerTest {
-  private static final GroupVersionResource JOBS = JobController.JOBS;
+  private static final GroupVersionResource PODS = Pod.TYPE.resource();
+  private static final GroupVersionResource JOBS = Job.TYPE.resource();
   private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
 
   @TempDir static Path directory;
@@ -41,19 +43,18 @@ class JobControllerTest {
 
   @AfterEach
   void deleteAll() {
-    for (GroupVersionResource resource : List.of(JOBS, Pods.RESOURCE)) {
+    for (GroupVersionResource resource : List.of(JOBS, PODS)) {
       cluster
           .list(resource)
           .forEach(
               object ->
                   cluster.delete(
                       resource,
-                      ObjectMeta.name(object),
+                      AnyObject.of(object).name(),
                       "{gracePeriodSeconds: 0, propagationPolicy: Background}"));
     }
     eventually(
-        "no pods are left, since their finalizers are removed",
-        () -> cluster.list(Pods.RESOURCE).isEmpty());
+        "no pods are left, since their finalizers are removed", () -> cluster.list(PODS).isEmpty());
   }
 
   /// @param spec more fields of the `spec`, in one line
@@ -69,11 +70,11 @@ class JobControllerTest {
   }
 
   private static List<ObjectValue> pods() {
-    return cluster.list(Pods.RESOURCE);
+    return cluster.list(PODS);
   }
 
   private static List<String> activePods() {
-    return pods().stream().filter(Pods::isActive).map(ObjectMeta::name).toList();
+    return pods().stream().map(Pod::of).filter(Pods::isActive).map(Pod::name).toList();
   }
 
   private static ObjectValue job() {
@@ -81,22 +82,22 @@ class JobControllerTest {
   }
 
   private static int status(String field) {
-    return new JobStatus(job()).number(field);
+    return job().integer("status", field).orElse(0L).intValue();
   }
 
   private static boolean is(String condition) {
-    return Conditions.isTrue(job(), condition);
+    return Conditions.isTrue(AnyObject.of(job()), condition);
   }
 
   private static String reasonOf(String condition) {
-    return Conditions.find(job(), condition).orElseThrow().text("reason").orElse("");
+    return Conditions.find(AnyObject.of(job()), condition).orElseThrow().reason();
   }
 
   private static void end(String pod, int exitCode) {
     String phase = exitCode == 0 ? "Succeeded" : "Failed";
     var _ =
         cluster.patch(
-            Pods.RESOURCE,
+            PODS,
             pod,
             "status",
             """
@@ -116,7 +117,8 @@ class JobControllerTest {
   private static List<String> reasonsOfEvents(ObjectValue job) {
     return cluster.list(EVENTS).stream()
         .filter(
-            event -> event.text("involvedObject", "uid").equals(Optional.of(ObjectMeta.uid(job))))
+            event ->
+                event.text("involvedObject", "uid").equals(Optional.of(AnyObject.of(job).uid())))
         .map(event -> event.text("reason").orElse(""))
         .toList();
   }
@@ -126,11 +128,11 @@ class JobControllerTest {
     ObjectValue job = create("parallelism: 2\ncompletions: 3");
     eventually("two pods run", () -> status("active") == 2);
     ObjectValue pod = pods().getFirst();
-    assertThat(ObjectMeta.name(pod)).matches("work-[a-z0-9]{5}");
-    assertThat(OwnerReference.controllerOf(pod).orElseThrow().uid()).isEqualTo(ObjectMeta.uid(job));
-    assertThat(TrackingFinalizer.isOn(pod)).isTrue();
+    assertThat(Pod.of(pod).name()).matches("work-[a-z0-9]{5}");
+    assertThat(Pod.of(pod).controllerRef().orElseThrow().uid()).isEqualTo(AnyObject.of(job).uid());
+    assertThat(TrackingFinalizer.isOn(Pod.of(pod))).isTrue();
     assertThat(job().text("status", "startTime")).isPresent();
-    cluster.runPod(ObjectMeta.name(pod));
+    cluster.runPod(Pod.of(pod).name());
     eventually("one is ready", () -> status("ready") == 1);
 
     activePods().forEach(name -> end(name, 0));
@@ -142,7 +144,7 @@ class JobControllerTest {
     assertThat(is("SuccessCriteriaMet")).isTrue();
     assertThat(reasonOf("Complete")).isEqualTo("CompletionsReached");
     assertThat(job().text("status", "completionTime")).isPresent();
-    assertThat(pods()).hasSize(3).noneMatch(TrackingFinalizer::isOn);
+    assertThat(pods()).hasSize(3).map(Pod::of).noneMatch(TrackingFinalizer::isOn);
     eventually("events tell it", () -> reasonsOfEvents(job).contains("Completed"));
     String version = job().text("metadata", "resourceVersion").orElse("");
     remains(
@@ -185,7 +187,7 @@ class JobControllerTest {
     eventually("a pod runs", () -> status("active") == 1);
     var _ =
         cluster.patch(
-            Pods.RESOURCE,
+            PODS,
             activePods().getFirst(),
             "status",
             """
@@ -219,22 +221,23 @@ class JobControllerTest {
     eventually("three pods run", () -> status("active") == 3);
     ObjectValue second =
         pods().stream()
-            .filter(pod -> CompletionIndex.of(pod).equals(Optional.of(1)))
+            .filter(pod -> CompletionIndex.of(Pod.of(pod)).equals(Optional.of(1)))
             .findFirst()
             .orElseThrow();
-    assertThat(ObjectMeta.name(second)).matches("work-1-[a-z0-9]{5}");
+    assertThat(AnyObject.of(second).name()).matches("work-1-[a-z0-9]{5}");
     assertThat(second.text("spec", "hostname")).contains("work-1");
-    assertThat(ObjectMeta.labels(second).text(CompletionIndex.INDEX)).contains("1");
+    assertThat(AnyObject.of(second).label(CompletionIndex.INDEX)).contains("1");
     assertThat(second.items("spec", "containers").toString())
         .contains("JOB_COMPLETION_INDEX")
         .contains("metadata.labels['batch.kubernetes.io/job-completion-index']");
 
-    end(ObjectMeta.name(second), 0);
+    end(AnyObject.of(second).name(), 0);
     eventually(
         "the next index runs",
         () ->
             job().text("status", "completedIndexes").equals(Optional.of("1"))
-                && pods().stream().anyMatch(pod -> CompletionIndex.of(pod).equals(Optional.of(3))));
+                && pods().stream()
+                    .anyMatch(pod -> CompletionIndex.of(Pod.of(pod)).equals(Optional.of(3))));
     activePods().forEach(name -> end(name, 0));
     eventually("the Job is complete", () -> is("Complete"));
     assertThat(job().text("status", "completedIndexes")).contains("0-3");
@@ -254,9 +257,9 @@ class JobControllerTest {
     eventually("two pods run", () -> status("active") == 2);
     end(podWithIndex(0), 1);
     eventually("index 0 is tried again", () -> activePods().size() == 2 && pods().size() == 3);
-    ObjectValue again = cluster.get(Pods.RESOURCE, podWithIndex(0));
-    assertThat(CompletionIndex.failures(again)).isEqualTo(1);
-    end(ObjectMeta.name(again), 1);
+    ObjectValue again = cluster.get(PODS, podWithIndex(0));
+    assertThat(CompletionIndex.failures(Pod.of(again))).isEqualTo(1);
+    end(AnyObject.of(again).name(), 1);
     eventually(
         "index 0 has failed", () -> job().text("status", "failedIndexes").equals(Optional.of("0")));
     assertThat(is("Failed")).isFalse();
@@ -269,8 +272,12 @@ class JobControllerTest {
 
   private static String podWithIndex(int index) {
     return pods().stream()
-        .filter(pod -> Pods.isActive(pod) && CompletionIndex.of(pod).equals(Optional.of(index)))
-        .map(ObjectMeta::name)
+        .filter(
+            pod ->
+                Pods.isActive(Pod.of(pod))
+                    && CompletionIndex.of(Pod.of(pod)).equals(Optional.of(index)))
+        .map(AnyObject::of)
+        .map(AnyObject::name)
         .findFirst()
         .orElseThrow();
   }
@@ -312,7 +319,7 @@ class JobControllerTest {
     end(last, 42);
     eventually("the Job has failed", () -> is("Failed"));
     assertThat(reasonOf("Failed")).isEqualTo("PodFailurePolicy");
-    assertThat(Conditions.find(job(), "Failed").orElseThrow().text("message").orElse(""))
+    assertThat(Conditions.find(AnyObject.of(job()), "Failed").orElseThrow().message())
         .contains("default/" + last + " failed with exit code 42");
   }
 
@@ -342,17 +349,17 @@ class JobControllerTest {
     String name = activePods().getFirst();
     var _ =
         cluster.patch(
-            Pods.RESOURCE,
+            PODS,
             name,
             "",
             "metadata: {finalizers: [example.com/test, %s]}".formatted(TrackingFinalizer.NAME));
-    cluster.delete(Pods.RESOURCE, name, "");
+    cluster.delete(PODS, name, "");
     eventually("the pod is terminating", () -> status("terminating") == 1);
     remains("it is not replaced", () -> pods().size() == 1);
     end(name, 1);
     eventually("it is replaced", () -> status("failed") == 1 && status("active") == 1);
     assertThat(status("terminating")).isZero();
-    var _ = cluster.patch(Pods.RESOURCE, name, "", "metadata: {finalizers: []}");
+    var _ = cluster.patch(PODS, name, "", "metadata: {finalizers: []}");
   }
 
   @Test
@@ -379,7 +386,7 @@ class JobControllerTest {
   void adoptsPodsAndCountsThem() {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            PODS,
             """
             metadata: {name: orphan, labels: {app: work}}
             spec: {restartPolicy: Never, containers: [{name: main, image: none}]}
@@ -397,7 +404,7 @@ class JobControllerTest {
                 spec: {restartPolicy: Never, containers: [{name: main, image: none}]}
             """);
     eventually("the pod is adopted", () -> status("active") == 1);
-    assertThat(pods()).hasSize(1).allMatch(TrackingFinalizer::isOn);
+    assertThat(pods()).hasSize(1).map(Pod::of).allMatch(TrackingFinalizer::isOn);
     end("orphan", 0);
     eventually("the Job is complete", () -> is("Complete"));
     assertThat(status("succeeded")).isEqualTo(1);
@@ -426,7 +433,7 @@ class JobControllerTest {
   private static void restart(int count) {
     var _ =
         cluster.patch(
-            Pods.RESOURCE,
+            PODS,
             activePods().getFirst(),
             "status",
             """
@@ -472,7 +479,7 @@ class JobControllerTest {
     var _ = create("managedBy: example.com/queue");
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            PODS,
             """
             metadata:
               name: earlier
@@ -481,6 +488,6 @@ class JobControllerTest {
               - {apiVersion: batch/v1, kind: Job, name: work, uid: earlier, controller: true}
             spec: {containers: [{name: main, image: none}]}
             """);
-    assertThat(TrackingFinalizer.isOn(cluster.get(Pods.RESOURCE, "earlier"))).isFalse();
+    assertThat(TrackingFinalizer.isOn(Pod.of(cluster.get(PODS, "earlier")))).isFalse();
   }
 }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.controllers.cluster.FakeApi;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.batch.v1.Job;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,9 +16,10 @@ import org.junit.jupiter.api.Test;
 class JobReconciliationTest {
   private static final String PODS = "/api/v1/namespaces/default/pods/";
 
-  private static ObjectValue pod(int index, String phase) {
-    return TestCluster.parse(
-        """
+  private static Pod pod(int index, String phase) {
+    return Pod.of(
+        TestCluster.parse(
+            """
         metadata:
           namespace: default
           name: work-%1$d
@@ -25,24 +28,26 @@ class JobReconciliationTest {
           finalizers: [batch.kubernetes.io/job-tracking]
         status: {phase: %2$s}
         """
-            .formatted(index, phase));
+                .formatted(index, phase)));
   }
 
   @Test
   void stopsTrackingThePodsOfASuccessfulJobEvenIfItsStatusCannotBeWritten() {
-    ObjectValue job =
-        TestCluster.parse(
-            """
+    Job job =
+        Job.of(
+            TestCluster.parse(
+                """
             metadata: {namespace: default, name: work}
             spec:
               completionMode: Indexed
               completions: 2
               successPolicy: {rules: [{succeededIndexes: "0"}]}
-            """);
-    List<ObjectValue> pods = List.of(pod(0, "Succeeded"), pod(1, "Running"));
+            """));
+    List<Pod> pods = List.of(pod(0, "Succeeded"), pod(1, "Running"));
     FakeApi api = new FakeApi();
     JobReconciliation reconciliation =
-        new JobReconciliation(job, pods, Backoff.NONE, api.client(), Instant.EPOCH);
+        new JobReconciliation(
+            job, pods, Backoff.NONE, new TypedClient(api.client()), Instant.EPOCH);
 
     assertThatThrownBy(() -> reconciliation.run(_ -> {})).isInstanceOf(ApiFailure.class);
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.job.PodFailurePolicy.Action;
 import io.binnacle.controllers.job.PodFailurePolicy.Decision;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.batch.v1.PodFailurePolicyRule;
+import io.binnacle.views.batch.v1.SuccessPolicyRule;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,12 +33,16 @@ class PolicyTest {
                   - action: Count
                     onExitCodes: {operator: NotIn, values: [1]}
                   """)
-              .objects("rules"));
+              .objects("rules")
+              .stream()
+              .map(PodFailurePolicyRule::of)
+              .toList());
 
   private static Decision decide(String container, int exitCode, String condition) {
     return FAILURES.decide(
-        parse(
-            """
+        Pod.of(
+            parse(
+                """
             metadata: {namespace: default, name: a}
             status:
               conditions: [{type: %s, status: "True"}]
@@ -44,7 +50,7 @@ class PolicyTest {
               - {name: other, state: {running: {}}}
               - {name: %s, state: {terminated: {exitCode: %d}}}
             """
-                .formatted(condition, container, exitCode)));
+                    .formatted(condition, container, exitCode))));
   }
 
   @ParameterizedTest
@@ -63,8 +69,10 @@ class PolicyTest {
 
   @Test
   void ruleWithUnknownOperatorMatchesNothing() {
-    ObjectValue rule = parse("{action: FailJob, onExitCodes: {operator: Gt, values: [100]}}");
-    ObjectValue pod = parse("status: {containerStatuses: [{state: {terminated: {exitCode: 1}}}]}");
+    PodFailurePolicyRule rule =
+        PodFailurePolicyRule.of(
+            parse("{action: FailJob, onExitCodes: {operator: Gt, values: [100]}}"));
+    Pod pod = Pod.of(parse("status: {containerStatuses: [{state: {terminated: {exitCode: 1}}}]}"));
     assertThat(new PodFailurePolicy(List.of(rule)).decide(pod).action()).isEqualTo(Action.COUNT);
   }
 
@@ -92,19 +100,23 @@ class PolicyTest {
         "{succeededCount: 0}                          | ''  | false"
       })
   void successPolicyNeedsOneRule(String rule, String succeeded, boolean isMet) {
-    SuccessPolicy policy = new SuccessPolicy(List.of(parse("{succeededCount: 99}"), parse(rule)));
+    SuccessPolicy policy =
+        new SuccessPolicy(
+            List.of(
+                new SuccessPolicyRule().withSucceededCount(99), SuccessPolicyRule.of(parse(rule))));
     assertThat(policy.firstMet(IndexRanges.parse(succeeded, 10), 10))
         .isEqualTo(isMet ? Optional.of(1) : Optional.empty());
   }
 
-  private static ObjectValue ended(int second) {
-    return parse(
-        """
+  private static Pod ended(int second) {
+    return Pod.of(
+        parse(
+            """
         status:
           containerStatuses:
           - state: {terminated: {exitCode: 1, finishedAt: "2024-01-01T00:00:%02dZ"}}
         """
-            .formatted(second));
+                .formatted(second)));
   }
 
   @Test

@@ -3,14 +3,15 @@ package io.binnacle.controllers.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RemovalOrderTest {
-  private static ObjectValue pod(int index, int main, int sidecar, int init) {
-    return TestCluster.parse(
-        """
+  private static Pod pod(int index, int main, int sidecar, int init) {
+    return Pod.of(
+        TestCluster.parse(
+            """
         metadata: {annotations: {batch.kubernetes.io/job-completion-index: "%d"}}
         spec:
           containers: [{name: main}]
@@ -19,7 +20,7 @@ class RemovalOrderTest {
           containerStatuses: [{name: main, restartCount: %d}]
           initContainerStatuses: [{name: sidecar, restartCount: %d}, {name: init, restartCount: %d}]
         """
-            .formatted(index, main, sidecar, init));
+                .formatted(index, main, sidecar, init)));
   }
 
   @Test

@@ -5,15 +5,19 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.workload.PodControl;
 import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.PodControl;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.ReplicationController;
+import io.binnacle.views.meta.v1.Condition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,9 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicaSetControllerTest {
-  private static final GroupVersionResource REPLICA_SETS = ReplicaKind.REPLICA_SET.resource();
-  private static final GroupVersionResource CONTROLLERS =
-      ReplicaKind.REPLICATION_CONTROLLER.resource();
+  private static final GroupVersionResource PODS = Pod.TYPE.resource();
+  private static final GroupVersionResource REPLICA_SETS = ReplicaSet.TYPE.resource();
+  private static final GroupVersionResource CONTROLLERS = ReplicationController.TYPE.resource();
 
   @TempDir static Path directory;
   private static TestCluster cluster;
@@ -48,13 +52,14 @@ class ReplicaSetControllerTest {
 
   @AfterEach
   void deleteAll() {
-    for (GroupVersionResource resource : List.of(REPLICA_SETS, CONTROLLERS, Pods.RESOURCE)) {
+    for (GroupVersionResource resource : List.of(REPLICA_SETS, CONTROLLERS, PODS)) {
       cluster
           .list(resource)
           .forEach(
-              object -> cluster.delete(resource, ObjectMeta.name(object), "gracePeriodSeconds: 0"));
+              object ->
+                  cluster.delete(resource, AnyObject.of(object).name(), "gracePeriodSeconds: 0"));
     }
-    eventually("no pods are left", () -> cluster.list(Pods.RESOURCE).isEmpty());
+    eventually("no pods are left", () -> cluster.list(PODS).isEmpty());
   }
 
   private static ObjectValue create(String name, int replicas) {
@@ -73,7 +78,7 @@ class ReplicaSetControllerTest {
   }
 
   private static List<ObjectValue> pods() {
-    return cluster.list(Pods.RESOURCE);
+    return cluster.list(PODS);
   }
 
   private static Optional<Long> status(String name, String field) {
@@ -87,24 +92,28 @@ class ReplicaSetControllerTest {
     assertThat(pods())
         .allSatisfy(
             pod -> {
-              assertThat(ObjectMeta.name(pod)).matches("web-[a-z0-9]{5}");
-              assertThat(OwnerReference.controllerOf(pod).orElseThrow().uid())
-                  .isEqualTo(ObjectMeta.uid(owner));
+              assertThat(Pod.of(pod).name()).matches("web-[a-z0-9]{5}");
+              assertThat(Pod.of(pod).controllerRef().orElseThrow().uid())
+                  .isEqualTo(AnyObject.of(owner).uid());
             });
     eventually("the status counts them", () -> status("web", "replicas").equals(Optional.of(3L)));
     assertThat(status("web", "readyReplicas")).isEmpty();
 
-    String ready = ObjectMeta.name(pods().get(1));
+    String ready = Pod.of(pods().get(1)).name();
     cluster.runPod(ready);
     eventually("one is ready", () -> status("web", "readyReplicas").equals(Optional.of(1L)));
     assertThat(status("web", "availableReplicas")).contains(1L);
 
-    cluster.delete(Pods.RESOURCE, ObjectMeta.name(pods().getFirst()), "gracePeriodSeconds: 0");
+    cluster.delete(PODS, Pod.of(pods().getFirst()).name(), "gracePeriodSeconds: 0");
     eventually("a deleted pod is replaced", () -> pods().size() == 3);
 
     var _ = cluster.patch(REPLICA_SETS, "web", "", "spec: {replicas: 1}");
     eventually("the surplus is deleted", () -> pods().size() == 1);
-    assertThat(pods()).as("the ready pod is kept").extracting(ObjectMeta::name).contains(ready);
+    assertThat(pods())
+        .as("the ready pod is kept")
+        .map(AnyObject::of)
+        .map(AnyObject::name)
+        .contains(ready);
     remains("one pod", () -> pods().size() == 1);
   }
 
@@ -123,23 +132,22 @@ class ReplicaSetControllerTest {
   void adoptsAndReleasesPodsByTheirLabels() {
     ObjectValue orphan =
         cluster.create(
-            Pods.RESOURCE,
+            PODS,
             """
             metadata: {name: orphan, labels: {app: web}}
             spec: {containers: [{name: main, image: none}]}
             """);
-    assertThat(OwnerReference.controllerOf(orphan)).isEmpty();
+    assertThat(AnyObject.of(orphan).controllerRef()).isEmpty();
     var _ = create("web", 1);
     eventually(
         "the pod is adopted",
-        () -> OwnerReference.controllerOf(cluster.get(Pods.RESOURCE, "orphan")).isPresent());
+        () -> Pod.of(cluster.get(PODS, "orphan")).controllerRef().isPresent());
     remains("one pod", () -> pods().size() == 1);
 
-    var _ = cluster.patch(Pods.RESOURCE, "orphan", "", "metadata: {labels: {app: other}}");
+    var _ = cluster.patch(PODS, "orphan", "", "metadata: {labels: {app: other}}");
     eventually("it is replaced", () -> pods().size() == 2);
     eventually(
-        "it is released",
-        () -> OwnerReference.controllerOf(cluster.get(Pods.RESOURCE, "orphan")).isEmpty());
+        "it is released", () -> Pod.of(cluster.get(PODS, "orphan")).controllerRef().isEmpty());
   }
 
   @Test
@@ -149,7 +157,7 @@ class ReplicaSetControllerTest {
     ObjectValue owner = create("web", 1);
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            PODS,
             """
             metadata:
               name: stranger
@@ -159,40 +167,39 @@ class ReplicaSetControllerTest {
               - {apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: %s, controller: true}
             spec: {containers: [{name: main, image: none}]}
             """
-                .formatted(ObjectMeta.uid(owner)));
+                .formatted(AnyObject.of(owner).uid()));
     eventually("one pod exists here", () -> pods().size() == 1);
     var _ = cluster.patch(REPLICA_SETS, "web", "", "spec: {replicas: 0}");
     eventually("it is deleted", () -> pods().isEmpty());
     ObjectKey stranger = new ObjectKey("other", "stranger");
-    assertThat(cluster.client().fetch(Pods.RESOURCE, stranger, ""))
-        .hasValueSatisfying(pod -> assertThat(ObjectMeta.isBeingDeleted(pod)).isFalse());
+    assertThat(cluster.client().fetch(PODS, stranger, ""))
+        .hasValueSatisfying(pod -> assertThat(Pod.of(pod).isBeingDeleted()).isFalse());
   }
 
   @Test
   void doesNotAdoptPodsThatHaveEnded() {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            PODS,
             """
             metadata: {name: done, labels: {app: web}}
             spec: {containers: [{name: main, image: none}]}
             """);
-    var _ = cluster.patch(Pods.RESOURCE, "done", "status", "status: {phase: Succeeded}");
+    var _ = cluster.patch(PODS, "done", "status", "status: {phase: Succeeded}");
     var _ = create("web", 1);
     eventually("there is another pod", () -> pods().size() == 2);
     eventually("the status counts it", () -> status("web", "replicas").equals(Optional.of(1L)));
-    assertThat(OwnerReference.controllerOf(cluster.get(Pods.RESOURCE, "done"))).isEmpty();
+    assertThat(Pod.of(cluster.get(PODS, "done")).controllerRef()).isEmpty();
   }
 
   @Test
   void sparesALaterPodWithTheSameName() throws Exception {
     String yaml = "{metadata: {name: again}, spec: {containers: [{name: main, image: none}]}}";
-    ObjectValue first = cluster.create(Pods.RESOURCE, yaml);
-    cluster.delete(Pods.RESOURCE, "again", "gracePeriodSeconds: 0");
-    ObjectValue second = cluster.create(Pods.RESOURCE, yaml);
-    new PodControl(cluster.client(), second).delete(first);
-    assertThat(ObjectMeta.uid(cluster.get(Pods.RESOURCE, "again")))
-        .isEqualTo(ObjectMeta.uid(second));
+    ObjectValue first = cluster.create(PODS, yaml);
+    cluster.delete(PODS, "again", "gracePeriodSeconds: 0");
+    ObjectValue second = cluster.create(PODS, yaml);
+    new PodControl(new TypedClient(cluster.client()), Pod.of(second)).delete(Pod.of(first));
+    assertThat(Pod.of(cluster.get(PODS, "again")).uid()).isEqualTo(AnyObject.of(second).uid());
   }
 
   @Test
@@ -204,11 +211,12 @@ class ReplicaSetControllerTest {
     eventually(
         "the condition says why",
         () ->
-            Conditions.find(cluster.get(REPLICA_SETS, "web"), "ReplicaFailure")
+            Conditions.find(AnyObject.of(cluster.get(REPLICA_SETS, "web")), "ReplicaFailure")
                 .filter(
                     condition ->
-                        condition.text("reason").equals(Optional.of("FailedCreate"))
+                        condition.reason().equals("FailedCreate")
                             && condition
+                                .json()
                                 .text("message")
                                 .orElse("")
                                 .contains("exceeded quota: none"))
@@ -217,7 +225,7 @@ class ReplicaSetControllerTest {
     eventually("pods are created in the end", () -> pods().size() == 2);
     eventually(
         "the condition is removed",
-        () -> !Conditions.isTrue(cluster.get(REPLICA_SETS, "web"), "ReplicaFailure"));
+        () -> !Conditions.isTrue(AnyObject.of(cluster.get(REPLICA_SETS, "web")), "ReplicaFailure"));
   }
 
   @Test
@@ -247,7 +255,7 @@ class ReplicaSetControllerTest {
     String status =
         "status: {phase: Running, conditions: [{type: Ready, status: 'True', lastTransitionTime: '%s'}]}"
             .formatted(Timestamps.seconds(cluster.now()));
-    var _ = cluster.patch(Pods.RESOURCE, ObjectMeta.name(pods().getFirst()), "status", status);
+    var _ = cluster.patch(PODS, Pod.of(pods().getFirst()).name(), "status", status);
     var _ =
         cluster.patch(
             REPLICA_SETS,
@@ -273,8 +281,8 @@ class ReplicaSetControllerTest {
             """);
 
     assertThat(pods()).isEmpty();
-    assertThat(Conditions.find(cluster.get(REPLICA_SETS, "bare"), "ReplicaFailure"))
-        .flatMap(condition -> condition.text("message"))
+    assertThat(Conditions.find(AnyObject.of(cluster.get(REPLICA_SETS, "bare")), "ReplicaFailure"))
+        .map(Condition::message)
         .contains("unable to create pods, no labels");
   }
 
@@ -291,7 +299,7 @@ class ReplicaSetControllerTest {
             (name, restarts) -> {
               var _ =
                   cluster.create(
-                      Pods.RESOURCE,
+                      PODS,
                       """
                       metadata: {name: %s, labels: {app: web}}
                       spec: {nodeName: %s, containers: [{name: main, image: none}]}
@@ -300,7 +308,7 @@ class ReplicaSetControllerTest {
               String status =
                   "status: {containerStatuses: [{name: main, restartCount: %d}]}"
                       .formatted(restarts);
-              var _ = cluster.patch(Pods.RESOURCE, name, "status", status);
+              var _ = cluster.patch(PODS, name, "status", status);
             });
     var _ = create("web", 3);
 
@@ -309,8 +317,9 @@ class ReplicaSetControllerTest {
     var _ = cluster.patch(REPLICA_SETS, "web", "", change);
 
     assertThat(pods())
+        .map(Pod::of)
         .filteredOn(Pods::isActive)
-        .map(ObjectMeta::name)
+        .map(Pod::name)
         .containsExactly(kept.split(" "));
   }
 }

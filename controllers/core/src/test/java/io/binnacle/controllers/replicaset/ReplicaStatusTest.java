@@ -2,10 +2,12 @@ package io.binnacle.controllers.replicaset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.meta.Conditions;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +17,10 @@ class ReplicaStatusTest {
   @Test
   void reportsAFailedDeletionWithTheMessageOfKubernetes() {
     SpiException failure = new SpiException(ErrorKind.CALLER, "Forbidden", "denied");
-    ObjectValue updated =
-        new ReplicaStatus(ObjectValue.empty(), List.of(ObjectValue.empty()), Instant.EPOCH)
-            .update(ReplicaKind.REPLICA_SET, 0, Optional.of(failure));
-    assertThat(Conditions.find(updated, "ReplicaFailure").flatMap(found -> found.text("message")))
+    ReplicaSet updated =
+        new ReplicaStatus(new ReplicaSet(), List.of(new Pod()), Instant.EPOCH)
+            .update(Optional.of(0), Optional.of(failure));
+    assertThat(Conditions.find(updated, "ReplicaFailure").map(Condition::message))
         .contains("unable to delete pods: denied");
   }
 }

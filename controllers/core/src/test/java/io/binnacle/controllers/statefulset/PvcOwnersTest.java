@@ -3,8 +3,10 @@ package io.binnacle.controllers.statefulset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apps.v1.StatefulSet;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.OwnerReference;
 import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,24 +41,31 @@ class PvcOwnersTest {
   })
   void followThePolicy(
       String whenDeleted, String whenScaled, int ordinal, String before, String expected) {
-    ObjectValue set =
-        TestCluster.parse(
-            """
+    StatefulSet set =
+        StatefulSet.of(
+            TestCluster.parse(
+                """
             metadata: {name: db, uid: S}
             spec:
               replicas: 1
               persistentVolumeClaimRetentionPolicy: {whenDeleted: %s, whenScaled: %s}
             """
-                .formatted(whenDeleted, whenScaled));
-    ObjectValue pod = TestCluster.parse("metadata: {name: db-%d, uid: P}".formatted(ordinal));
+                    .formatted(whenDeleted, whenScaled)));
+    Pod pod = Pod.of(TestCluster.parse("metadata: {name: db-%d, uid: P}".formatted(ordinal)));
     StringBuilder owners = new StringBuilder();
     before.chars().forEach(owner -> owners.append("  - ").append(reference(owner, ordinal)));
-    ObjectValue claim = TestCluster.parse("metadata:\n  name: disk\n  ownerReferences:\n" + owners);
+    PersistentVolumeClaim claim =
+        PersistentVolumeClaim.of(
+            TestCluster.parse("metadata:\n  name: disk\n  ownerReferences:\n" + owners));
 
     StringBuilder result = new StringBuilder();
     for (OwnerReference owner :
-        OwnerReference.of(new PvcOwners(new StatefulSetSpec(set), pod, ordinal).applyTo(claim))) {
-      result.append(owner.isController() ? owner.uid() : owner.uid().toLowerCase(Locale.ROOT));
+        new PvcOwners(new StatefulSetRules(set), pod, ordinal)
+            .applyTo(claim)
+            .metadata()
+            .ownerReferences()) {
+      result.append(
+          owner.controller().orElse(false) ? owner.uid() : owner.uid().toLowerCase(Locale.ROOT));
     }
     assertThat(result.toString()).isEqualTo(expected);
   }

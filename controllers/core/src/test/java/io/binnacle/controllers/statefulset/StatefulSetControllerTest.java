@@ -5,12 +5,15 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.history.RevisionHistory;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.apps.v1.ControllerRevision;
+import io.binnacle.views.apps.v1.StatefulSet;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.OwnerReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -23,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StatefulSetControllerTest {
-  private static final GroupVersionResource SETS = StatefulSetController.RESOURCE;
+  private static final GroupVersionResource PVCS = PersistentVolumeClaim.TYPE.resource();
+  private static final GroupVersionResource REVISIONS = ControllerRevision.TYPE.resource();
+  private static final GroupVersionResource PODS = Pod.TYPE.resource();
+  private static final GroupVersionResource SETS = StatefulSet.TYPE.resource();
 
   @TempDir static Path directory;
   private static TestCluster cluster;
@@ -40,12 +46,12 @@ class StatefulSetControllerTest {
 
   @AfterEach
   void deleteAll() {
-    for (GroupVersionResource resource :
-        List.of(SETS, Pods.RESOURCE, VolumeClaims.RESOURCE, RevisionHistory.RESOURCE)) {
+    for (GroupVersionResource resource : List.of(SETS, PODS, PVCS, REVISIONS)) {
       cluster
           .list(resource)
           .forEach(
-              object -> cluster.delete(resource, ObjectMeta.name(object), "gracePeriodSeconds: 0"));
+              object ->
+                  cluster.delete(resource, AnyObject.of(object).name(), "gracePeriodSeconds: 0"));
     }
   }
 
@@ -80,10 +86,10 @@ class StatefulSetControllerTest {
 
   /// Returns the pods as `NAME IMAGE`.
   private static List<String> pods() {
-    return cluster.list(Pods.RESOURCE).stream()
+    return cluster.list(PODS).stream()
         .map(
             pod ->
-                ObjectMeta.name(pod)
+                Pod.of(pod).name()
                     + " "
                     + ((ObjectValue) pod.items("spec", "containers").getFirst())
                         .text("image")
@@ -92,7 +98,7 @@ class StatefulSetControllerTest {
   }
 
   private static List<String> claims() {
-    return cluster.list(VolumeClaims.RESOURCE).stream().map(ObjectMeta::name).toList();
+    return cluster.list(PVCS).stream().map(AnyObject::of).map(AnyObject::name).toList();
   }
 
   private static void awaitPods(String... pods) {
@@ -104,9 +110,9 @@ class StatefulSetControllerTest {
     eventually(
         "the pods are " + List.of(pods),
         () -> {
-          for (ObjectValue pod : cluster.list(Pods.RESOURCE)) {
-            String name = ObjectMeta.name(pod);
-            if (!Pods.isReady(pod) && cluster.find(Pods.RESOURCE, name).isPresent()) {
+          for (ObjectValue pod : cluster.list(PODS)) {
+            String name = Pod.of(pod).name();
+            if (!Pods.isReady(Pod.of(pod)) && cluster.find(PODS, name).isPresent()) {
               cluster.runPod(name);
             }
           }
@@ -120,15 +126,15 @@ class StatefulSetControllerTest {
     var _ = create("v1", 3, "ordinals: {start: 1}");
     awaitPods("db-1 v1");
     remains("one pod until it is ready", () -> pods().size() == 1);
-    ObjectValue pod = cluster.get(Pods.RESOURCE, "db-1");
+    ObjectValue pod = cluster.get(PODS, "db-1");
     assertThat(pod.text("metadata", "generateName")).contains("db-");
     assertThat(pod.text("spec", "hostname")).contains("db-1");
     assertThat(pod.text("spec", "subdomain")).contains("data");
-    assertThat(ObjectMeta.labels(pod).text("statefulset.kubernetes.io/pod-name")).contains("db-1");
-    assertThat(ObjectMeta.labels(pod).text("apps.kubernetes.io/pod-index")).contains("1");
+    assertThat(Pod.of(pod).label("statefulset.kubernetes.io/pod-name")).contains("db-1");
+    assertThat(Pod.of(pod).label("apps.kubernetes.io/pod-index")).contains("1");
     awaitRunning("db-1 v1", "db-2 v1", "db-3 v1");
 
-    cluster.delete(Pods.RESOURCE, "db-1", "gracePeriodSeconds: 0");
+    cluster.delete(PODS, "db-1", "gracePeriodSeconds: 0");
     eventually("it is replaced", () -> pods().size() == 3);
     change("spec: {replicas: 1}");
     remains("no others are deleted until it is ready", () -> pods().size() == 3);
@@ -152,7 +158,7 @@ class StatefulSetControllerTest {
     assertThat(db().text("status", "currentRevision"))
         .isNotEqualTo(db().text("status", "updateRevision"));
 
-    cluster.delete(Pods.RESOURCE, "db-0", "gracePeriodSeconds: 0");
+    cluster.delete(PODS, "db-0", "gracePeriodSeconds: 0");
     awaitRunning("db-0 v1", "db-1 v2", "db-2 v2");
     change("spec: {updateStrategy: {rollingUpdate: {partition: 0}}}");
     awaitRunning("db-0 v2", "db-1 v2", "db-2 v2");
@@ -171,14 +177,13 @@ class StatefulSetControllerTest {
       awaitRunning("db-0 " + image);
     }
     eventually("it is current", () -> db().text("status", "currentRevision").equals(first));
-    assertThat(cluster.get(RevisionHistory.RESOURCE, first.orElseThrow()).integer("revision"))
-        .contains(3L);
+    assertThat(cluster.get(REVISIONS, first.orElseThrow()).integer("revision")).contains(3L);
     setImage("v3");
     awaitRunning("db-0 v3");
     eventually(
         "one revision is kept besides the current one",
         () ->
-            cluster.list(RevisionHistory.RESOURCE).stream()
+            cluster.list(REVISIONS).stream()
                 .map(revision -> revision.integer("revision").orElseThrow())
                 .sorted()
                 .toList()
@@ -191,11 +196,10 @@ class StatefulSetControllerTest {
     eventually("there is a revision", () -> db().text("status", "updateRevision").isPresent());
     String name = db().text("status", "updateRevision").orElseThrow();
     cluster.delete(SETS, "db", "");
-    cluster.delete(RevisionHistory.RESOURCE, name, "");
+    cluster.delete(REVISIONS, name, "");
     var _ =
         cluster.create(
-            RevisionHistory.RESOURCE,
-            "{metadata: {name: %s}, revision: 7, data: {spec: {}}}".formatted(name));
+            REVISIONS, "{metadata: {name: %s}, revision: 7, data: {spec: {}}}".formatted(name));
     var _ = create("v1", 0, "");
     eventually(
         "the collision is counted",
@@ -230,7 +234,7 @@ class StatefulSetControllerTest {
     awaitRunning("db-0 v1", "db-1 v1");
     setImage("v2");
     remains("the old pods", () -> pods().equals(List.of("db-0 v1", "db-1 v1")));
-    cluster.delete(Pods.RESOURCE, "db-0", "gracePeriodSeconds: 0");
+    cluster.delete(PODS, "db-0", "gracePeriodSeconds: 0");
     awaitRunning("db-0 v2", "db-1 v1");
   }
 
@@ -238,15 +242,11 @@ class StatefulSetControllerTest {
   void replacesPodsThatHaveEnded() {
     var _ = create("v1", 1, "");
     awaitPods("db-0 v1");
-    String uid = ObjectMeta.uid(cluster.get(Pods.RESOURCE, "db-0"));
-    var _ = cluster.patch(Pods.RESOURCE, "db-0", "status", "status: {phase: Failed}");
+    String uid = Pod.of(cluster.get(PODS, "db-0")).uid();
+    var _ = cluster.patch(PODS, "db-0", "status", "status: {phase: Failed}");
     eventually(
         "there is another",
-        () ->
-            cluster
-                .find(Pods.RESOURCE, "db-0")
-                .filter(pod -> !ObjectMeta.uid(pod).equals(uid))
-                .isPresent());
+        () -> cluster.find(PODS, "db-0").filter(pod -> !Pod.of(pod).uid().equals(uid)).isPresent());
   }
 
   @Test
@@ -255,7 +255,7 @@ class StatefulSetControllerTest {
     awaitPods("db-0 v1");
     var _ =
         cluster.patch(
-            Pods.RESOURCE,
+            PODS,
             "db-0",
             "status",
             """
@@ -284,11 +284,11 @@ class StatefulSetControllerTest {
     var _ = create("v1", 2, CLAIMS);
     awaitRunning("db-0 v1", "db-1 v1");
     assertThat(claims()).containsExactly("disk-db-0", "disk-db-1");
-    ObjectValue claim = cluster.get(VolumeClaims.RESOURCE, "disk-db-0");
-    assertThat(ObjectMeta.labels(claim).names()).containsExactlyInAnyOrder("tier", "app");
-    assertThat(OwnerReference.of(claim)).isEmpty();
+    ObjectValue claim = cluster.get(PVCS, "disk-db-0");
+    assertThat(AnyObject.of(claim).labels().keySet()).containsExactlyInAnyOrder("tier", "app");
+    assertThat(AnyObject.of(claim).metadata().ownerReferences()).isEmpty();
     assertThat(
-            cluster.get(Pods.RESOURCE, "db-0").items("spec", "volumes").stream()
+            cluster.get(PODS, "db-0").items("spec", "volumes").stream()
                 .map(volume -> ((ObjectValue) volume).text("persistentVolumeClaim", "claimName"))
                 .toList())
         .contains(Optional.of("disk-db-0"));
@@ -308,16 +308,20 @@ class StatefulSetControllerTest {
                 + " Delete}");
     awaitRunning("db-0 v1", "db-1 v1");
     assertThat(ownersOf("disk-db-1")).containsExactly("db");
-    assertThat(OwnerReference.of(cluster.get(VolumeClaims.RESOURCE, "disk-db-1")).getFirst().uid())
-        .isEqualTo(ObjectMeta.uid(set));
+    assertThat(
+            AnyObject.of(cluster.get(PVCS, "disk-db-1"))
+                .metadata()
+                .ownerReferences()
+                .getFirst()
+                .uid())
+        .isEqualTo(AnyObject.of(set).uid());
     change("spec: {replicas: 1}");
     awaitPods("db-0 v1");
     assertThat(ownersOf("disk-db-1")).as("it is deleted with its pod").containsExactly("db-1");
     change("spec: {replicas: 2}");
     remains("the new pod waits for that", () -> pods().size() == 1);
-    var _ =
-        cluster.patch(VolumeClaims.RESOURCE, "disk-db-1", "", "metadata: {labels: {app: null}}");
-    cluster.delete(VolumeClaims.RESOURCE, "disk-db-1", "");
+    var _ = cluster.patch(PVCS, "disk-db-1", "", "metadata: {labels: {app: null}}");
+    cluster.delete(PVCS, "disk-db-1", "");
     awaitRunning("db-0 v1", "db-1 v1");
     assertThat(ownersOf("disk-db-1")).containsExactly("db");
   }
@@ -326,12 +330,10 @@ class StatefulSetControllerTest {
   void aTerminatingPodKeepsOwningItsClaimWhenItsOrdinalReturns() {
     var _ = create("v1", 1, CLAIMS + "persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}");
     awaitRunning("db-0 v1");
-    var _ = cluster.patch(Pods.RESOURCE, "db-0", "", "metadata: {finalizers: [example.com/a]}");
+    var _ = cluster.patch(PODS, "db-0", "", "metadata: {finalizers: [example.com/a]}");
     try {
       change("spec: {replicas: 0}");
-      eventually(
-          "the pod terminates",
-          () -> ObjectMeta.isBeingDeleted(cluster.get(Pods.RESOURCE, "db-0")));
+      eventually("the pod terminates", () -> Pod.of(cluster.get(PODS, "db-0")).isBeingDeleted());
       change("spec: {replicas: 1}");
       eventually(
           "the controller has seen the change",
@@ -340,12 +342,12 @@ class StatefulSetControllerTest {
       assertThat(ownersOf("disk-db-0")).containsExactly("db-0");
     } finally {
       cluster.delete(SETS, "db", "");
-      var _ = cluster.patch(Pods.RESOURCE, "db-0", "", "metadata: {finalizers: null}");
+      var _ = cluster.patch(PODS, "db-0", "", "metadata: {finalizers: null}");
     }
   }
 
   private static List<String> ownersOf(String claim) {
-    return OwnerReference.of(cluster.get(VolumeClaims.RESOURCE, claim)).stream()
+    return AnyObject.of(cluster.get(PVCS, claim)).metadata().ownerReferences().stream()
         .map(OwnerReference::name)
         .toList();
   }
@@ -355,7 +357,7 @@ class StatefulSetControllerTest {
     for (String name : List.of("db-0", "db-00", "other-1")) {
       var _ =
           cluster.create(
-              Pods.RESOURCE,
+              PODS,
               """
               metadata: {name: %s, labels: {app: db}}
               spec: {containers: [{name: main, image: v1}]}
@@ -363,16 +365,16 @@ class StatefulSetControllerTest {
                   .formatted(name));
     }
     var _ = create("v1", 1, "");
-    assertThat(ObjectMeta.labels(cluster.get(Pods.RESOURCE, "db-0")).names())
-        .containsExactly("app");
+    assertThat(Pod.of(cluster.get(PODS, "db-0")).labels().keySet()).containsExactly("app");
     cluster.runPod("db-0");
     eventually(
         "its pod is adopted and labeled",
         () ->
-            ObjectMeta.labels(cluster.get(Pods.RESOURCE, "db-0"))
-                .has("statefulset.kubernetes.io/pod-name"));
-    assertThat(OwnerReference.controllerOf(cluster.get(Pods.RESOURCE, "db-00"))).isEmpty();
-    assertThat(OwnerReference.controllerOf(cluster.get(Pods.RESOURCE, "other-1"))).isEmpty();
+            Pod.of(cluster.get(PODS, "db-0"))
+                .labels()
+                .containsKey("statefulset.kubernetes.io/pod-name"));
+    assertThat(Pod.of(cluster.get(PODS, "db-00")).controllerRef()).isEmpty();
+    assertThat(Pod.of(cluster.get(PODS, "other-1")).controllerRef()).isEmpty();
   }
 
   @Test
@@ -382,7 +384,7 @@ class StatefulSetControllerTest {
     setImage("v2");
     assertThat(pods()).containsExactly("db-0 v1", "db-1 v1", "db-2 v2");
 
-    cluster.delete(Pods.RESOURCE, "db-0", "gracePeriodSeconds: 0");
+    cluster.delete(PODS, "db-0", "gracePeriodSeconds: 0");
     assertThat(pods()).containsExactly("db-0 v1", "db-1 v1", "db-2 v2");
     awaitRunning("db-0 v2", "db-1 v2", "db-2 v2");
   }
@@ -391,8 +393,11 @@ class StatefulSetControllerTest {
   void recreatesADeletedRevision() {
     var _ = create("v1", 0, "");
     String name = db().text("status", "updateRevision").orElseThrow();
-    cluster.delete(RevisionHistory.RESOURCE, name, "");
-    assertThat(cluster.list(RevisionHistory.RESOURCE)).map(ObjectMeta::name).containsExactly(name);
+    cluster.delete(REVISIONS, name, "");
+    assertThat(cluster.list(REVISIONS))
+        .map(AnyObject::of)
+        .map(AnyObject::name)
+        .containsExactly(name);
   }
 
   @Test
@@ -400,7 +405,7 @@ class StatefulSetControllerTest {
     var _ = create("v1", 0, "revisionHistoryLimit: -1");
     setImage("v2");
     setImage("v3");
-    assertThat(cluster.list(RevisionHistory.RESOURCE)).hasSize(3);
+    assertThat(cluster.list(REVISIONS)).hasSize(3);
   }
 
   @Test
@@ -414,7 +419,7 @@ class StatefulSetControllerTest {
   void reportsAClaimThatAlreadyHasAnotherController() {
     var _ =
         cluster.create(
-            VolumeClaims.RESOURCE,
+            PVCS,
             """
             metadata:
               name: disk-db-0
@@ -435,7 +440,7 @@ class StatefulSetControllerTest {
         "an Event starts with " + prefix,
         () ->
             cluster.list(GroupVersionResource.core("events")).stream()
-                .filter(event -> event.hasTextAt(ObjectMeta.uid(db()), "involvedObject", "uid"))
+                .filter(event -> event.hasTextAt(AnyObject.of(db()).uid(), "involvedObject", "uid"))
                 .anyMatch(event -> event.text("message").orElse("").startsWith(prefix)));
   }
 
@@ -469,7 +474,7 @@ class StatefulSetControllerTest {
     awaitEvent("Create Pod db-0 in StatefulSet db failed error: failed to create PVC bad-db-0: ");
     assertThat(claims()).containsExactly("disk-db-0");
     setImage("v3");
-    assertThat(cluster.list(RevisionHistory.RESOURCE))
+    assertThat(cluster.list(REVISIONS))
         .extracting(revision -> revision.integer("revision").orElseThrow())
         .containsExactlyInAnyOrder(1L, 3L);
   }
@@ -477,7 +482,7 @@ class StatefulSetControllerTest {
   @Test
   void aNewRetentionPolicyWaitsUntilARunningPodIsReady() {
     var _ = create("v1", 1, CLAIMS);
-    var _ = cluster.patch(Pods.RESOURCE, "db-0", "status", "status: {phase: Running}");
+    var _ = cluster.patch(PODS, "db-0", "status", "status: {phase: Running}");
     change("spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}");
     assertThat(ownersOf("disk-db-0")).isEmpty();
 
@@ -497,13 +502,13 @@ class StatefulSetControllerTest {
     var _ = create("v1", 1, "");
     String revision = db().text("status", "updateRevision").orElseThrow();
     cluster.delete(SETS, "db", "propagationPolicy: Foreground");
-    cluster.delete(RevisionHistory.RESOURCE, revision, "");
-    cluster.delete(Pods.RESOURCE, "db-0", "gracePeriodSeconds: 0");
+    cluster.delete(REVISIONS, revision, "");
+    cluster.delete(PODS, "db-0", "gracePeriodSeconds: 0");
 
     ObjectValue set = db();
     change("metadata: {finalizers: null}");
     assertThat(set.integer("status", "replicas")).contains(0L);
     assertThat(set.text("status", "updateRevision")).contains(revision);
-    assertThat(cluster.list(RevisionHistory.RESOURCE)).isEmpty();
+    assertThat(cluster.list(REVISIONS)).isEmpty();
   }
 }

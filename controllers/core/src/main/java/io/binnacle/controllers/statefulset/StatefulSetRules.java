@@ -1,20 +1,19 @@
 package io.binnacle.controllers.statefulset;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apps.v1.StatefulSet;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import java.util.AbstractList;
 import java.util.List;
 
-/// Reads the `spec` of a StatefulSet.
-record StatefulSetSpec(ObjectValue set) {
+/// What follows from the `spec` of a StatefulSet for its pods and PVCs.
+record StatefulSetRules(StatefulSet set) {
 
   int replicas() {
-    return FieldValues.number(set, "spec", "replicas");
+    return set.spec().replicas().orElse(0);
   }
 
   private int firstOrdinal() {
-    return FieldValues.number(set, "spec", "ordinals", "start");
+    return set.spec().ordinals().start();
   }
 
   /// Returns the ordinals of the pods that must exist, in ascending order. The list computes its
@@ -41,53 +40,53 @@ record StatefulSetSpec(ObjectValue set) {
 
   /// Whether pods are created and deleted one after the other.
   boolean isOrdered() {
-    return !set.hasTextAt("Parallel", "spec", "podManagementPolicy");
+    return !set.spec().podManagementPolicy().equals("Parallel");
   }
 
   /// Whether pods with an old template are replaced; otherwise users delete them (`OnDelete`).
   boolean isRollingUpdate() {
-    return set.hasTextAt("RollingUpdate", "spec", "updateStrategy", "type");
+    return set.spec().updateStrategy().type().equals("RollingUpdate");
   }
 
   /// Whether a pod keeps the old template during a rolling update, since it is below the partition.
   boolean keepsOldTemplate(int ordinal) {
     return ordinal - firstOrdinal()
-        < FieldValues.number(set, "spec", "updateStrategy", "rollingUpdate", "partition");
+        < set.spec().updateStrategy().rollingUpdate().partition().orElse(0);
   }
 
   /// Whether a missing pod is created from the old template. Without `rollingUpdate` there is no
   /// partition, and the status shows which pods the rollout has not reached.
   boolean isCreatedFromOldTemplate(int ordinal) {
     boolean lacksPartition =
-        isRollingUpdate() && set.object("spec", "updateStrategy", "rollingUpdate").isEmpty();
+        isRollingUpdate() && !set.spec().updateStrategy().rollingUpdate().isPresent();
     return lacksPartition
-        ? ordinal - firstOrdinal() < FieldValues.number(set, "status", "currentReplicas")
+        ? ordinal - firstOrdinal() < set.status().currentReplicas()
         : keepsOldTemplate(ordinal);
   }
 
   int minReadySeconds() {
-    return FieldValues.number(set, "spec", "minReadySeconds");
+    return set.spec().minReadySeconds();
   }
 
   /// Returns how many unused revisions to keep. A negative `revisionHistoryLimit` keeps all.
   int historyLimit() {
-    int limit = set.integer("spec", "revisionHistoryLimit").map(Long::intValue).orElse(10);
+    int limit = set.spec().revisionHistoryLimit().orElse(10);
     return limit < 0 ? Integer.MAX_VALUE : limit;
   }
 
-  List<ObjectValue> claimTemplates() {
-    return set.objects("spec", "volumeClaimTemplates");
+  List<PersistentVolumeClaim> claimTemplates() {
+    return set.spec().volumeClaimTemplates();
   }
 
   /// Returns the name of a pod's claim.
   ///
   /// @param template an item of [#claimTemplates]
-  String claimName(ObjectValue template, int ordinal) {
+  String claimName(PersistentVolumeClaim template, int ordinal) {
     return claimPrefix(template) + ordinal;
   }
 
-  private String claimPrefix(ObjectValue template) {
-    return ObjectMeta.name(template) + "-" + ObjectMeta.name(set) + "-";
+  private String claimPrefix(PersistentVolumeClaim template) {
+    return template.name() + "-" + set.name() + "-";
   }
 
   /// Whether a name may be that of a pod's claim.
@@ -97,15 +96,11 @@ record StatefulSetSpec(ObjectValue set) {
 
   /// Whether the claims are deleted with the StatefulSet.
   boolean deletesClaimsWithSet() {
-    return deletesClaims("whenDeleted");
+    return set.spec().persistentVolumeClaimRetentionPolicy().whenDeleted().equals("Delete");
   }
 
   /// Whether claims are deleted when there are fewer pods.
   boolean deletesClaimsOfSurplusPods() {
-    return deletesClaims("whenScaled");
-  }
-
-  private boolean deletesClaims(String event) {
-    return set.hasTextAt("Delete", "spec", "persistentVolumeClaimRetentionPolicy", event);
+    return set.spec().persistentVolumeClaimRetentionPolicy().whenScaled().equals("Delete");
   }
 }

@@ -1,0 +1,78 @@
+package io.binnacle.controllers.statefulset;
+
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.history.Revision;
+import io.binnacle.controllers.history.RevisionHistory;
+import io.binnacle.views.apps.v1.StatefulSet;
+import io.binnacle.views.apps.v1.StatefulSetStatus;
+import io.binnacle.views.core.v1.Pod;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Computes the `status` of a StatefulSet, by which `kubectl rollout status` follows a rolling
+/// update.
+record PodCounts(StatefulSetRules rules, Collection<Pod> pods, Instant now) {
+
+  /// Returns the StatefulSet with its new status; the same as before if nothing has changed.
+  ///
+  /// @param current the revision from which a rolling update started
+  /// @param update the revision of the present template
+  StatefulSet update(Revision current, RevisionHistory.Current update) {
+    String newest = update.revision().name();
+    int ready = count(PodCounts::isReady);
+    int updated = countOf(newest);
+    boolean isComplete =
+        rules.isRollingUpdate()
+            && updated == rules.replicas()
+            && ready == rules.replicas()
+            && pods.size() == rules.replicas();
+    StatefulSet set = rules.set();
+    StatefulSetStatus status =
+        new StatefulSetStatus()
+            .withObservedGeneration(set.metadata().generation())
+            .withReplicas(pods.size())
+            .withAvailableReplicas(count(this::isAvailable))
+            .withReadyReplicas(ready)
+            .withCurrentReplicas(isComplete ? updated : countOf(current.name()))
+            .withUpdatedReplicas(updated)
+            .withCurrentRevision(isComplete ? newest : current.name())
+            .withUpdateRevision(newest)
+            .withCollisionCount(update.collisions());
+    // As in Kubernetes, conditions that other clients have set stay until the status changes.
+    return status.equals(set.status().withConditions(List.of())) ? set : set.withStatus(status);
+  }
+
+  /// Returns a StatefulSet whose status no longer counts one pod of the current revision.
+  static StatefulSet withOneLessCurrent(StatefulSet set) {
+    int remaining = Math.max(0, set.status().currentReplicas() - 1);
+    return set.withStatus(status -> status.withCurrentReplicas(remaining));
+  }
+
+  private int count(Predicate<Pod> state) {
+    return (int) pods.stream().filter(state).count();
+  }
+
+  private int countOf(String revision) {
+    return count(pod -> PodIdentity.revisionOf(pod).equals(revision) && !pod.isBeingDeleted());
+  }
+
+  private static boolean isReady(Pod pod) {
+    return pod.status().phase().equals("Running") && Pods.isReady(pod);
+  }
+
+  private boolean isAvailable(Pod pod) {
+    return isReady(pod) && Pods.isAvailable(pod, rules.minReadySeconds(), now);
+  }
+
+  /// Returns when the next ready pod becomes available; empty if all are.
+  Optional<Instant> nextAvailability() {
+    return pods.stream()
+        .filter(pod -> isReady(pod) && !isAvailable(pod))
+        .flatMap(pod -> Pods.readySince(pod).stream())
+        .map(since -> since.plusSeconds(rules.minReadySeconds()))
+        .min(Instant::compareTo);
+  }
+}
