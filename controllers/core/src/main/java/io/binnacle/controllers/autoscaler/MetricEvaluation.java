@@ -107,25 +107,27 @@ record MetricEvaluation(
     } catch (SpiException e) {
       throw MetricFailure.of("unable to get metrics for resource " + resource, e);
     }
-    PodGroups groups = groupPods(metrics, resource.equals("cpu"));
+    Map<String, Sample> samples = samples(metrics, resource.equals("cpu"));
     UsageTarget target =
         average.isPresent()
             ? new UsageTarget.Average(average.get())
             : new UsageTarget.Utilization(
                 source.target().averageUtilization().orElse(0),
                 PodRequests.of(pods, resource, source.container()));
-    return calculation.byPods(target, groups);
+    return calculation.byPods(target, samples);
   }
 
-  private PodGroups groupPods(Map<String, PodMetric> metrics, boolean isCpu) throws SpiException {
+  private Map<String, Sample> samples(Map<String, PodMetric> metrics, boolean isCpu)
+      throws SpiException {
     if (pods.isEmpty()) {
       throw MetricFailure.of(NO_PODS);
     }
-    PodGroups groups = PodGroups.of(pods, metrics, isCpu, settings, now);
-    if (groups.values().isEmpty()) {
+    Map<String, Sample> samples =
+        Sample.of(pods, metrics, isCpu ? new CpuWarmUp(settings, now)::isOver : (_, _) -> true);
+    if (samples.values().stream().noneMatch(Sample.Measured.class::isInstance)) {
       throw MetricFailure.of("did not receive metrics for targeted pods (pods might be unready)");
     }
-    return groups;
+    return samples;
   }
 
   private MetricProposal evaluatePods(ObjectMetricSource source) throws SpiException {
@@ -139,7 +141,7 @@ record MetricEvaluation(
     }
     long target = source.target().averageValue().map(PodMetric::milli).orElse(0L);
     Proposal proposal =
-        calculation.byPods(new UsageTarget.Average(target), groupPods(metrics, /* isCpu= */ false));
+        calculation.byPods(new UsageTarget.Average(target), samples(metrics, /* isCpu= */ false));
     return proposal(
         proposal.replicas(),
         "pods metric " + name,

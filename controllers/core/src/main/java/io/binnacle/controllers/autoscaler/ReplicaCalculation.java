@@ -8,6 +8,7 @@ import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscalerBehavior;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Calculates how many replicas a workload needs by one metric.
 ///
@@ -37,34 +38,40 @@ record ReplicaCalculation(int current, double downTolerance, double upTolerance)
     return 1 - downTolerance <= ratio && ratio <= 1 + upTolerance;
   }
 
-  /// Returns the number of replicas for a metric that is measured for each pod. For pods without
-  /// the metric it assumes the value that leads to the smaller change.
-  Proposal byPods(UsageTarget target, PodGroups pods) throws SpiException {
-    Usage usage = target.usage(pods.values());
-    boolean countsUnready = !pods.unready().isEmpty() && usage.ratio() > 1;
-    if (!countsUnready && pods.missing().isEmpty()) {
-      return new Proposal(
-          isTolerated(usage.ratio()) ? current : (int) Math.ceil(usage.ratio() * pods.ready()),
-          usage);
+  /// Returns the number of replicas for a metric that is measured for each pod. The measured pods
+  /// set the trend. Guesses for the other pods can weaken or cancel it, but never reverse it.
+  ///
+  /// @param samples by the names of the pods; at least one is measured
+  Proposal byPods(UsageTarget target, Map<String, Sample> samples) throws SpiException {
+    Map<String, Long> measured = values(samples, Trend.STEADY, target);
+    Usage usage = target.usage(measured);
+    Trend trend = Trend.of(usage.ratio(), 1);
+    Map<String, Long> estimated = values(samples, trend, target);
+    double ratio = target.usage(estimated).ratio();
+    if (estimated.equals(measured)) {
+      long serving =
+          samples.values().stream()
+              .filter(sample -> sample instanceof Sample.Measured found && found.isReplica())
+              .count();
+      return new Proposal(byRatio(ratio, serving), usage);
     }
-    Map<String, Long> assumedValues = new HashMap<>(pods.values());
-    if (usage.ratio() < 1) {
-      pods.missing().forEach(pod -> assumedValues.put(pod, target.assumedUsage(pod)));
-    } else if (usage.ratio() > 1) {
-      pods.missing().forEach(pod -> assumedValues.put(pod, 0L));
-    }
-    if (countsUnready) {
-      pods.unready().forEach(pod -> assumedValues.put(pod, 0L));
-    }
-    double ratio = target.usage(assumedValues).ratio();
-    int replicas = (int) Math.ceil(ratio * assumedValues.size());
-    // Assumed values must not reverse the direction of the scaling.
-    boolean isReversed =
-        (usage.ratio() < 1 && ratio > 1)
-            || (usage.ratio() > 1 && ratio < 1)
-            || (ratio < 1 && replicas > current)
-            || (ratio > 1 && replicas < current);
-    return new Proposal(isTolerated(ratio) || isReversed ? current : replicas, usage);
+    int replicas = byRatio(ratio, estimated.size());
+    boolean isDisputed =
+        Stream.of(trend, Trend.of(replicas, current)).anyMatch(Trend.of(ratio, 1)::opposes);
+    return new Proposal(isDisputed ? current : replicas, usage);
+  }
+
+  private static Map<String, Long> values(
+      Map<String, Sample> samples, Trend trend, UsageTarget target) {
+    Map<String, Long> values = new HashMap<>();
+    samples.forEach(
+        (pod, sample) -> sample.valueFor(trend, target).ifPresent(milli -> values.put(pod, milli)));
+    return values;
+  }
+
+  /// Returns how many replicas meet the target if `pods` pods use `ratio` times as much.
+  private int byRatio(double ratio, long pods) {
+    return isTolerated(ratio) ? current : (int) Math.ceil(ratio * pods);
   }
 
   /// Returns the number of replicas for a metric whose target is a total for all pods.
@@ -73,8 +80,7 @@ record ReplicaCalculation(int current, double downTolerance, double upTolerance)
   /// @param target the target for the total
   /// @param ready how many pods are ready
   int byValue(long value, long target, int ready) {
-    double ratio = (double) value / target;
-    return isTolerated(ratio) ? current : (int) Math.ceil(ratio * ready);
+    return byRatio((double) value / target, ready);
   }
 
   /// Returns the number of replicas for a metric whose target is an average for each pod.

@@ -3,11 +3,13 @@ package io.binnacle.controllers.autoscaler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.time.GoDuration;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
+import io.binnacle.views.core.v1.Pod;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,25 +37,51 @@ class ReplicaCalculationTest {
   })
   void followsTheUtilization(int current, int target, String usage, int replicas)
       throws SpiException {
-    Map<String, Long> values = new HashMap<>();
+    Map<String, Sample> pods = new HashMap<>();
     Map<String, Long> requests = new HashMap<>();
-    Set<String> unready = new HashSet<>();
-    Set<String> missing = new HashSet<>();
+
     for (String text : usage.split(" ", -1)) {
       String pod = "pod-" + requests.size();
       requests.put(pod, REQUEST);
-      switch (text) {
-        case "unready" -> unready.add(pod);
-        case "missing" -> missing.add(pod);
-        default -> values.put(pod, Long.valueOf(text));
-      }
+      pods.put(
+          pod,
+          switch (text) {
+            case "unready" -> new Sample.Starting();
+            case "missing" -> new Sample.Missing(pod);
+            default -> new Sample.Measured(Long.parseLong(text), /* isReplica= */ true);
+          });
     }
-    PodGroups pods = new PodGroups(values, unready, missing, values.size());
     assertThat(
             new ReplicaCalculation(current, 0.1, 0.1)
                 .byPods(new UsageTarget.Utilization(target, requests), pods)
                 .replicas())
         .isEqualTo(replicas);
+  }
+
+  /// Columns: the pod's age, its readiness, how long it has had it, and whether a sample of the
+  /// last minute counts. The initialization takes 300 seconds, and the initial readiness delay is
+  /// 30.
+  @ParameterizedTest
+  @CsvSource({
+    "100, True,   60, true",
+    "100, True,   59, false",
+    "100, False,  60, false",
+    "300, True,    1, true",
+    "300, False, 270, true",
+    "300, False, 271, false",
+  })
+  void ignoresCpuUsageWhileAPodStarts(int age, String ready, int readySeconds, boolean counts) {
+    Instant now = Instant.parse("2030-01-01T00:00:00Z");
+    Duration minute = Duration.ofMinutes(1);
+    HpaSettings settings =
+        new HpaSettings(minute, minute, 0.1, Duration.ofSeconds(300), Duration.ofSeconds(30));
+    Pod started = new Pod().withStatus(status -> status.withStartTime(now.minusSeconds(age)));
+    Pod pod =
+        Conditions.with(
+            started, Conditions.of("Ready", ready, "", ""), now.minusSeconds(readySeconds));
+
+    assertThat(new CpuWarmUp(settings, now).isOver(pod, new PodMetric(now, minute, 1)))
+        .isEqualTo(counts);
   }
 
   @Test
