@@ -58,6 +58,10 @@
       <artifactId>clients</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>views</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>

@@ -54,6 +54,10 @@
       <artifactId>clients</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>views</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

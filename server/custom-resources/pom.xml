@@ -50,6 +50,14 @@
       <artifactId>clients</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>kinds</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>views</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

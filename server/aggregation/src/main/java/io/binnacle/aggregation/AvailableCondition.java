@@ -1,12 +1,10 @@
 package io.binnacle.aggregation;
 
-import io.binnacle.spi.value.ListValue;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /// The condition `Available` of an APIService.
@@ -32,23 +30,8 @@ record AvailableCondition(String status, String reason, String message) {
 
   /// Returns the condition that an APIService has.
   static Optional<AvailableCondition> of(ObjectValue apiService) {
-    return find(apiService)
-        .map(
-            condition ->
-                new AvailableCondition(
-                    condition.text("status").orElse(""),
-                    condition.text("reason").orElse(""),
-                    condition.text("message").orElse("")));
-  }
-
-  private static Optional<ObjectValue> find(ObjectValue apiService) {
-    for (Value value : apiService.items("status", "conditions")) {
-      if (value instanceof ObjectValue condition
-          && condition.text("type").orElse("").equals(TYPE)) {
-        return Optional.of(condition);
-      }
-    }
-    return Optional.empty();
+    return Conditions.find(AnyObject.of(apiService), TYPE)
+        .map(found -> new AvailableCondition(found.status(), found.reason(), found.message()));
   }
 
   boolean isTrue() {
@@ -58,26 +41,7 @@ record AvailableCondition(String status, String reason, String message) {
   /// Returns the APIService with this condition. Its `lastTransitionTime` changes only with its
   /// status.
   ObjectValue setOn(ObjectValue apiService, Instant now) {
-    Optional<ObjectValue> before = find(apiService);
-    Value since =
-        before
-            .filter(condition -> condition.text("status").orElse("").equals(status))
-            .flatMap(condition -> condition.get("lastTransitionTime"))
-            .orElse(Value.of(now.truncatedTo(ChronoUnit.SECONDS).toString()));
-    ObjectValue condition =
-        ObjectValue.builder()
-            .put("type", TYPE)
-            .put("status", status)
-            .put("lastTransitionTime", since)
-            .put("reason", reason)
-            .put("message", message)
-            .build();
-    List<Value> conditions = new ArrayList<>(apiService.items("status", "conditions"));
-    if (before.isPresent()) {
-      conditions.set(conditions.indexOf(before.get()), condition);
-    } else {
-      conditions.add(condition);
-    }
-    return apiService.withAt(new ListValue(conditions), "status", "conditions");
+    Condition condition = Conditions.of(TYPE, status, reason, message);
+    return Conditions.with(AnyObject.of(apiService), condition, now).json();
   }
 }

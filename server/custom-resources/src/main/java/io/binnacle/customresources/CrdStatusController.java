@@ -322,7 +322,7 @@ public final class CrdStatusController implements ServerController {
       return named;
     }
     boolean allAccepted = accepted.condition().status().equals(CrdConditions.TRUE);
-    if (!allAccepted && CrdConditions.find(definition, CrdConditions.ESTABLISHED).isPresent()) {
+    if (!allAccepted && CrdConditions.has(definition, CrdConditions.ESTABLISHED)) {
       return named;
     }
     return CrdConditions.with(
@@ -349,9 +349,7 @@ public final class CrdStatusController implements ServerController {
           ? result
           : CrdConditions.with(result, nonStructural.get(), now);
     }
-    return CrdConditions.find(result, CrdConditions.NON_STRUCTURAL_SCHEMA).isPresent()
-        ? CrdConditions.without(result, CrdConditions.NON_STRUCTURAL_SCHEMA)
-        : result;
+    return CrdConditions.without(result, CrdConditions.NON_STRUCTURAL_SCHEMA);
   }
 
   /// Returns the known definitions of a group. Their names end with the name of the group.

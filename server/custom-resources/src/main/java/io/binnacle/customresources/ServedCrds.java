@@ -179,7 +179,7 @@ public final class ServedCrds {
   /// Returns whether the names of a definition have been accepted or refused. Accepted names count
   /// even without their condition, which somebody may have removed.
   static boolean areNamesDecided(ObjectValue definition) {
-    return CrdConditions.find(definition, CrdConditions.NAMES_ACCEPTED).isPresent()
+    return CrdConditions.has(definition, CrdConditions.NAMES_ACCEPTED)
         || definition.object("spec", "names").equals(definition.object("status", "acceptedNames"));
   }
 

@@ -22,10 +22,7 @@ final class GnosticMessage {
   void addExtensions(int fieldNumber, ObjectValue object) {
     for (String name : object.names()) {
       if (name.startsWith("x-")) {
-        GnosticMessage pair = new GnosticMessage();
-        pair.addText(1, name);
-        pair.addMessage(2, any(object.get(name).orElseThrow()));
-        addMessage(fieldNumber, pair);
+        addNamed(fieldNumber, name, any(object.get(name).orElseThrow()));
       }
     }
   }
@@ -65,9 +62,8 @@ final class GnosticMessage {
 
   /// Adds a number as a `double` unless it is 0.
   void addDecimal(int fieldNumber, Value value) {
-    double decimal = decimalOf(value);
-    if (decimal != 0) {
-      bytes.writeBytes(ProtobufWriter.doubleField(fieldNumber, decimal));
+    if (value instanceof NumberValue number && number.asDouble() != 0) {
+      addChoice(fieldNumber, number);
     }
   }
 
@@ -83,6 +79,13 @@ final class GnosticMessage {
     addDelimited(fieldNumber, inner.toBytes());
   }
 
+  private void addNamed(int fieldNumber, String name, GnosticMessage value) {
+    GnosticMessage pair = new GnosticMessage();
+    pair.addText(1, name);
+    pair.addMessage(2, value);
+    addMessage(fieldNumber, pair);
+  }
+
   private void addDelimited(int fieldNumber, byte[] content) {
     bytes.writeBytes(ProtobufWriter.fieldHead(fieldNumber, content.length));
     bytes.writeBytes(content);
@@ -96,10 +99,7 @@ final class GnosticMessage {
   static GnosticMessage namedMessages(int fieldNumber, ObjectValue members, Encoder encoder) {
     GnosticMessage messages = new GnosticMessage();
     for (String name : members.names()) {
-      GnosticMessage pair = new GnosticMessage();
-      pair.addText(1, name);
-      pair.addMessage(2, encoder.encode(members.get(name).orElseThrow()));
-      messages.addMessage(fieldNumber, pair);
+      messages.addNamed(fieldNumber, name, encoder.encode(members.get(name).orElseThrow()));
     }
     return messages;
   }
@@ -129,17 +129,9 @@ final class GnosticMessage {
           bytes.writeBytes(
               ProtobufWriter.integerField(fieldNumber, flag == BoolValue.TRUE ? 1 : 0));
       case NumberValue number ->
-          bytes.writeBytes(ProtobufWriter.doubleField(fieldNumber, decimalOf(number)));
+          bytes.writeBytes(ProtobufWriter.doubleField(fieldNumber, number.asDouble()));
       default -> throw new IllegalArgumentException("not a scalar: " + value);
     }
-  }
-
-  private static double decimalOf(Value value) {
-    return switch (value) {
-      case NumberValue.IntegerNumber integer -> integer.number();
-      case NumberValue.FloatNumber floating -> floating.number();
-      default -> 0;
-    };
   }
 
   /// Encodes the schema or the flag of `additionalProperties`.

@@ -1,13 +1,12 @@
 package io.binnacle.apis.core.namespace;
 
-import io.binnacle.spi.value.ListValue;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The conditions of a terminating namespace, with the reasons and messages of
@@ -17,8 +16,6 @@ import java.util.stream.Collectors;
 final class NamespaceConditions {
   private NamespaceConditions() {}
 
-  private record Condition(String type, boolean isTrue, String reason, String message) {}
-
   /// Whether two states of a namespace's content lead to the same conditions.
   static boolean haveSameConditions(NamespaceContent left, NamespaceContent right) {
     return conditions(left).equals(conditions(right));
@@ -26,21 +23,13 @@ final class NamespaceConditions {
 
   /// The namespace with updated conditions; the same object when nothing changes.
   static ObjectValue withConditions(ObjectValue namespace, NamespaceContent content, Instant now) {
-    List<Value> conditions = new ArrayList<>(namespace.items("status", "conditions"));
+    AnyObject updated = AnyObject.of(namespace);
     for (Condition condition : conditions(content)) {
-      int index = indexOf(conditions, condition.type());
-      if (index < 0) {
-        conditions.add(toValue(condition, now.toString()));
-      } else if (conditions.get(index) instanceof ObjectValue old && differs(old, condition)) {
-        boolean transitioned = !old.text("status").equals(Optional.of(status(condition)));
-        String since = transitioned ? now.toString() : old.text("lastTransitionTime").orElse("");
-        conditions.set(index, toValue(condition, since));
+      if (!Conditions.has(updated, condition)) {
+        updated = Conditions.with(updated, condition, now);
       }
     }
-    ListValue updated = new ListValue(conditions);
-    return updated.equals(new ListValue(namespace.items("status", "conditions")))
-        ? namespace
-        : namespace.withAt(updated, "status", "conditions");
+    return updated.json();
   }
 
   /// The conditions in the order in which they are written. The one about parsing is always false:
@@ -49,18 +38,18 @@ final class NamespaceConditions {
     List<String> failures = content.failures();
     return List.of(
         discoveryCondition(content.staleVersions()),
-        new Condition(
+        Conditions.of(
             "NamespaceDeletionGroupVersionParsingFailure",
             /* isTrue= */ false,
             "ParsedGroupVersions",
             "All legacy kube types successfully parsed"),
         failures.isEmpty()
-            ? new Condition(
+            ? Conditions.of(
                 "NamespaceDeletionContentFailure",
                 /* isTrue= */ false,
                 "ContentDeleted",
                 "All content successfully deleted, may be waiting on finalization")
-            : new Condition(
+            : Conditions.of(
                 "NamespaceDeletionContentFailure",
                 /* isTrue= */ true,
                 "ContentDeletionFailed",
@@ -69,23 +58,23 @@ final class NamespaceConditions {
                     + " remaining: "
                     + String.join(", ", failures)),
         content.byResource().isEmpty()
-            ? new Condition(
+            ? Conditions.of(
                 "NamespaceContentRemaining",
                 /* isTrue= */ false,
                 "ContentRemoved",
                 "All content successfully removed")
-            : new Condition(
+            : Conditions.of(
                 "NamespaceContentRemaining",
                 /* isTrue= */ true,
                 "SomeResourcesRemain",
                 "Some resources are remaining: " + describeCounts(byName(content), " has ")),
         content.byFinalizer().isEmpty()
-            ? new Condition(
+            ? Conditions.of(
                 "NamespaceFinalizersRemaining",
                 /* isTrue= */ false,
                 "ContentHasNoFinalizers",
                 "All content-preserving finalizers finished")
-            : new Condition(
+            : Conditions.of(
                 "NamespaceFinalizersRemaining",
                 /* isTrue= */ true,
                 "SomeFinalizersRemain",
@@ -95,12 +84,12 @@ final class NamespaceConditions {
 
   private static Condition discoveryCondition(List<String> staleVersions) {
     return staleVersions.isEmpty()
-        ? new Condition(
+        ? Conditions.of(
             "NamespaceDeletionDiscoveryFailure",
             /* isTrue= */ false,
             "ResourcesDiscovered",
             "All resources successfully discovered")
-        : new Condition(
+        : Conditions.of(
             "NamespaceDeletionDiscoveryFailure",
             /* isTrue= */ true,
             "DiscoveryFailed",
@@ -125,35 +114,5 @@ final class NamespaceConditions {
         .map(count -> count.getKey() + word + count.getValue() + " resource instances")
         .sorted()
         .collect(Collectors.joining(", "));
-  }
-
-  private static int indexOf(List<Value> conditions, String type) {
-    for (int i = 0; i < conditions.size(); i++) {
-      if (conditions.get(i) instanceof ObjectValue condition
-          && condition.text("type").equals(Optional.of(type))) {
-        return i;
-      }
-    }
-    return -1;
-  }
-
-  private static boolean differs(ObjectValue old, Condition condition) {
-    return !old.text("status").equals(Optional.of(status(condition)))
-        || !old.text("reason").equals(Optional.of(condition.reason()))
-        || !old.text("message").equals(Optional.of(condition.message()));
-  }
-
-  private static String status(Condition condition) {
-    return condition.isTrue() ? "True" : "False";
-  }
-
-  private static ObjectValue toValue(Condition condition, String since) {
-    return ObjectValue.builder()
-        .put("type", condition.type())
-        .put("status", status(condition))
-        .put("lastTransitionTime", since)
-        .put("reason", condition.reason())
-        .put("message", condition.message())
-        .build();
   }
 }
