@@ -8,7 +8,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.function.Supplier;
 
 /// A CustomResourceDefinition that is kept in memory without its schemas, annotations and managed
-/// fields. The whole definition is read from the watch cache when it is needed.
+/// fields. The whole CRD is read from the watch cache when it is needed.
 final class CachedCrd implements StoredCrd {
   private static final PartialJsonReader READER_WITHOUT_SCHEMAS =
       PartialJsonReader.without(
@@ -17,20 +17,19 @@ final class CachedCrd implements StoredCrd {
   private final ObjectValue withoutSchemas;
   private volatile Supplier<ObjectValue> source;
 
-  /// @param source reads the stored definition
+  /// @param source reads the stored CRD
   CachedCrd(ObjectValue withoutSchemas, Supplier<ObjectValue> source) {
     this.withoutSchemas = withoutSchemas;
     this.source = source;
   }
 
-  static CachedCrd of(ObjectValue definition) {
-    return new CachedCrd(
-        READER_WITHOUT_SCHEMAS.read(JsonWriter.write(definition)), () -> definition);
+  static CachedCrd of(ObjectValue crd) {
+    return new CachedCrd(READER_WITHOUT_SCHEMAS.read(JsonWriter.write(crd)), () -> crd);
   }
 
-  /// Reads a stored definition without its schemas, annotations and managed fields.
-  static ObjectValue readWithoutSchemas(ObjectVersion definition) {
-    return READER_WITHOUT_SCHEMAS.read(definition.stored().unsafeArray());
+  /// Reads a stored CRD without its schemas, annotations and managed fields.
+  static ObjectValue readWithoutSchemas(ObjectVersion crd) {
+    return READER_WITHOUT_SCHEMAS.read(crd.stored().unsafeArray());
   }
 
   /// Replaces the source by a newer version with the same schemas, so that the older one can be

@@ -20,7 +20,7 @@ final class CrdConditions {
 
   /// A condition without its `lastTransitionTime`.
   record Condition(String type, String status, String reason, String message) {
-    /// Returns whether the definition has this condition, with the same status, reason and message.
+    /// Returns whether the CRD has this condition, with the same status, reason and message.
     boolean isSetOn(ObjectValue crd) {
       return Conditions.has(AnyObject.of(crd), Conditions.of(type, status, reason, message));
     }

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class CrdStatusController implements ServerController {
   private static final Logger LOG = LoggerFactory.getLogger(CrdStatusController.class);
 
-  /// The time between the assessments of two established definitions.
+  /// The time between the assessments of two established CRDs.
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private final LiveCatalog catalog;
@@ -48,30 +48,30 @@ public final class CrdStatusController implements ServerController {
   private final ServedCrds served;
   private final BooleanSupplier isLeader;
   private final ServerTime time;
-  private final ResourceDefinition definitions;
+  private final ResourceDefinition crdResource;
 
-  /// The stored definitions that this controller has read, by name.
-  private final Map<String, KnownDefinition> knownDefinitions = new HashMap<>();
+  /// The stored CRDs that this controller has read, by name.
+  private final Map<String, KnownCrd> knownCrds = new HashMap<>();
 
-  /// The definitions that were served although the write that established them failed, by name and
-  /// with that status. Clients may have used them, so they keep their names after a change.
+  /// The CRDs that were served although the write that established them failed, by name and with
+  /// that status. Clients may have used them, so they keep their names after a change.
   private final Map<String, ObjectValue> servedAhead = new HashMap<>();
 
-  /// Whether a definition has changed since the current reconciliation began.
+  /// Whether a CRD has changed since the current reconciliation began.
   private volatile boolean isRoundOutdated;
 
-  /// A stored definition that this controller has read.
+  /// A stored CRD that this controller has read.
   ///
-  /// @param revision the newest revision of the definition
-  /// @param withoutSchemas the definition without its schemas
+  /// @param revision the newest revision of the CRD
+  /// @param withoutSchemas the CRD without its schemas
   /// @param assessment the last assessment of its schemas; empty if there was none
   /// @param settled whether the status needs no update at this revision
-  private record KnownDefinition(
+  private record KnownCrd(
       long revision,
       ObjectValue withoutSchemas,
       Optional<SchemaAssessment> assessment,
       boolean settled) {
-    /// Returns this definition with the status of a changed one.
+    /// Returns this CRD with the status of a changed one.
     ObjectValue withStatusOf(ObjectValue changed) {
       return withoutSchemas.with("status", changed.object("status").orElse(ObjectValue.empty()));
     }
@@ -81,17 +81,17 @@ public final class CrdStatusController implements ServerController {
     }
   }
 
-  /// A definition whose status may need an update.
-  private record Unsettled(ObjectVersion version, KnownDefinition known) {}
+  /// A CRD whose status may need an update.
+  private record Unsettled(ObjectVersion version, KnownCrd known) {}
 
-  /// The result of checking the schemas of a definition.
+  /// The result of checking the schemas of a CRD.
   ///
-  /// @param uid the uid of the definition that was assessed
+  /// @param uid the uid of the CRD that was assessed
   /// @param generation its generation
   /// @param nonStructural the condition `NonStructuralSchema`; empty if all schemas are structural
   private record SchemaAssessment(String uid, long generation, Optional<Condition> nonStructural) {}
 
-  /// @param served the definitions that this server serves: only these become established
+  /// @param served the CRDs that this server serves: only these become established
   /// @param isLeader whether this server is the leader, which does the work
   public CrdStatusController(
       LiveCatalog catalog,
@@ -106,12 +106,12 @@ public final class CrdStatusController implements ServerController {
     this.served = served;
     this.isLeader = isLeader;
     this.time = time;
-    this.definitions = catalog.get().find(ServedCrds.DEFINITIONS).orElseThrow();
+    this.crdResource = catalog.get().find(ServedCrds.CRDS).orElseThrow();
   }
 
   @Override
   public void subscribe(ReconcileQueue queue) {
-    // A definition may become established only once this server serves it.
+    // A CRD may become established only once this server serves it.
     served.onChange(
         () -> {
           isRoundOutdated = true;
@@ -119,23 +119,23 @@ public final class CrdStatusController implements ServerController {
         });
   }
 
-  /// Updates the definitions whose status is outdated. Those that are not established come first.
+  /// Updates the CRDs whose status is outdated. Those that are not established come first.
   @Override
   public Outcome reconcile(ObjectKey key) throws InterruptedException {
     if (!isLeader.getAsBoolean()) {
       return Outcome.DONE;
     }
     isRoundOutdated = false;
-    for (Unsettled definition : findUnsettled()) {
+    for (Unsettled crd : findUnsettled()) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      if (!definition.known().isEstablished()) {
-        catalog.establish(() -> updateStatus(definition.version(), definition.known()));
+      if (!crd.known().isEstablished()) {
+        catalog.establish(() -> updateStatus(crd.version(), crd.known()));
         continue;
       }
-      updateStatus(definition.version(), definition.known());
-      // After a start, all established definitions are assessed again, slowly: neither new ones nor
+      updateStatus(crd.version(), crd.known());
+      // After a start, all established CRDs are assessed again, slowly: neither new ones nor
       // the server wait for that.
       time.pause(PAUSE);
       if (isRoundOutdated) {
@@ -145,19 +145,19 @@ public final class CrdStatusController implements ServerController {
     return Outcome.DONE;
   }
 
-  /// Reads the definitions that have changed.
+  /// Reads the CRDs that have changed.
   ///
-  /// @return the definitions that may need an update
+  /// @return the CRDs that may need an update
   private List<Unsettled> findUnsettled() {
     List<Unsettled> unsettled = new ArrayList<>();
     Set<String> existing = new HashSet<>();
     for (ObjectVersion version :
         store
-            .snapshot(definitions, new ListVersion.Any(), Deadline.usual())
+            .snapshot(crdResource, new ListVersion.Any(), Deadline.usual())
             .in(ObjectStore.ALL_NAMESPACES)) {
       String name = version.key().name();
       existing.add(name);
-      KnownDefinition current = knownDefinitions.get(name);
+      KnownCrd current = knownCrds.get(name);
       if (current == null || current.revision() < version.revision()) {
         ObjectValue withoutSchemas =
             served
@@ -166,63 +166,62 @@ public final class CrdStatusController implements ServerController {
         Optional<SchemaAssessment> assessment =
             current == null ? Optional.empty() : current.assessment();
         current =
-            new KnownDefinition(
-                version.revision(), withoutSchemas, assessment, /* settled= */ false);
-        knownDefinitions.put(name, current);
+            new KnownCrd(version.revision(), withoutSchemas, assessment, /* settled= */ false);
+        knownCrds.put(name, current);
       }
       if (!current.settled()) {
         unsettled.add(new Unsettled(version, current));
       }
     }
-    knownDefinitions.keySet().retainAll(existing);
+    knownCrds.keySet().retainAll(existing);
     servedAhead.keySet().retainAll(existing);
-    unsettled.sort(Comparator.comparing(definition -> definition.known().isEstablished()));
+    unsettled.sort(Comparator.comparing(crd -> crd.known().isEstablished()));
     return unsettled;
   }
 
-  private static boolean isEstablished(ObjectValue definition) {
-    return CrdConditions.isTrue(definition, CrdConditions.NAMES_ACCEPTED)
-        && CrdConditions.isTrue(definition, CrdConditions.ESTABLISHED);
+  private static boolean isEstablished(ObjectValue crd) {
+    return CrdConditions.isTrue(crd, CrdConditions.NAMES_ACCEPTED)
+        && CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED);
   }
 
-  private void updateStatus(ObjectVersion version, KnownDefinition before) {
+  private void updateStatus(ObjectVersion version, KnownCrd before) {
     if (before.revision() > version.revision()) {
       // This controller has written a newer one, which the cache will have soon.
       return;
     }
-    ObjectValue definition = version.value();
-    SchemaAssessment assessment = assess(definition, before.assessment());
-    Optional<ObjectValue> resumed = withServedStatus(definition);
-    ObjectValue updated = withStatus(version, resumed.orElse(definition), assessment);
+    ObjectValue crd = version.value();
+    SchemaAssessment assessment = assess(crd, before.assessment());
+    Optional<ObjectValue> resumed = withServedStatus(crd);
+    ObjectValue updated = withStatus(version, resumed.orElse(crd), assessment);
     if (resumed.isPresent() && !isServed(version, updated)) {
       return;
     }
-    OptionalLong written = updated.equals(definition) ? OptionalLong.empty() : update(updated);
-    boolean isCurrent = written.isPresent() || updated.equals(definition);
+    OptionalLong written = updated.equals(crd) ? OptionalLong.empty() : update(updated);
+    boolean isCurrent = written.isPresent() || updated.equals(crd);
     if (!isCurrent && CrdConditions.isTrue(updated, CrdConditions.ESTABLISHED)) {
       servedAhead.put(version.key().name(), before.withStatusOf(updated));
     } else {
       servedAhead.remove(version.key().name());
     }
-    // Remembered at once, so that the next definitions do not get the same names.
-    KnownDefinition now =
-        new KnownDefinition(
+    // Remembered at once, so that the next CRDs do not get the same names.
+    KnownCrd now =
+        new KnownCrd(
             written.orElse(before.revision()),
             isCurrent ? before.withStatusOf(updated) : before.withoutSchemas(),
             Optional.of(assessment),
             isCurrent && isEstablished(updated));
-    knownDefinitions.put(version.key().name(), now);
+    knownCrds.put(version.key().name(), now);
   }
 
-  /// Updates the status of a definition.
+  /// Updates the status of a CRD.
   ///
-  /// @return the revision of the update; empty if the definition was changed or deleted meanwhile,
-  ///   which starts another round, or if the update failed
+  /// @return the revision of the update; empty if the CRD was changed or deleted meanwhile, which
+  ///   starts another round, or if the update failed
   private OptionalLong update(ObjectValue updated) {
     try {
       return writer.update(updated);
     } catch (ApiFailure refused) {
-      // Other definitions must get their conditions nevertheless.
+      // Other CRDs must get their conditions nevertheless.
       LOG.atLevel(ShutdownLogging.failureLevel())
           .addKeyValue("definition", updated.text("metadata", "name").orElse(""))
           .addKeyValue("cause", refused.getMessage())
@@ -231,32 +230,29 @@ public final class CrdStatusController implements ServerController {
     }
   }
 
-  /// Returns a definition with the names and conditions under which it was served before a client's
-  /// change overtook its first status; empty if that did not happen.
-  private Optional<ObjectValue> withServedStatus(ObjectValue definition) {
-    if (CrdConditions.isTrue(definition, CrdConditions.ESTABLISHED)
-        || definition.text("metadata", "deletionTimestamp").isPresent()) {
+  /// Returns a CRD with the names and conditions under which it was served before a client's change
+  /// overtook its first status; empty if that did not happen.
+  private Optional<ObjectValue> withServedStatus(ObjectValue crd) {
+    if (CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED)
+        || crd.text("metadata", "deletionTimestamp").isPresent()) {
       return Optional.empty();
     }
-    String uid = CrdStatusWriter.uid(definition);
-    return definition
-        .text("metadata", "name")
+    String uid = CrdStatusWriter.uid(crd);
+    return crd.text("metadata", "name")
         .map(servedAhead::get)
         .filter(earlier -> CrdStatusWriter.uid(earlier).equals(uid))
         .flatMap(earlier -> earlier.object("status"))
         .map(
             status ->
-                definition
-                    .withAt(status.get("acceptedNames").orElseThrow(), "status", "acceptedNames")
+                crd.withAt(status.get("acceptedNames").orElseThrow(), "status", "acceptedNames")
                     .withAt(status.get("conditions").orElseThrow(), "status", "conditions"));
   }
 
   private ObjectValue withStatus(
-      ObjectVersion version, ObjectValue definition, SchemaAssessment assessment) {
+      ObjectVersion version, ObjectValue crd, SchemaAssessment assessment) {
     Instant now = time.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-    ObjectValue checked = withSchemaConditions(definition, assessment, now);
-    boolean sameNames =
-        definition.object("spec", "names").equals(definition.object("status", "acceptedNames"));
+    ObjectValue checked = withSchemaConditions(crd, assessment, now);
+    boolean sameNames = crd.object("spec", "names").equals(crd.object("status", "acceptedNames"));
     ObjectValue result = sameNames ? checked : withNames(checked, now);
     return CrdConditions.isTrue(result, CrdConditions.NAMES_ACCEPTED)
             && !CrdConditions.isTrue(result, CrdConditions.ESTABLISHED)
@@ -266,14 +262,13 @@ public final class CrdStatusController implements ServerController {
         : result;
   }
 
-  /// Serves a definition whose names have just been accepted, and returns its condition
-  /// `Established`; empty if this server cannot serve it yet.
+  /// Serves a CRD whose names have just been accepted, and returns its condition `Established`;
+  /// empty if this server cannot serve it yet.
   ///
-  /// @param version the stored definition
-  /// @param definition the same with the accepted names
-  private Optional<Condition> establishedCondition(ObjectVersion version, ObjectValue definition) {
-    Optional<String> bundle =
-        definition.text("spec", "conversion", "webhook", "clientConfig", "caBundle");
+  /// @param version the stored CRD
+  /// @param crd the same with the accepted names
+  private Optional<Condition> establishedCondition(ObjectVersion version, ObjectValue crd) {
+    Optional<String> bundle = crd.text("spec", "conversion", "webhook", "clientConfig", "caBundle");
     if (bundle.flatMap(CaBundleCheck::error).isPresent()) {
       return Optional.of(
           new Condition(
@@ -282,7 +277,7 @@ public final class CrdStatusController implements ServerController {
               "InvalidCABundle",
               "The conversion webhook CABundle is invalid"));
     }
-    return isServed(version, definition)
+    return isServed(version, crd)
         ? Optional.of(
             new Condition(
                 CrdConditions.ESTABLISHED,
@@ -292,37 +287,34 @@ public final class CrdStatusController implements ServerController {
         : Optional.empty();
   }
 
-  private boolean isServed(ObjectVersion version, ObjectValue definition) {
-    if (!served.serves(definition)) {
+  private boolean isServed(ObjectVersion version, ObjectValue crd) {
+    if (!served.serves(crd)) {
       try {
-        served.serveAhead(version, definition.object("status").orElseThrow());
+        served.serveAhead(version, crd.object("status").orElseThrow());
       } catch (StorageException failed) {
         // The next round tries again, when the watch has brought the accepted names.
         return false;
       }
     }
-    return served.serves(definition);
+    return served.serves(crd);
   }
 
-  /// Returns the definition with its accepted names, the condition `NamesAccepted`, and
-  /// `Established` as false until it is established.
-  private ObjectValue withNames(ObjectValue definition, Instant now) {
-    AcceptedNames accepted =
-        AcceptedNames.of(definition, definitionsOf(definition.text("spec", "group").orElse("")));
-    if (definition.object("status", "acceptedNames").equals(Optional.of(accepted.names()))
-        && accepted.condition().isSetOn(definition)) {
-      return definition;
+  /// Returns the CRD with its accepted names, the condition `NamesAccepted`, and `Established` as
+  /// false until it is established.
+  private ObjectValue withNames(ObjectValue crd, Instant now) {
+    AcceptedNames accepted = AcceptedNames.of(crd, crdsOf(crd.text("spec", "group").orElse("")));
+    if (crd.object("status", "acceptedNames").equals(Optional.of(accepted.names()))
+        && accepted.condition().isSetOn(crd)) {
+      return crd;
     }
     ObjectValue named =
         CrdConditions.with(
-            definition.withAt(accepted.names(), "status", "acceptedNames"),
-            accepted.condition(),
-            now);
-    if (CrdConditions.isTrue(definition, CrdConditions.ESTABLISHED)) {
+            crd.withAt(accepted.names(), "status", "acceptedNames"), accepted.condition(), now);
+    if (CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED)) {
       return named;
     }
     boolean allAccepted = accepted.condition().status().equals(CrdConditions.TRUE);
-    if (!allAccepted && CrdConditions.has(definition, CrdConditions.ESTABLISHED)) {
+    if (!allAccepted && CrdConditions.has(crd, CrdConditions.ESTABLISHED)) {
       return named;
     }
     return CrdConditions.with(
@@ -336,9 +328,9 @@ public final class CrdStatusController implements ServerController {
   }
 
   private static ObjectValue withSchemaConditions(
-      ObjectValue definition, SchemaAssessment assessment, Instant now) {
-    ObjectValue result = definition;
-    for (Condition approval : approvalConditions(definition)) {
+      ObjectValue crd, SchemaAssessment assessment, Instant now) {
+    ObjectValue result = crd;
+    for (Condition approval : approvalConditions(crd)) {
       if (!approval.isSetOn(result)) {
         result = CrdConditions.with(result, approval, now);
       }
@@ -352,21 +344,21 @@ public final class CrdStatusController implements ServerController {
     return CrdConditions.without(result, CrdConditions.NON_STRUCTURAL_SCHEMA);
   }
 
-  /// Returns the known definitions of a group. Their names end with the name of the group.
-  private List<ObjectValue> definitionsOf(String group) {
+  /// Returns the known CRDs of a group. Their names end with the name of the group.
+  private List<ObjectValue> crdsOf(String group) {
     String end = "." + group;
     List<ObjectValue> found = new ArrayList<>();
-    knownDefinitions.forEach(
-        (name, definition) -> {
+    knownCrds.forEach(
+        (name, crd) -> {
           if (name.endsWith(end)) {
-            found.add(definition.withoutSchemas());
+            found.add(crd.withoutSchemas());
           }
         });
     return found;
   }
 
-  private static List<Condition> approvalConditions(ObjectValue definition) {
-    return CrdAssessment.apiApproval(definition).stream()
+  private static List<Condition> approvalConditions(ObjectValue crd) {
+    return CrdAssessment.apiApproval(crd).stream()
         .map(
             found ->
                 new Condition(
@@ -377,18 +369,17 @@ public final class CrdStatusController implements ServerController {
         .toList();
   }
 
-  /// Assesses the schemas of a definition, unless that was done for its generation.
-  private static SchemaAssessment assess(
-      ObjectValue definition, Optional<SchemaAssessment> before) {
-    String uid = CrdStatusWriter.uid(definition);
-    long generation = definition.integer("metadata", "generation").orElse(0L);
+  /// Assesses the schemas of a CRD, unless that was done for its generation.
+  private static SchemaAssessment assess(ObjectValue crd, Optional<SchemaAssessment> before) {
+    String uid = CrdStatusWriter.uid(crd);
+    long generation = crd.integer("metadata", "generation").orElse(0L);
     return before
         .filter(last -> last.uid().equals(uid) && last.generation() == generation)
-        .orElseGet(() -> new SchemaAssessment(uid, generation, nonStructuralCondition(definition)));
+        .orElseGet(() -> new SchemaAssessment(uid, generation, nonStructuralCondition(crd)));
   }
 
-  private static Optional<Condition> nonStructuralCondition(ObjectValue definition) {
-    return CrdAssessment.nonStructural(definition)
+  private static Optional<Condition> nonStructuralCondition(ObjectValue crd) {
+    return CrdAssessment.nonStructural(crd)
         .map(
             found ->
                 new Condition(

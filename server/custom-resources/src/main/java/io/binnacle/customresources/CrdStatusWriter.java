@@ -7,20 +7,18 @@ import java.util.OptionalLong;
 
 /// Updates the status of CustomResourceDefinitions in the server's own name.
 record CrdStatusWriter(LoopbackClient client) {
-  static String uid(ObjectValue definition) {
-    return definition.text("metadata", "uid").orElse("");
+  static String uid(ObjectValue crd) {
+    return crd.text("metadata", "uid").orElse("");
   }
 
-  /// Updates a definition through `/status`.
+  /// Updates a CRD through `/status`.
   ///
-  /// @return the revision of the update; empty if the definition was changed or deleted since it
-  ///   was read
-  OptionalLong update(ObjectValue definition) throws ApiFailure {
+  /// @return the revision of the update; empty if the CRD was changed or deleted since it was read
+  OptionalLong update(ObjectValue crd) throws ApiFailure {
     try {
       // An update through `/status` keeps the stored spec, whatever the body has.
       ObjectValue written =
-          client.updateReturningMetadata(
-              ServedCrds.DEFINITIONS, "status", definition.without("spec"));
+          client.updateReturningMetadata(ServedCrds.CRDS, "status", crd.without("spec"));
       return OptionalLong.of(
           Long.parseLong(written.text("metadata", "resourceVersion").orElseThrow()));
     } catch (ApiFailure refused) {

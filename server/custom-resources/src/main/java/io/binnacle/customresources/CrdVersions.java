@@ -42,16 +42,16 @@ final class CrdVersions {
   /// A type with the fields that objects of all kinds have: `apiVersion`, `kind` and `metadata`.
   private static final StructSchema ANY_OBJECT = anyObject();
 
-  private final StoredCrd customResourceDefinition;
+  private final StoredCrd crd;
   private final ObjectValue spec;
   private final ObjectValue names;
   private final CustomResourceConverter converter;
   private final Map<String, Lazy<StructuralSchema>> schemas = new LinkedHashMap<>();
   private final String storageVersion;
 
-  CrdVersions(StoredCrd definition, CustomResourceConverter converter) {
-    this.customResourceDefinition = definition;
-    ObjectValue withoutSchemas = definition.withoutSchemas();
+  CrdVersions(StoredCrd crd, CustomResourceConverter converter) {
+    this.crd = crd;
+    ObjectValue withoutSchemas = crd.withoutSchemas();
     this.spec = withoutSchemas.object("spec").orElse(ObjectValue.empty());
     this.names = withoutSchemas.object("status", "acceptedNames").orElse(ObjectValue.empty());
     this.converter = converter;
@@ -60,15 +60,14 @@ final class CrdVersions {
     for (ObjectValue version : all()) {
       String name = version.text("name").orElse("");
       schemas.put(
-          name,
-          new Lazy<>(() -> StructuralSchema.of(openApiSchema(definition.read(), name), preserve)));
+          name, new Lazy<>(() -> StructuralSchema.of(openApiSchema(crd.read(), name), preserve)));
       storage = version.flag("storage") ? name : storage;
     }
     this.storageVersion = storage;
   }
 
-  private static ObjectValue openApiSchema(ObjectValue definition, String version) {
-    return versions(definition.object("spec").orElse(ObjectValue.empty())).stream()
+  private static ObjectValue openApiSchema(ObjectValue crd, String version) {
+    return versions(crd.object("spec").orElse(ObjectValue.empty())).stream()
         .filter(item -> item.text("name").orElse("").equals(version))
         .findFirst()
         .flatMap(item -> item.object("schema", "openAPIV3Schema"))
@@ -86,8 +85,8 @@ final class CrdVersions {
         () -> fields);
   }
 
-  StoredCrd customResourceDefinition() {
-    return customResourceDefinition;
+  StoredCrd crd() {
+    return crd;
   }
 
   /// Returns the spec without schemas.
@@ -126,7 +125,7 @@ final class CrdVersions {
     return all().stream().filter(version -> version.flag("served")).toList();
   }
 
-  /// Returns whether a group and version is one of the definition's.
+  /// Returns whether a group and version is one of the CRD's.
   boolean has(String apiVersion) {
     return schemas.containsKey(nameOf(apiVersion))
         && apiVersion.equals(apiVersion(nameOf(apiVersion)));

@@ -144,7 +144,7 @@ final class CustomResource implements ServedResource {
 
   @Override
   public Optional<StoredCrd> customResourceDefinition() {
-    return Optional.of(versions.customResourceDefinition());
+    return Optional.of(versions.crd());
   }
 
   @Override

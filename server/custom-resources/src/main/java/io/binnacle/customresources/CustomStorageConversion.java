@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Converts the objects of a custom resource between a served version and the storage version, by a
-/// webhook if the definition has one. Objects may be stored in any version that was once the
-/// storage version.
+/// webhook if the CRD has one. Objects may be stored in any version that was once the storage
+/// version.
 ///
 /// Like upstream, it sets the defaults of the version in which an object is stored, but not those
 /// of the version that the object is converted to. It drops fields that the new version does not
 /// have.
 ///
 /// It has no `equals` on purpose. Resources with equal conversions share a cache, but a changed
-/// schema changes how stored objects are read: each version of a definition needs its own cache.
+/// schema changes how stored objects are read: each version of a CRD needs its own cache.
 final class CustomStorageConversion implements StorageConversion {
   /// How many objects a webhook converts in one call: it must return all of them within 30 seconds.
   private static final int MAX_BATCH = 500;
@@ -56,8 +56,8 @@ final class CustomStorageConversion implements StorageConversion {
     return served;
   }
 
-  /// Decodes an object by the schema of its own version. Leaves it unchanged if the definition no
-  /// longer has this version: the converter then refuses it.
+  /// Decodes an object by the schema of its own version. Leaves it unchanged if the CRD no longer
+  /// has this version: the converter then refuses it.
   private ObjectValue decodeStored(ObjectValue stored) {
     String apiVersion = stored.text("apiVersion").orElse("");
     return versions.has(apiVersion) ? versions.schemaOf(apiVersion).decodeStored(stored) : stored;
@@ -82,8 +82,8 @@ final class CustomStorageConversion implements StorageConversion {
     }
   }
 
-  /// Returns true: a webhook may be unavailable, objects may be stored in a version that the
-  /// definition no longer has, and the first conversion must compile the schema.
+  /// Returns true: a webhook may be unavailable, objects may be stored in a version that the CRD no
+  /// longer has, and the first conversion must compile the schema.
   @Override
   public boolean mayFail() {
     return true;

@@ -32,17 +32,17 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// Deletes the objects of CustomResourceDefinitions that are being deleted, and then removes the
-/// definitions' finalizer, as upstream's `CRDFinalizer`. All state is in the store, so that another
+/// CRDs' finalizer, as upstream's `CRDFinalizer`. All state is in the store, so that another
 /// server, or this one after a restart, can continue.
 public final class InstanceDeletionController implements ServerController {
-  /// The finalizer that a definition gets when it is deleted.
+  /// The finalizer that a CRD gets when it is deleted.
   public static final String FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
 
   /// How long to wait after the objects could not be listed.
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
-  /// How long to wait before the first deletion. Meanwhile the other servers learn that the
-  /// definition is being deleted, and begin to refuse new objects.
+  /// How long to wait before the first deletion. Meanwhile the other servers learn that the CRD is
+  /// being deleted, and begin to refuse new objects.
   private static final Duration START_DELAY = Duration.ofMillis(200);
 
   /// How often to check whether the objects are gone.
@@ -51,11 +51,11 @@ public final class InstanceDeletionController implements ServerController {
   /// How long to wait for the objects to be gone. Then those that are left are deleted again.
   private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(5);
 
-  /// After this time a condition of the definition says that objects remain.
+  /// After this time a condition of the CRD says that objects remain.
   private static final Duration REPORT_DELAY = Duration.ofMinutes(1);
 
   /// Built-in resources that have the same keys in the store as custom resources of the same name
-  /// would have. Their objects must not be deleted with a definition of that name.
+  /// would have. Their objects must not be deleted with a CRD of that name.
   private static final Set<String> OVERLAPPING =
       Set.of(
           "apiservices.apiregistration.k8s.io", "customresourcedefinitions.apiextensions.k8s.io");
@@ -67,9 +67,9 @@ public final class InstanceDeletionController implements ServerController {
   private final CrdStatusWriter writer;
   private final BooleanSupplier isLeader;
   private final ServerTime time;
-  private final ResourceDefinition definitions;
+  private final ResourceDefinition crdResource;
 
-  /// @param served the definitions that this server serves
+  /// @param served the CRDs that this server serves
   /// @param isLeader whether this server is the leader, which does the work
   public InstanceDeletionController(
       ServedCrds served,
@@ -86,7 +86,7 @@ public final class InstanceDeletionController implements ServerController {
     this.writer = new CrdStatusWriter(client);
     this.isLeader = isLeader;
     this.time = time;
-    this.definitions = catalog.get().find(ServedCrds.DEFINITIONS).orElseThrow();
+    this.crdResource = catalog.get().find(ServedCrds.CRDS).orElseThrow();
   }
 
   @Override
@@ -106,20 +106,20 @@ public final class InstanceDeletionController implements ServerController {
 
   @Override
   public Outcome reconcile(ObjectKey key) throws ApiFailure, InterruptedException {
-    Optional<ObjectValue> definition =
+    Optional<ObjectValue> crd =
         served.find(key.name()).filter(InstanceDeletionController::isTerminating);
-    if (definition.isPresent() && isLeader.getAsBoolean()) {
-      new Deletion(key.name(), CrdStatusWriter.uid(definition.get())).run();
+    if (crd.isPresent() && isLeader.getAsBoolean()) {
+      new Deletion(key.name(), CrdStatusWriter.uid(crd.get())).run();
     }
     return Outcome.DONE;
   }
 
-  private static boolean isTerminating(ObjectValue definition) {
-    return definition.text("metadata", "deletionTimestamp").isPresent()
-        && definition.items("metadata", "finalizers").contains(Value.of(FINALIZER));
+  private static boolean isTerminating(ObjectValue crd) {
+    return crd.text("metadata", "deletionTimestamp").isPresent()
+        && crd.items("metadata", "finalizers").contains(Value.of(FINALIZER));
   }
 
-  /// The deletion of one definition. Confined to one thread.
+  /// The deletion of one CRD. Confined to one thread.
   private final class Deletion {
     private final String name;
     private final String uid;
@@ -131,22 +131,22 @@ public final class InstanceDeletionController implements ServerController {
     }
 
     void run() throws ApiFailure, InterruptedException {
-      Optional<ObjectValue> definition =
+      Optional<ObjectValue> crd =
           report(
               CrdConditions.TRUE,
               "InstanceDeletionInProgress",
               "CustomResource deletion is in progress");
-      if (definition.isEmpty()) {
+      if (crd.isEmpty()) {
         return;
       }
       if (OVERLAPPING.contains(name)) {
         removeFinalizer(
             "OverlappingBuiltInResource", "instances overlap with built-in resources in storage");
-      } else if (!ServedCrds.areNamesDecided(definition.get())) {
-        // The definition may have objects already. Once its names are accepted or refused, another
+      } else if (!ServedCrds.areNamesDecided(crd.get())) {
+        // The CRD may have objects already. Once its names are accepted or refused, another
         // attempt starts.
         return;
-      } else if (!ServedCrds.hasAcceptedNames(definition.get())) {
+      } else if (!ServedCrds.hasAcceptedNames(crd.get())) {
         removeFinalizer("NeverEstablished", "resource was never established");
       } else if (deleteInstances()) {
         removeFinalizer("InstanceDeletionCompleted", "removed all instances");
@@ -156,10 +156,10 @@ public final class InstanceDeletionController implements ServerController {
     /// Deletes all objects and waits until their finalizers are done.
     ///
     /// @return whether all objects are gone; false if this server can stop, because it no longer
-    ///   leads or the definition is gone
+    ///   leads or the CRD is gone
     private boolean deleteInstances() throws ApiFailure, InterruptedException {
       time.pause(START_DELAY);
-      while (isLeader.getAsBoolean() && currentDefinition().isPresent()) {
+      while (isLeader.getAsBoolean() && currentCrd().isPresent()) {
         if (served.isTerminating(name, uid)) {
           Optional<ResourceDefinition> resource = served.deletionResource(name);
           if (resource.isEmpty() || deleteOnce(resource.get())) {
@@ -192,15 +192,13 @@ public final class InstanceDeletionController implements ServerController {
       return false;
     }
 
-    /// Returns the definition; empty once it is gone. The objects of a new definition with the same
-    /// name must stay, hence the check of the uid.
-    private Optional<ObjectValue> currentDefinition() {
+    /// Returns the CRD; empty once it is gone. The objects of a new CRD with the same name must
+    /// stay, hence the check of the uid.
+    private Optional<ObjectValue> currentCrd() {
       return store
-          .get(definitions, new ObjectKey("", name), ResourceVersions.NEWEST, Deadline.usual())
+          .get(crdResource, new ObjectKey("", name), ResourceVersions.NEWEST, Deadline.usual())
           .map(ObjectVersion::value)
-          .filter(
-              definition ->
-                  isTerminating(definition) && CrdStatusWriter.uid(definition).equals(uid));
+          .filter(crd -> isTerminating(crd) && CrdStatusWriter.uid(crd).equals(uid));
     }
 
     private boolean isEmpty(ResourceDefinition resource, ListVersion version) {
@@ -285,24 +283,23 @@ public final class InstanceDeletionController implements ServerController {
 
     private Optional<ObjectValue> report(String status, String reason, String message)
         throws ApiFailure {
-      return update(definition -> withTerminating(definition, status, reason, message));
+      return update(crd -> withTerminating(crd, status, reason, message));
     }
 
     private ObjectValue withTerminating(
-        ObjectValue definition, String status, String reason, String message) {
+        ObjectValue crd, String status, String reason, String message) {
       return CrdConditions.with(
-          definition,
+          crd,
           new Condition(CrdConditions.TERMINATING, status, reason, message),
           time.clock().instant().truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /// Removes the finalizer, which deletes the definition unless it has other finalizers.
+    /// Removes the finalizer, which deletes the CRD unless it has other finalizers.
     private void removeFinalizer(String reason, String message) throws ApiFailure {
       var _ =
           update(
-              definition -> {
-                ObjectValue updated =
-                    withTerminating(definition, CrdConditions.FALSE, reason, message);
+              crd -> {
+                ObjectValue updated = withTerminating(crd, CrdConditions.FALSE, reason, message);
                 List<Value> remaining =
                     updated.items("metadata", "finalizers").stream()
                         .filter(finalizer -> !finalizer.equals(Value.of(FINALIZER)))
@@ -313,12 +310,12 @@ public final class InstanceDeletionController implements ServerController {
               });
     }
 
-    /// Updates the definition unless it is gone. Tries again if it was changed meanwhile.
+    /// Updates the CRD unless it is gone. Tries again if it was changed meanwhile.
     ///
-    /// @return the definition as it was written; empty if it is gone
+    /// @return the CRD as it was written; empty if it is gone
     private Optional<ObjectValue> update(UnaryOperator<ObjectValue> change) throws ApiFailure {
       while (true) {
-        Optional<ObjectValue> before = currentDefinition();
+        Optional<ObjectValue> before = currentCrd();
         if (before.isEmpty()) {
           return before;
         }

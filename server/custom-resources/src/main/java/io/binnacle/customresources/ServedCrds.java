@@ -44,14 +44,14 @@ import org.slf4j.LoggerFactory;
 /// Watches the CustomResourceDefinitions and serves the custom resources of those whose names are
 /// accepted. Thread-safe, but only one thread calls [#start] and [#run].
 public final class ServedCrds {
-  static final GroupVersionResource DEFINITIONS =
+  static final GroupVersionResource CRDS =
       new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
   private static final Logger LOG = LoggerFactory.getLogger(ServedCrds.class);
   private static final long POLL_SECONDS = 60;
   private static final long RETRY_SECONDS = 1;
 
-  /// How long a request waits until this server serves a definition that has just been written.
+  /// How long a request waits until this server serves a CRD that has just been written.
   private static final Duration LONGEST_LAG = Duration.ofSeconds(1);
 
   /// Resources of one group and version are sorted by name, and the newest version comes first.
@@ -63,20 +63,20 @@ public final class ServedCrds {
   private final LiveCatalog catalog;
   private final ObjectStore store;
   private final CustomResourceConverterFactory converters;
-  private final ResourceDefinition definitions;
+  private final ResourceDefinition crdResource;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   /// The groups of the built-in resources with their versions. No request reaches a custom resource
   /// in these versions.
   private final Map<String, List<String>> builtInGroups;
 
-  /// Held while definitions are added, replaced or removed.
+  /// Held while CRDs are added, replaced or removed.
   private final ReentrantLock servingLock = new ReentrantLock();
 
-  /// The newest definitions, by name. Guarded by `servingLock`.
-  private final Map<String, ServedDefinition> newestByName = new HashMap<>();
+  /// The newest CRDs, by name. Guarded by `servingLock`.
+  private final Map<String, ServedCrd> newestByName = new HashMap<>();
 
-  /// The resources of these definitions. Guarded by `servingLock`.
+  /// The resources of these CRDs. Guarded by `servingLock`.
   private final SortedMap<GroupVersionResource, CustomResource> resources =
       new TreeMap<>(DISCOVERY_ORDER);
 
@@ -87,8 +87,7 @@ public final class ServedCrds {
   /// `servingLock`.
   private boolean resourcesChanged = true;
 
-  /// The names of the definitions that have changed since [#serve] was called. Guarded by
-  /// `servingLock`.
+  /// The names of the CRDs that have changed since [#serve] was called. Guarded by `servingLock`.
   private final Set<String> changedNames = new HashSet<>();
 
   /// The watch has reported all changes up to this revision. Guarded by `servingLock`.
@@ -99,27 +98,27 @@ public final class ServedCrds {
   /// Signalled for the requests that wait for a change.
   private final Condition awaited = changeLock.newCondition();
 
-  /// The definitions that this server serves, by name.
-  private final Map<String, ServedDefinition> served = new ConcurrentHashMap<>();
+  /// The CRDs that this server serves, by name.
+  private final Map<String, ServedCrd> served = new ConcurrentHashMap<>();
 
-  /// The names of the definitions that are being deleted.
+  /// The names of the CRDs that are being deleted.
   private final Set<String> terminating = ConcurrentHashMap.newKeySet();
 
-  /// A definition with its resources.
+  /// A CRD with its resources.
   ///
-  /// @param revision the revision of the definition
-  /// @param withoutSchemas the definition without its schemas
-  /// @param stored the definition from which the resources read their schemas
+  /// @param revision the revision of the CRD
+  /// @param withoutSchemas the CRD without its schemas
+  /// @param stored the CRD from which the resources read their schemas
   /// @param resources the resources in all served versions; none while the names are not accepted
   /// @param deletionResource the version through which all objects can be deleted, which may not be
   ///   served; empty if built-in resources have the paths of all versions
-  private record ServedDefinition(
+  private record ServedCrd(
       long revision,
       ObjectValue withoutSchemas,
       CachedCrd stored,
       List<CustomResource> resources,
       Optional<CustomResource> deletionResource) {
-    /// Returns whether a newer form of the definition has the same resources.
+    /// Returns whether a newer form of the CRD has the same resources.
     boolean resourcesMatch(ObjectValue newer) {
       return identity(newer).equals(identity(withoutSchemas))
           && acceptedNames(newer).equals(acceptedNames(withoutSchemas))
@@ -127,12 +126,12 @@ public final class ServedCrds {
     }
 
     /// Returns the metadata that identifies a spec: each change of the spec raises the generation.
-    private static List<Optional<Value>> identity(ObjectValue definition) {
-      return List.of(definition.at("metadata", "uid"), definition.at("metadata", "generation"));
+    private static List<Optional<Value>> identity(ObjectValue crd) {
+      return List.of(crd.at("metadata", "uid"), crd.at("metadata", "generation"));
     }
 
-    private static ObjectValue acceptedNames(ObjectValue definition) {
-      return definition.object("status", "acceptedNames").orElse(ObjectValue.empty());
+    private static ObjectValue acceptedNames(ObjectValue crd) {
+      return crd.object("status", "acceptedNames").orElse(ObjectValue.empty());
     }
 
     boolean isTerminating() {
@@ -143,15 +142,15 @@ public final class ServedCrds {
       return !resources.isEmpty() || deletionResource.isPresent();
     }
 
-    /// Returns whether another form of the definition has the same resources, in the same state.
-    boolean hasSameResources(ServedDefinition other) {
+    /// Returns whether another form of the CRD has the same resources, in the same state.
+    boolean hasSameResources(ServedCrd other) {
       return resources.equals(other.resources)
           && isTerminating() == other.isTerminating()
           && deletionResource.equals(other.deletionResource);
     }
 
-    ServedDefinition asTerminating() {
-      return new ServedDefinition(
+    ServedCrd asTerminating() {
+      return new ServedCrd(
           revision,
           withoutSchemas,
           stored,
@@ -165,28 +164,27 @@ public final class ServedCrds {
     this.catalog = catalog;
     this.store = store;
     this.converters = converters;
-    this.definitions = catalog.get().find(DEFINITIONS).orElseThrow();
+    this.crdResource = catalog.get().find(CRDS).orElseThrow();
     this.builtInGroups = catalog.get().groups();
   }
 
-  /// Returns whether the names of a definition are accepted, so that it is served. An established
-  /// definition keeps its accepted names even if new ones are refused.
-  static boolean hasAcceptedNames(ObjectValue definition) {
-    return CrdConditions.isTrue(definition, CrdConditions.NAMES_ACCEPTED)
-        || CrdConditions.isTrue(definition, CrdConditions.ESTABLISHED);
+  /// Returns whether the names of a CRD are accepted, so that it is served. An established CRD
+  /// keeps its accepted names even if new ones are refused.
+  static boolean hasAcceptedNames(ObjectValue crd) {
+    return CrdConditions.isTrue(crd, CrdConditions.NAMES_ACCEPTED)
+        || CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED);
   }
 
-  /// Returns whether the names of a definition have been accepted or refused. Accepted names count
-  /// even without their condition, which somebody may have removed.
-  static boolean areNamesDecided(ObjectValue definition) {
-    return CrdConditions.has(definition, CrdConditions.NAMES_ACCEPTED)
-        || definition.object("spec", "names").equals(definition.object("status", "acceptedNames"));
+  /// Returns whether the names of a CRD have been accepted or refused. Accepted names count even
+  /// without their condition, which somebody may have removed.
+  static boolean areNamesDecided(ObjectValue crd) {
+    return CrdConditions.has(crd, CrdConditions.NAMES_ACCEPTED)
+        || crd.object("spec", "names").equals(crd.object("status", "acceptedNames"));
   }
 
-  /// Serves the stored definitions. Call it after the store was opened and before requests are
-  /// handled.
+  /// Serves the stored CRDs. Call it after the store was opened and before requests are handled.
   public void start() throws StorageException {
-    ResourceSnapshot stored = store.snapshot(definitions, new ListVersion.Any(), Deadline.usual());
+    ResourceSnapshot stored = store.snapshot(crdResource, new ListVersion.Any(), Deadline.usual());
     servingLock.lock();
     try {
       stored.in(ObjectStore.ALL_NAMESPACES).forEach(this::put);
@@ -196,12 +194,12 @@ public final class ServedCrds {
     }
   }
 
-  /// Watches the definitions, and serves each change, until interrupted.
+  /// Watches the CRDs, and serves each change, until interrupted.
   public void run() throws InterruptedException {
     while (true) {
       try (Watcher watcher =
           store.watch(
-              definitions,
+              crdResource,
               ObjectStore.ALL_NAMESPACES,
               _ -> true,
               new WatchStart.Everything(new ListVersion.Any()),
@@ -218,7 +216,7 @@ public final class ServedCrds {
 
   private void follow(Watcher watcher) throws InterruptedException, StorageException {
     Watcher.Batch batch = watcher.poll(0, TimeUnit.SECONDS);
-    // Some definitions may have been deleted while no watch was running.
+    // Some CRDs may have been deleted while no watch was running.
     Set<String> existing =
         batch.events().stream()
             .map(event -> event.object().key().name())
@@ -257,11 +255,11 @@ public final class ServedCrds {
     }
   }
 
-  /// Serves a definition whose names have just been accepted, before the store has its new status:
-  /// so it can become established by the same update. Does nothing if it was changed or deleted
+  /// Serves a CRD whose names have just been accepted, before the store has its new status: so it
+  /// can become established by the same update. Does nothing if it was changed or deleted
   /// meanwhile.
   ///
-  /// @param version the stored definition
+  /// @param version the stored CRD
   /// @param status its new status
   void serveAhead(ObjectVersion version, ObjectValue status) throws StorageException {
     servingLock.lock();
@@ -276,15 +274,15 @@ public final class ServedCrds {
   }
 
   private boolean isNewest(ObjectVersion version) {
-    ServedDefinition current = newestByName.get(version.key().name());
-    // If the watch has reported this revision already, the definition was deleted since.
+    ServedCrd current = newestByName.get(version.key().name());
+    // If the watch has reported this revision already, the CRD was deleted since.
     return current == null
         ? version.revision() > followedRevision
         : version.revision() >= current.revision();
   }
 
   private void remove(ObjectVersion deleted) {
-    ServedDefinition current = newestByName.get(deleted.key().name());
+    ServedCrd current = newestByName.get(deleted.key().name());
     if (current != null && current.revision() < deleted.revision()) {
       remove(deleted.key().name());
     }
@@ -292,7 +290,7 @@ public final class ServedCrds {
 
   private void remove(String name) {
     changedNames.add(name);
-    ServedDefinition removed = newestByName.remove(name);
+    ServedCrd removed = newestByName.remove(name);
     if (removed != null && removed.hasResources()) {
       removed.resources().forEach(resource -> resources.remove(resource.definition().address()));
       resourcesChanged = true;
@@ -300,7 +298,7 @@ public final class ServedCrds {
   }
 
   private void put(ObjectVersion version) {
-    ServedDefinition current = newestByName.get(version.key().name());
+    ServedCrd current = newestByName.get(version.key().name());
     // `serveAhead` may have put a newer one already.
     if (current == null || current.revision() < version.revision()) {
       put(version, CachedCrd.readWithoutSchemas(version));
@@ -309,12 +307,12 @@ public final class ServedCrds {
 
   private void put(ObjectVersion version, ObjectValue withoutSchemas) {
     String name = version.key().name();
-    ServedDefinition before = newestByName.get(name);
-    ServedDefinition now;
+    ServedCrd before = newestByName.get(name);
+    ServedCrd now;
     if (before != null && before.resourcesMatch(withoutSchemas)) {
       before.stored().replaceSource(version::value);
       now =
-          new ServedDefinition(
+          new ServedCrd(
               version.revision(),
               withoutSchemas,
               before.stored(),
@@ -322,10 +320,9 @@ public final class ServedCrds {
               before.deletionResource());
     } else {
       now =
-          createServedDefinition(
-              name, version.revision(), new CachedCrd(withoutSchemas, version::value));
+          createServedCrd(name, version.revision(), new CachedCrd(withoutSchemas, version::value));
     }
-    ServedDefinition current = now.isTerminating() ? now.asTerminating() : now;
+    ServedCrd current = now.isTerminating() ? now.asTerminating() : now;
     if (before == null ? current.hasResources() : !before.hasSameResources(current)) {
       remove(name);
       current
@@ -337,26 +334,24 @@ public final class ServedCrds {
     changedNames.add(name);
   }
 
-  private ServedDefinition createServedDefinition(
-      String name, long revision, CachedCrd definition) {
-    ObjectValue withoutSchemas = definition.withoutSchemas();
+  private ServedCrd createServedCrd(String name, long revision, CachedCrd crd) {
+    ObjectValue withoutSchemas = crd.withoutSchemas();
     if (hasAcceptedNames(withoutSchemas)) {
       try {
-        return createServedDefinition(
-            revision, definition, new CrdVersions(definition, converters.create(withoutSchemas)));
+        return createServedCrd(
+            revision, crd, new CrdVersions(crd, converters.create(withoutSchemas)));
       } catch (RuntimeException invalid) {
-        // Other definitions must be served nevertheless.
+        // Other CRDs must be served nevertheless.
         LOG.atError()
             .setCause(invalid)
             .addKeyValue("definition", name)
             .log("cannot serve a custom resource");
       }
     }
-    return new ServedDefinition(revision, withoutSchemas, definition, List.of(), Optional.empty());
+    return new ServedCrd(revision, withoutSchemas, crd, List.of(), Optional.empty());
   }
 
-  private ServedDefinition createServedDefinition(
-      long revision, CachedCrd definition, CrdVersions versions) {
+  private ServedCrd createServedCrd(long revision, CachedCrd crd, CrdVersions versions) {
     List<CustomResource> resources = new ArrayList<>();
     Optional<CustomResource> storage = Optional.empty();
     for (ObjectValue version : versions.all()) {
@@ -371,10 +366,10 @@ public final class ServedCrds {
       }
     }
     // Objects in the storage version can be deleted without a conversion webhook.
-    return new ServedDefinition(
+    return new ServedCrd(
         revision,
-        definition.withoutSchemas(),
-        definition,
+        crd.withoutSchemas(),
+        crd,
         List.copyOf(resources),
         storage.or(() -> resources.stream().findFirst()));
   }
@@ -393,10 +388,10 @@ public final class ServedCrds {
     }
   }
 
-  /// Serves the newest definitions.
+  /// Serves the newest CRDs.
   private void serve() throws StorageException {
     for (String name : changedNames) {
-      ServedDefinition current = newestByName.get(name);
+      ServedCrd current = newestByName.get(name);
       if (current != null && current.isTerminating()) {
         terminating.add(name);
       } else {
@@ -410,7 +405,7 @@ public final class ServedCrds {
       // one cache.
       for (String name : terminating) {
         Optional.ofNullable(newestByName.get(name))
-            .flatMap(ServedDefinition::deletionResource)
+            .flatMap(ServedCrd::deletionResource)
             .map(StoredResource::of)
             .ifPresent(cached::add);
       }
@@ -437,48 +432,48 @@ public final class ServedCrds {
     listeners.forEach(Runnable::run);
   }
 
-  /// Adds a listener that is called when this server serves a change of any definition.
+  /// Adds a listener that is called when this server serves a change of any CRD.
   void onChange(Runnable listener) {
     listeners.add(listener);
   }
 
-  /// Returns whether this server serves a definition in the given form.
-  boolean serves(ObjectValue definition) {
-    ServedDefinition current = served.get(definition.text("metadata", "name").orElse(""));
-    return current != null && current.resourcesMatch(definition) && hasAcceptedNames(definition);
+  /// Returns whether this server serves a CRD in the given form.
+  boolean serves(ObjectValue crd) {
+    ServedCrd current = served.get(crd.text("metadata", "name").orElse(""));
+    return current != null && current.resourcesMatch(crd) && hasAcceptedNames(crd);
   }
 
-  /// Returns the names of the definitions that are being deleted.
+  /// Returns the names of the CRDs that are being deleted.
   Set<String> terminatingNames() {
     return Set.copyOf(terminating);
   }
 
-  /// Returns a definition without its schemas.
+  /// Returns a CRD without its schemas.
   Optional<ObjectValue> find(String name) {
-    return Optional.ofNullable(served.get(name)).map(ServedDefinition::withoutSchemas);
+    return Optional.ofNullable(served.get(name)).map(ServedCrd::withoutSchemas);
   }
 
-  /// Returns a definition without its schemas, if this server has it at a revision.
+  /// Returns a CRD without its schemas, if this server has it at a revision.
   Optional<ObjectValue> withoutSchemas(String name, long revision) {
     return Optional.ofNullable(served.get(name))
         .filter(current -> current.revision() == revision)
-        .map(ServedDefinition::withoutSchemas);
+        .map(ServedCrd::withoutSchemas);
   }
 
-  /// Returns whether this server knows that a definition is being deleted, and so refuses to create
+  /// Returns whether this server knows that a CRD is being deleted, and so refuses to create
   /// objects.
   boolean isTerminating(String name, String uid) {
-    ServedDefinition current = served.get(name);
+    ServedCrd current = served.get(name);
     return current != null
         && current.isTerminating()
         && CrdStatusWriter.uid(current.withoutSchemas()).equals(uid);
   }
 
-  /// Returns the version through which all objects of a definition that is being deleted can be
-  /// deleted; empty if it cannot have objects.
+  /// Returns the version through which all objects of a CRD that is being deleted can be deleted;
+  /// empty if it cannot have objects.
   Optional<ResourceDefinition> deletionResource(String name) {
     return Optional.ofNullable(served.get(name))
-        .flatMap(ServedDefinition::deletionResource)
+        .flatMap(ServedCrd::deletionResource)
         .map(CustomResource::definition);
   }
 
@@ -498,7 +493,7 @@ public final class ServedCrds {
   private void awaitCrd(GroupVersionResource resource, Deadline deadline) {
     String name = resource.resource() + "." + resource.group();
     Optional<ObjectVersion> newest =
-        store.get(definitions, new ObjectKey("", name), ResourceVersions.NEWEST, deadline);
+        store.get(crdResource, new ObjectKey("", name), ResourceVersions.NEWEST, deadline);
     if (newest.isPresent()) {
       await(name, newest.get().revision(), deadline);
     }
@@ -518,10 +513,10 @@ public final class ServedCrds {
     }
   }
 
-  /// Returns whether this server has a definition at a revision, and its names have been accepted
-  /// or refused.
+  /// Returns whether this server has a CRD at a revision, and its names have been accepted or
+  /// refused.
   private boolean isDecidedAt(String name, long revision) {
-    ServedDefinition current = served.get(name);
+    ServedCrd current = served.get(name);
     return current != null
         && current.revision() >= revision
         && areNamesDecided(current.withoutSchemas());

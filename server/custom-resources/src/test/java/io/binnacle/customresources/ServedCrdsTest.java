@@ -141,7 +141,7 @@ class ServedCrdsTest {
     fixture.define(NAME, "Gadget", "v1");
     fixture.awaitCondition(NAME, "Established=True");
     ResourceDefinition definitions =
-        fixture.engine.catalog.get().find(ServedCrds.DEFINITIONS).orElseThrow();
+        fixture.engine.catalog.get().find(ServedCrds.CRDS).orElseThrow();
     ObjectVersion read =
         fixture.store.get(definitions, new ObjectKey("", NAME), "", Deadline.usual()).orElseThrow();
     fixture.engine.send("DELETE " + DEFINITIONS + "/" + NAME);

@@ -21,7 +21,7 @@ final class ApiApprovalRules {
     MISSING,
     /// The URL where the API was approved.
     APPROVED,
-    /// A text that begins with `unapproved`. Such a definition is accepted.
+    /// A text that begins with `unapproved`. Such a CRD is accepted.
     BYPASSED,
     /// Any other text.
     INVALID
@@ -29,25 +29,25 @@ final class ApiApprovalRules {
 
   private ApiApprovalRules() {}
 
-  static void checkNew(ValidatedField definition) {
-    if (isProtected(definition.field("spec", "group").text())) {
-      checkAnnotation(definition);
+  static void checkNew(ValidatedField crd) {
+    if (isProtected(crd.field("spec", "group").text())) {
+      checkAnnotation(crd);
     }
   }
 
-  /// Accepts a missing or invalid annotation if the stored definition has the same error.
-  static void checkUpdate(ValidatedField definition, ObjectValue old) {
+  /// Accepts a missing or invalid annotation if the stored CRD has the same error.
+  static void checkUpdate(ValidatedField crd, ObjectValue old) {
     Approval before = approval(annotation(ValidatedField.ignoringErrors(old)).text());
-    if (isProtected(definition.field("spec", "group").text())
-        && approval(annotation(definition).text()) != before) {
-      checkAnnotation(definition);
+    if (isProtected(crd.field("spec", "group").text())
+        && approval(annotation(crd).text()) != before) {
+      checkAnnotation(crd);
     }
   }
 
   /// Returns what the condition `KubernetesAPIApprovalPolicyConformant` reports; empty for groups
   /// that need no approval.
-  static Optional<CrdAssessment.Finding> finding(ObjectValue definition) {
-    ValidatedField root = ValidatedField.ignoringErrors(definition);
+  static Optional<CrdAssessment.Finding> finding(ObjectValue crd) {
+    ValidatedField root = ValidatedField.ignoringErrors(crd);
     if (!isProtected(root.field("spec", "group").text())) {
       return Optional.empty();
     }
@@ -75,8 +75,8 @@ final class ApiApprovalRules {
         });
   }
 
-  private static ValidatedField annotation(ValidatedField definition) {
-    return definition.field("metadata", "annotations").entry(ANNOTATION);
+  private static ValidatedField annotation(ValidatedField crd) {
+    return crd.field("metadata", "annotations").entry(ANNOTATION);
   }
 
   private static boolean isProtected(String group) {
@@ -86,8 +86,8 @@ final class ApiApprovalRules {
         || group.endsWith(".kubernetes.io");
   }
 
-  private static void checkAnnotation(ValidatedField definition) {
-    ValidatedField annotation = annotation(definition);
+  private static void checkAnnotation(ValidatedField crd) {
+    ValidatedField annotation = annotation(crd);
     switch (approval(annotation.text())) {
       case MISSING -> annotation.reportRequired(ANNOTATION_REQUIRED + SEE_EXPLANATION);
       case INVALID ->

@@ -12,19 +12,19 @@ import java.util.Optional;
 ///
 /// @param allowUnsupportedReviews whether `conversionReviewVersions` may contain no version that
 ///   the server supports
-/// @param allowInvalidBundle whether an invalid `caBundle` is accepted: always until the definition
-///   is established, then only if the stored one is invalid too
+/// @param allowInvalidBundle whether an invalid `caBundle` is accepted: always until the CRD is
+///   established, then only if the stored one is invalid too
 record ConversionRules(boolean allowUnsupportedReviews, boolean allowInvalidBundle) {
 
-  /// The rules for a new definition.
+  /// The rules for a new CRD.
   static ConversionRules forCreate() {
     return new ConversionRules(
         /* allowUnsupportedReviews= */ false, /* allowInvalidBundle= */ true);
   }
 
-  /// The rules for a changed definition, without those that the stored definition already breaks.
+  /// The rules for a changed CRD, without those that the stored CRD already breaks.
   ///
-  /// @param old the stored definition in the internal version
+  /// @param old the stored CRD in the internal version
   static ConversionRules forUpdate(ObjectValue old) {
     ValidatedField conversion = ValidatedField.ignoringErrors(old).field("spec", "conversion");
     ValidatedField reviews = conversion.field("conversionReviewVersions");

@@ -18,11 +18,11 @@ public final class CrdAssessment {
   /// @param reason the condition's reason
   public record Finding(boolean holds, String reason, String message) {}
 
-  /// Returns why the schemas are not structural; empty if they are. Only definitions that earlier
-  /// versions of Kubernetes accepted can have such schemas.
-  public static Optional<Finding> nonStructural(ObjectValue definition) {
+  /// Returns why the schemas are not structural; empty if they are. Only CRDs that earlier versions
+  /// of Kubernetes accepted can have such schemas.
+  public static Optional<Finding> nonStructural(ObjectValue crd) {
     List<FieldError> errors = new ArrayList<>();
-    ValidatedField spec = ValidatedField.root(definition, errors).field("spec");
+    ValidatedField spec = ValidatedField.root(crd, errors).field("spec");
     if (spec.field("preserveUnknownFields").isTrue()) {
       spec.field("preserveUnknownFields").reportInvalid("must be false");
     }
@@ -50,7 +50,7 @@ public final class CrdAssessment {
   }
 
   /// Returns whether a group of Kubernetes itself has been approved; empty for other groups.
-  public static Optional<Finding> apiApproval(ObjectValue definition) {
-    return ApiApprovalRules.finding(definition);
+  public static Optional<Finding> apiApproval(ObjectValue crd) {
+    return ApiApprovalRules.finding(crd);
   }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 ///
 /// @param schemaOptions which rules apply to schemas
 /// @param conversionRules the rules for the conversion
-/// @param old the internal version of the stored definition; empty for a new one
+/// @param old the internal version of the stored CRD; empty for a new one
 record CrdSpecRules(
     SchemaValidationOptions schemaOptions, ConversionRules conversionRules, ObjectValue old) {
   private static final int MAX_WARNING_LENGTH = 256;
@@ -97,7 +97,7 @@ record CrdSpecRules(
         : schemaOptions;
   }
 
-  /// Whether the stored definition has the same schema for a version.
+  /// Whether the stored CRD has the same schema for a version.
   private boolean isSchemaUnchanged(ValidatedField spec, String version) {
     Optional<ObjectValue> before =
         schemaOf(ValidatedField.ignoringErrors(old).field("spec"), version);

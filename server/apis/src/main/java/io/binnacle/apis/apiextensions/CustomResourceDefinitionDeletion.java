@@ -13,23 +13,23 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Decides what the first deletion of a CustomResourceDefinition does: the definition becomes
-/// Terminating and gets a finalizer, so that it stays until its objects are deleted. Pure.
+/// Decides what the first deletion of a CustomResourceDefinition does: the CRD becomes Terminating
+/// and gets a finalizer, so that it stays until its objects are deleted. Pure.
 final class CustomResourceDefinitionDeletion implements DeletionStrategy {
   private static final String FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
 
   @Override
   public DeletionPlan plan(
-      RequestTarget target, ObjectValue definition, DeleteOptions options, Instant now) {
-    PreconditionErrors.throwIfUnmet(definition, target.definition().address(), options);
-    if (Metadata.isBeingDeleted(definition)) {
-      return DeletionStrategy.super.plan(target, definition, options, now);
+      RequestTarget target, ObjectValue crd, DeleteOptions options, Instant now) {
+    PreconditionErrors.throwIfUnmet(crd, target.definition().address(), options);
+    if (Metadata.isBeingDeleted(crd)) {
+      return DeletionStrategy.super.plan(target, crd, options, now);
     }
-    List<String> finalizers = new ArrayList<>(Metadata.finalizers(definition));
+    List<String> finalizers = new ArrayList<>(Metadata.finalizers(crd));
     if (!finalizers.contains(FINALIZER)) {
       finalizers.add(FINALIZER);
     }
-    List<Value> conditions = new ArrayList<>(definition.items("status", "conditions"));
+    List<Value> conditions = new ArrayList<>(crd.items("status", "conditions"));
     conditions.removeIf(
         value ->
             value instanceof ObjectValue condition
@@ -46,7 +46,7 @@ final class CustomResourceDefinitionDeletion implements DeletionStrategy {
                     + " soon")
             .build());
     return new DeletionPlan.Mark(
-        Metadata.withFinalizers(definition, finalizers)
+        Metadata.withFinalizers(crd, finalizers)
             .withAt(Value.of(now.toString()), "metadata", "deletionTimestamp")
             .withAt(new ListValue(conditions), "status", "conditions"));
   }
@@ -54,9 +54,9 @@ final class CustomResourceDefinitionDeletion implements DeletionStrategy {
   /// As upstream, the options always have the UID as a precondition.
   @Override
   public DeleteOptions optionsForAdmission(
-      RequestTarget target, ObjectValue definition, DeleteOptions options) {
+      RequestTarget target, ObjectValue crd, DeleteOptions options) {
     DeleteOptions seen =
-        Metadata.isBeingDeleted(definition) ? options.withoutNegativeGracePeriod() : options;
-    return seen.withUid(Metadata.uid(definition));
+        Metadata.isBeingDeleted(crd) ? options.withoutNegativeGracePeriod() : options;
+    return seen.withUid(Metadata.uid(crd));
   }
 }

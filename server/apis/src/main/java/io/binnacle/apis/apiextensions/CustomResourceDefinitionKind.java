@@ -49,18 +49,18 @@ public final class CustomResourceDefinitionKind {
   private CustomResourceDefinitionKind() {}
 
   /// Sets an empty `status.storedVersions` to the storage version.
-  private static ObjectValue withStoredVersions(ObjectValue definition) {
-    if (!definition.items("status", "storedVersions").isEmpty()) {
-      return definition;
+  private static ObjectValue withStoredVersions(ObjectValue crd) {
+    if (!crd.items("status", "storedVersions").isEmpty()) {
+      return crd;
     }
     Optional<String> stored =
-        definition.items("spec", "versions").stream()
+        crd.items("spec", "versions").stream()
             .filter(version -> version instanceof ObjectValue v && v.flag("storage"))
             .findFirst()
             .flatMap(version -> ((ObjectValue) version).text("name"));
     return stored.isPresent()
-        ? definition.withAt(ListValue.of(Value.of(stored.get())), "status", "storedVersions")
-        : definition;
+        ? crd.withAt(ListValue.of(Value.of(stored.get())), "status", "storedVersions")
+        : crd;
   }
 
   /// Derives missing names from `kind` and sets the default conversion.

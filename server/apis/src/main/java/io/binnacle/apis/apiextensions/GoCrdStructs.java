@@ -39,7 +39,7 @@ final class GoCrdStructs {
         .toList();
   }
 
-  /// Converts the versions of a definition that is in the internal version.
+  /// Converts the versions of a CRD that is in the internal version.
   static Value versions(ValidatedField versions) {
     return versions.isPresent()
         ? new ListValue(versions.items().stream().map(v -> (Value) version(v.object())).toList())

@@ -31,8 +31,8 @@ final class InternalCrd {
 
   private InternalCrd() {}
 
-  static ObjectValue of(ObjectValue definition) {
-    ObjectValue spec = definition.object("spec").orElse(ObjectValue.empty());
+  static ObjectValue of(ObjectValue crd) {
+    ObjectValue spec = crd.object("spec").orElse(ObjectValue.empty());
     List<ObjectValue> versions =
         new ArrayList<>(
             spec.items("versions").stream()
@@ -51,7 +51,7 @@ final class InternalCrd {
     if (!conversion.isEmpty()) {
       spec = spec.with("conversion", conversion(conversion));
     }
-    return definition.with("spec", spec);
+    return crd.with("spec", spec);
   }
 
   private static ObjectValue moveUpIfEqual(
@@ -84,9 +84,9 @@ final class InternalCrd {
     return flat.build();
   }
 
-  /// Whether a condition in the status of a definition is true.
-  static boolean conditionIsTrue(ObjectValue definition, String condition) {
-    return definition.items("status", "conditions").stream()
+  /// Whether a condition in the status of a CRD is true.
+  static boolean conditionIsTrue(ObjectValue crd, String condition) {
+    return crd.items("status", "conditions").stream()
         .map(c -> c instanceof ObjectValue object ? object : ObjectValue.empty())
         .filter(c -> c.text("type").orElse("").equals(condition))
         .findFirst()
@@ -95,7 +95,7 @@ final class InternalCrd {
   }
 
   /// Whether fields without a schema are preserved.
-  static boolean preservesUnknownFields(ObjectValue definition) {
-    return definition.at("spec", "preserveUnknownFields").equals(Optional.of(BoolValue.TRUE));
+  static boolean preservesUnknownFields(ObjectValue crd) {
+    return crd.at("spec", "preserveUnknownFields").equals(Optional.of(BoolValue.TRUE));
   }
 }

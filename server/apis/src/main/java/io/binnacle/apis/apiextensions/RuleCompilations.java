@@ -8,11 +8,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// Compiles the CEL expressions of a CustomResourceDefinition, each only once: several versions of
-/// a definition, and several fields with the same Go type, have the same schemas with the same
-/// rules. Confined to one thread.
+/// a CRD, and several fields with the same Go type, have the same schemas with the same rules.
+/// Confined to one thread.
 final class RuleCompilations {
-  /// The maximum number of compilations in memory. Usual definitions have fewer, but one that is as
-  /// large as a request may be could have a hundred times as many.
+  /// The maximum number of compilations in memory. Usual CRDs have fewer, but one that is as large
+  /// as a request may be could have a hundred times as many.
   private static final int MAX_COMPILATIONS = 1_000;
 
   private final Map<Variables, Environment> environments = new HashMap<>();

@@ -40,9 +40,9 @@ final class SchemaFormatWarnings implements KindWarnings {
     return "unrecognized format \"" + format + "\"";
   }
 
-  private static Set<String> unknownFormats(ValidatedField definition) {
+  private static Set<String> unknownFormats(ValidatedField crd) {
     Set<String> formats = new LinkedHashSet<>();
-    for (ValidatedField version : definition.field("spec", "versions").items()) {
+    for (ValidatedField version : crd.field("spec", "versions").items()) {
       collectUnknownFormats(
           version.field("schema", "openAPIV3Schema").value().orElse(NullValue.NULL), formats);
     }

@@ -10,8 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Selects the rules for the schemas of a CustomResourceDefinition, like upstream's
-/// `validationOptions`: an update need not comply with a rule that the stored definition already
-/// violates.
+/// `validationOptions`: an update need not comply with a rule that the stored CRD already violates.
 ///
 /// @param requireSchema whether each version needs a schema
 /// @param requireValidType whether types must be known
@@ -39,7 +38,7 @@ record SchemaValidationOptions(
         /* requireMapKeys= */ true);
   }
 
-  /// @param old the internal version of the stored definition
+  /// @param old the internal version of the stored CRD
   static SchemaValidationOptions forUpdate(ObjectValue old) {
     ValidatedField spec = ValidatedField.ignoringErrors(old).field("spec");
     boolean complete =
@@ -61,9 +60,8 @@ record SchemaValidationOptions(
         noneViolates(old, ListTypeRules::violatesKeyRules));
   }
 
-  private static boolean noneViolates(ObjectValue definition, Predicate<ValidatedField> violates) {
-    return SubSchemas.ofVersions(definition)
-        .noneMatch(schema -> SubSchemas.anyMatch(schema, violates));
+  private static boolean noneViolates(ObjectValue crd, Predicate<ValidatedField> violates) {
+    return SubSchemas.ofVersions(crd).noneMatch(schema -> SubSchemas.anyMatch(schema, violates));
   }
 
   static boolean usesKeyword(ObjectValue schema, String member) {

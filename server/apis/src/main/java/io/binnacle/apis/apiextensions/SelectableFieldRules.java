@@ -15,8 +15,8 @@ final class SelectableFieldRules {
 
   private SelectableFieldRules() {}
 
-  /// @param allowTooMany whether more fields than the maximum are accepted, because the stored
-  ///   definition has the same ones
+  /// @param allowTooMany whether more fields than the maximum are accepted, because the stored CRD
+  ///   has the same ones
   static void check(ValidatedField fields, ObjectValue schema, boolean allowTooMany) {
     Set<String> paths = new HashSet<>();
     for (ValidatedField field : fields.items()) {
@@ -52,7 +52,7 @@ final class SelectableFieldRules {
     }
   }
 
-  /// Whether the stored definition already has the same fields, and more than the maximum.
+  /// Whether the stored CRD already has the same fields, and more than the maximum.
   static boolean hadTooMany(ValidatedField fields, ValidatedField old) {
     return old.size() > MAX_FIELDS && fields.value().equals(old.value());
   }

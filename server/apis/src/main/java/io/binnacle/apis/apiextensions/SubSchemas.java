@@ -68,9 +68,9 @@ final class SubSchemas {
 
   /// Returns the schemas of all versions of a CustomResourceDefinition.
   ///
-  /// @param definition the definition in the internal version
-  static Stream<ObjectValue> ofVersions(ObjectValue definition) {
-    ValidatedField spec = ValidatedField.ignoringErrors(definition).field("spec");
+  /// @param crd the CRD in the internal version
+  static Stream<ObjectValue> ofVersions(ObjectValue crd) {
+    ValidatedField spec = ValidatedField.ignoringErrors(crd).field("spec");
     return Stream.concat(
             Stream.of(spec.field("validation")),
             spec.field("versions").items().stream().map(version -> version.field("schema")))

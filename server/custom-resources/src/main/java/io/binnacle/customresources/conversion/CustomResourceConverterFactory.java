@@ -18,23 +18,20 @@ public final class CustomResourceConverterFactory {
     this.webhooks = webhooks;
   }
 
-  /// Creates the converter that `spec.conversion` of a definition specifies.
-  public CustomResourceConverter create(ObjectValue definition) {
-    String group = definition.text("spec", "group").orElse("");
+  /// Creates the converter that `spec.conversion` of a CRD specifies.
+  public CustomResourceConverter create(ObjectValue crd) {
+    String group = crd.text("spec", "group").orElse("");
     Set<String> versions =
-        definition.items("spec", "versions").stream()
+        crd.items("spec", "versions").stream()
             .map(version -> group + "/" + ((ObjectValue) version).text("name").orElse(""))
             .collect(Collectors.toUnmodifiableSet());
     CustomResourceConverter converter =
-        definition.text("spec", "conversion", "strategy").orElse("None").equals("Webhook")
+        crd.text("spec", "conversion", "strategy").orElse("None").equals("Webhook")
             ? new WebhookConverter(
                 webhooks,
-                definition
-                    .object("spec", "conversion", "webhook", "clientConfig")
+                crd.object("spec", "conversion", "webhook", "clientConfig")
                     .orElse(ObjectValue.empty()),
-                definition
-                    .items("spec", "conversion", "webhook", "conversionReviewVersions")
-                    .stream()
+                crd.items("spec", "conversion", "webhook", "conversionReviewVersions").stream()
                     .map(version -> ((TextValue) version).text())
                     .toList())
             : (objects, apiVersion, _) ->
@@ -51,7 +48,7 @@ public final class CustomResourceConverterFactory {
         : object.with("apiVersion", Value.of(apiVersion));
   }
 
-  /// Throws an exception if the definition does not have one of the versions, or no longer has it.
+  /// Throws an exception if the CRD does not have one of the versions, or no longer has it.
   private static void checkVersions(
       List<ObjectValue> objects, String apiVersion, Set<String> versions) {
     if (!versions.contains(apiVersion)) {
