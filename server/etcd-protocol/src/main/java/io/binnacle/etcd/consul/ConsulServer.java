@@ -105,7 +105,7 @@ public final class ConsulServer implements AutoCloseable {
             /* selectors= */ 1,
             new SslConnectionFactory(new MutualTls(tls), "HTTP/1.1"),
             new KeyInQueryConnections(http));
-    connector.setHost(requestedAddress.getHostString());
+    connector.setHost(requestedAddress.getAddress().getHostAddress());
     connector.setPort(requestedAddress.getPort());
     return connector;
   }

@@ -2,8 +2,10 @@ package io.binnacle.etcd.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.spi.SpiException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -119,6 +121,14 @@ class ConsulTest {
   void rejectsMethodsOtherThanGet(String method) {
     assertThat(send(request("a/x").method(method, BodyPublishers.noBody())).join())
         .startsWith("405");
+  }
+
+  @Test
+  void reportsPortThatIsInUse() {
+    assertThatThrownBy(() -> cluster.startServer(cluster.store(), port))
+        .isInstanceOf(SpiException.class)
+        .hasMessageStartingWith(
+            "--consul-port: cannot listen on localhost:" + port + ": Address already in use");
   }
 
   @Test

@@ -53,6 +53,10 @@ final class TestCluster implements AutoCloseable {
   }
 
   EtcdServer startServer(StorageBackend backend) throws SpiException {
+    return startServer(backend, /* consulPort= */ 0);
+  }
+
+  EtcdServer startServer(StorageBackend backend, int consulPort) throws SpiException {
     InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     EtcdServer server =
         EtcdServer.start(
@@ -60,7 +64,7 @@ final class TestCluster implements AutoCloseable {
             new EtcdOptions(
                 anyPort,
                 objects.map(_ -> 0),
-                Optional.of(anyPort),
+                Optional.of(new InetSocketAddress(anyPort.getAddress(), consulPort)),
                 "127.0.0.1",
                 "node",
                 SERVER,
