@@ -1,12 +1,16 @@
 package io.binnacle.admission;
 
+import static io.binnacle.admission.AdmissionRequests.object;
+
 import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Mutation;
+import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Creates the errors of admission plugins, in kube-apiserver's format.
 public final class AdmissionErrors {
@@ -38,6 +42,14 @@ public final class AdmissionErrors {
     };
   }
 
+  public static Verdict deny(AdmissionRequest request, String reason) {
+    return new Verdict.Denied(forbidden(request, reason));
+  }
+
+  public static Mutation denyMutation(AdmissionRequest request, String reason) {
+    return new Mutation.Denied(forbidden(request, reason));
+  }
+
   /// Returns the 404 for a request in a namespace that does not exist.
   public static Status namespaceNotFound(String namespace) {
     return new Status(
@@ -48,14 +60,9 @@ public final class AdmissionErrors {
   }
 
   private static String name(AdmissionRequest request) {
-    if (!request.key().name().isEmpty()) {
-      return request.key().name();
-    }
-    ObjectValue object = request.object().orElse(ObjectValue.empty());
-    return object
-        .text("metadata", "name")
+    return Stream.of(AdmissionRequests.name(request), object(request).metadata().generateName())
         .filter(name -> !name.isEmpty())
-        .or(() -> object.text("metadata", "generateName").filter(name -> !name.isEmpty()))
+        .findFirst()
         .orElse(NAMELESS);
   }
 }

@@ -47,6 +47,8 @@ import io.binnacle.spi.Plugin;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.admission.AdmissionFactory;
 import io.binnacle.spi.admission.AdmissionPlugin;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedReader;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -60,16 +62,20 @@ public final class BuiltInAdmissionPlugin implements Plugin {
   public List<AdmissionFactory<?>> admission() {
     return List.of(
         of("always-admit", 10, _ -> new AlwaysAdmit()),
-        of("namespace-auto-provision", 50, context -> new NamespaceAutoProvision(context.client())),
-        of("namespace-lifecycle", 100, context -> new NamespaceLifecycle(context.objects())),
-        of("namespace-exists", 150, context -> new NamespaceExists(context.objects())),
+        of(
+            "namespace-auto-provision",
+            50,
+            context -> new NamespaceAutoProvision(new TypedClient(context.client()))),
+        reading("namespace-lifecycle", 100, NamespaceLifecycle::new),
+        reading("namespace-exists", 150, NamespaceExists::new),
         of("limit-pod-hard-anti-affinity-topology", 160, _ -> new HardAntiAffinityTopology()),
-        of("limit-ranger", 200, context -> new LimitRanger(context.objects())),
+        reading("limit-ranger", 200, LimitRanger::new),
         of("service-account", 300, ServiceAccountAdmission::of),
         of(
             "node-restriction",
             400,
-            context -> new NodeRestriction(context.objects(), context.authorizer())),
+            context ->
+                new NodeRestriction(new TypedReader(context.objects()), context.authorizer())),
         of("taint-nodes-by-condition", 500, _ -> new TaintNodesByCondition()),
         of("always-pull-images", 550, _ -> new AlwaysPullImages()),
         new Factory<>(
@@ -80,7 +86,7 @@ public final class BuiltInAdmissionPlugin implements Plugin {
             750,
             PodNodeSelectorSettings.class,
             (settings, _) -> settings.plugin()),
-        of("priority", 800, context -> new PriorityAdmission(context.objects())),
+        reading("priority", 800, PriorityAdmission::new),
         new Factory<>(
             "default-toleration-seconds",
             900,
@@ -97,32 +103,26 @@ public final class BuiltInAdmissionPlugin implements Plugin {
             EventRateSettings.class,
             (settings, context) -> new EventRateLimit(settings, context.ticker())),
         of("extended-resource-toleration", 1_050, _ -> new ExtendedResourceToleration()),
-        of("default-storage-class", 1_100, context -> new DefaultStorageClass(context.objects())),
+        reading("default-storage-class", 1_100, DefaultStorageClass::new),
         of("storage-object-in-use-protection", 1_200, _ -> new StorageObjectInUseProtection()),
         inactive("pod-group-protection", 1_250),
         of(
             "owner-references-permission-enforcement",
             1_300,
             context -> new OwnerReferencePermissions(context.authorizer())),
-        of(
-            "persistent-volume-claim-resize",
-            1_400,
-            context -> new PersistentVolumeClaimResize(context.objects())),
-        of("runtime-class", 1_500, context -> new RuntimeClassAdmission(context.objects())),
+        reading("persistent-volume-claim-resize", 1_400, PersistentVolumeClaimResize::new),
+        reading("runtime-class", 1_500, RuntimeClassAdmission::new),
         of("certificate-approval", 1_600, CertificateApproval::of),
         of("certificate-signing", 1_700, CertificateSigning::of),
         inactive("cluster-trust-bundle-attest", 1_800),
         of("certificate-subject-restriction", 1_900, _ -> new CertificateSubjectRestriction()),
-        of("default-ingress-class", 2_000, context -> new DefaultIngressClass(context.objects())),
+        reading("default-ingress-class", 2_000, DefaultIngressClass::new),
         of("deny-service-external-ips", 2_100, _ -> new DenyServiceExternalIps()),
-        of("pod-topology-labels", 2_200, context -> new PodTopologyLabels(context.objects())),
+        reading("pod-topology-labels", 2_200, PodTopologyLabels::new),
         inactive("pod-group-workload-exists", 2_300),
-        of(
-            "node-declared-feature-validator",
-            2_400,
-            context -> new NodeDeclaredFeatureValidator(context.objects())),
+        reading("node-declared-feature-validator", 2_400, NodeDeclaredFeatureValidator::new),
         inactive("job-validation", 2_500),
-        of("pod-resize-validator", 2_600, context -> new PodResizeValidator(context.objects())),
+        reading("pod-resize-validator", 2_600, PodResizeValidator::new),
         // After the plugins that set defaults, so that webhooks receive complete objects.
         new Factory<>(
             "mutating-admission-webhook",
@@ -143,6 +143,11 @@ public final class BuiltInAdmissionPlugin implements Plugin {
   private static AdmissionFactory<?> of(
       String name, int order, Function<PluginContext, AdmissionPlugin> constructor) {
     return new Factory<>(name, order, NoSettings.class, (_, context) -> constructor.apply(context));
+  }
+
+  private static AdmissionFactory<?> reading(
+      String name, int order, Function<TypedReader, AdmissionPlugin> constructor) {
+    return of(name, order, context -> constructor.apply(new TypedReader(context.objects())));
   }
 
   /// Returns a plugin that kube-apiserver enables by default, but that does nothing while its

@@ -19,7 +19,7 @@ public record CertificateApproval(SignerAuthorization signers) implements Valida
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return operation == Operation.UPDATE
         && subresource.equals("approval")
-        && SignerAuthorization.isSigningRequest(resource);
+        && SignerAuthorization.isCsr(resource);
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.binnacle.admission.certificate;
 
+import static io.binnacle.admission.AdmissionRequests.object;
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -7,7 +10,7 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 
 /// The admission plugin CertificateSigning: only users with the permission `sign` for the signer
 /// may change the certificate or the conditions of a CertificateSigningRequest. Thread-safe.
@@ -20,16 +23,16 @@ public record CertificateSigning(SignerAuthorization signers) implements Validat
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return operation == Operation.UPDATE
         && subresource.equals("status")
-        && SignerAuthorization.isSigningRequest(resource);
+        && SignerAuthorization.isCsr(resource);
   }
 
   @Override
   public Verdict validate(AdmissionRequest request) throws SpiException {
-    ObjectValue updated = request.object().orElse(ObjectValue.empty());
-    ObjectValue old = request.oldObject().orElse(ObjectValue.empty());
+    var updated = object(request, CertificateSigningRequest.TYPE).status();
+    var old = oldObject(request, CertificateSigningRequest.TYPE).status();
     boolean changed =
-        !updated.at("status", "certificate").equals(old.at("status", "certificate"))
-            || !updated.items("status", "conditions").equals(old.items("status", "conditions"));
+        !updated.certificate().equals(old.certificate())
+            || !updated.conditions().equals(old.conditions());
     return changed ? signers.authorize(request, "sign") : Verdict.allowed();
   }
 }

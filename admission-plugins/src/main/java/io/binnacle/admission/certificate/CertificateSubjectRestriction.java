@@ -1,5 +1,7 @@
 package io.binnacle.admission.certificate;
 
+import static io.binnacle.admission.AdmissionRequests.object;
+
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -7,7 +9,7 @@ import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 import io.binnacle.x509.Csr;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
@@ -21,31 +23,29 @@ public final class CertificateSubjectRestriction implements ValidatingAdmission 
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return operation == Operation.CREATE
         && subresource.isEmpty()
-        && SignerAuthorization.isSigningRequest(resource);
+        && SignerAuthorization.isCsr(resource);
   }
 
   @Override
   public Verdict validate(AdmissionRequest request) {
-    ObjectValue signingRequest = request.object().orElse(ObjectValue.empty());
-    if (!signingRequest.hasTextAt(CLIENT_SIGNER, "spec", "signerName")) {
+    CertificateSigningRequest csr = object(request, CertificateSigningRequest.TYPE);
+    if (!csr.spec().signerName().equals(CLIENT_SIGNER)) {
       return Verdict.allowed();
     }
     List<String> groups;
     try {
-      groups = Csr.of(signingRequest).subject().organizations();
+      groups = Csr.of(csr.json()).subject().organizations();
     } catch (CertificateParsingException e) {
-      return new Verdict.Denied(
-          AdmissionErrors.forbidden(request, "failed to parse CSR: " + e.getMessage()));
+      return AdmissionErrors.deny(request, "failed to parse CSR: " + e.getMessage());
     }
     return groups.contains(UserInfo.MASTERS)
-        ? new Verdict.Denied(
-            AdmissionErrors.forbidden(
-                request,
-                "use of "
-                    + CLIENT_SIGNER
-                    + " signer with "
-                    + UserInfo.MASTERS
-                    + " group is not allowed"))
+        ? AdmissionErrors.deny(
+            request,
+            "use of "
+                + CLIENT_SIGNER
+                + " signer with "
+                + UserInfo.MASTERS
+                + " group is not allowed")
         : Verdict.allowed();
   }
 }

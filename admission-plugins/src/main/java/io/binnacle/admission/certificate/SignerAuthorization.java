@@ -1,5 +1,7 @@
 package io.binnacle.admission.certificate;
 
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -9,7 +11,7 @@ import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 
 /// Checks whether a user has a permission for a signer, granted by the signer's name or by
 /// `DOMAIN/*` for all signers of a domain. Signers are not API objects; they exist only as names in
@@ -19,7 +21,7 @@ import io.binnacle.spi.value.ObjectValue;
 record SignerAuthorization(Authorizer authorizer) {
   static final String GROUP = "certificates.k8s.io";
 
-  static boolean isSigningRequest(GroupVersionResource resource) {
+  static boolean isCsr(GroupVersionResource resource) {
     return resource.group().equals(GROUP)
         && resource.resource().equals("certificatesigningrequests");
   }
@@ -29,16 +31,14 @@ record SignerAuthorization(Authorizer authorizer) {
   ///
   /// @param verb `approve` or `sign`
   Verdict authorize(AdmissionRequest request, String verb) throws SpiException {
-    String signer =
-        request.oldObject().orElse(ObjectValue.empty()).text("spec", "signerName").orElse("");
+    String signer = oldObject(request, CertificateSigningRequest.TYPE).spec().signerName();
     String domain = signer.split("/", 2)[0];
     return isPermitted(request.user(), verb, signer)
             || isPermitted(request.user(), verb, domain + "/*")
         ? Verdict.allowed()
-        : new Verdict.Denied(
-            AdmissionErrors.forbidden(
-                request,
-                "user not permitted to " + verb + " requests with signerName \"" + signer + "\""));
+        : AdmissionErrors.deny(
+            request,
+            "user not permitted to " + verb + " requests with signerName \"" + signer + "\"");
   }
 
   private boolean isPermitted(UserInfo user, String verb, String signer) throws SpiException {

@@ -1,17 +1,22 @@
 package io.binnacle.admission.declaredfeature;
 
+import static io.binnacle.admission.AdmissionRequests.object;
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.kinds.pod.ResourceList;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.ResourceRequirements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,64 +27,57 @@ import java.util.Optional;
 /// Thread-safe.
 ///
 /// @param objects reads nodes
-public record NodeDeclaredFeatureValidator(ObjectReader objects) implements ValidatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
-  private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
+public record NodeDeclaredFeatureValidator(TypedReader objects) implements ValidatingAdmission {
   private static final String POD_LEVEL = "InPlacePodLevelResourcesVerticalScaling";
   private static final String INIT_CONTAINERS = "InPlacePodVerticalScalingInitContainers";
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return operation == Operation.UPDATE
-        && resource.equals(PODS)
+        && resource.equals(Pod.TYPE.resource())
         && (subresource.isEmpty() || subresource.equals("resize"));
   }
 
   @Override
   public Verdict validate(AdmissionRequest request) throws SpiException {
-    ObjectValue pod = request.object().orElse(ObjectValue.empty());
-    ObjectValue old = request.oldObject().orElse(ObjectValue.empty());
-    String nodeName = pod.text("spec", "nodeName").orElse("");
+    PodSpec spec = object(request, Pod.TYPE).spec();
+    String nodeName = spec.nodeName();
     if (nodeName.isEmpty()) {
       return Verdict.allowed();
     }
-    List<String> required = requiredFeatures(old, pod);
+    List<String> required = requiredFeatures(oldObject(request, Pod.TYPE).spec(), spec);
     if (required.isEmpty()) {
       return Verdict.allowed();
     }
-    Optional<ObjectValue> node = objects.get(NODES, new ObjectKey("", nodeName));
+    Optional<Node> node = objects.get(Node.TYPE, "", nodeName);
     if (node.isEmpty()) {
-      return new Verdict.Denied(
-          AdmissionErrors.forbidden(request, "node \"" + nodeName + "\" not found"));
+      return AdmissionErrors.deny(request, "node \"" + nodeName + "\" not found");
     }
-    List<Value> declared = node.get().items("status", "declaredFeatures");
+    List<String> declared = node.get().status().declaredFeatures();
     List<String> missing =
-        required.stream().filter(feature -> !declared.contains(Value.of(feature))).toList();
+        required.stream().filter(feature -> !declared.contains(feature)).toList();
     return missing.isEmpty()
         ? Verdict.allowed()
-        : new Verdict.Denied(
-            AdmissionErrors.forbidden(
-                request,
-                "pod update requires features "
-                    + String.join(", ", missing)
-                    + " which are not available on node \""
-                    + nodeName
-                    + "\""));
+        : AdmissionErrors.deny(
+            request,
+            "pod update requires features "
+                + String.join(", ", missing)
+                + " which are not available on node \""
+                + nodeName
+                + "\"");
   }
 
   /// Returns the features that a change needs, in the order of their names.
-  private static List<String> requiredFeatures(ObjectValue old, ObjectValue pod) {
+  private static List<String> requiredFeatures(PodSpec old, PodSpec spec) {
     List<String> features = new ArrayList<>();
-    if (!hasEqualResources(
-        old.object("spec").orElse(ObjectValue.empty()),
-        pod.object("spec").orElse(ObjectValue.empty()))) {
+    if (!areEqual(old.resources(), spec.resources())) {
       features.add(POD_LEVEL);
     }
-    List<ObjectValue> before = old.objects("spec", "initContainers");
-    List<ObjectValue> after = pod.objects("spec", "initContainers");
+    List<Container> before = old.initContainers();
+    List<Container> after = spec.initContainers();
     for (int i = 0; i < Math.min(before.size(), after.size()); i++) {
-      boolean isSidecar = before.get(i).hasTextAt("Always", "restartPolicy");
-      if (!isSidecar && !hasEqualResources(before.get(i), after.get(i))) {
+      boolean isSidecar = before.get(i).restartPolicy().orElse("").equals("Always");
+      if (!isSidecar && !areEqual(before.get(i).resources(), after.get(i).resources())) {
         features.add(INIT_CONTAINERS);
         break;
       }
@@ -87,12 +85,9 @@ public record NodeDeclaredFeatureValidator(ObjectReader objects) implements Vali
     return features;
   }
 
-  private static boolean hasEqualResources(ObjectValue before, ObjectValue after) {
-    return before.object("resources").isPresent() == after.object("resources").isPresent()
-        && List.of("requests", "limits").stream()
-            .allMatch(
-                field ->
-                    ResourceList.at(before, "resources", field)
-                        .hasEqualQuantities(ResourceList.at(after, "resources", field)));
+  private static boolean areEqual(ResourceRequirements before, ResourceRequirements after) {
+    return before.isPresent() == after.isPresent()
+        && ResourceList.of(before.requests()).hasEqualQuantities(ResourceList.of(after.requests()))
+        && ResourceList.of(before.limits()).hasEqualQuantities(ResourceList.of(after.limits()));
   }
 }

@@ -1,7 +1,10 @@
 package io.binnacle.admission.eventrate;
 
+import static io.binnacle.admission.AdmissionRequests.object;
+
 import io.binnacle.spi.admission.AdmissionRequest;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Event;
+import io.binnacle.views.core.v1.ObjectReference;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -40,14 +43,16 @@ enum BucketKey {
 
   /// The parts follow each other without a separator, as in upstream's messages.
   private static String sourceAndObject(AdmissionRequest request) {
-    ObjectValue event = request.object().orElse(ObjectValue.empty());
-    StringBuilder key = new StringBuilder();
-    for (String field : new String[] {"component", "host"}) {
-      key.append(event.text("source", field).orElse(""));
-    }
-    for (String field : new String[] {"kind", "namespace", "name", "uid", "apiVersion"}) {
-      key.append(event.text("involvedObject", field).orElse(""));
-    }
-    return key.toString();
+    Event event = object(request, Event.TYPE);
+    ObjectReference involved = event.involvedObject();
+    return String.join(
+        "",
+        event.source().component(),
+        event.source().host(),
+        involved.kind(),
+        involved.namespace(),
+        involved.name(),
+        involved.uid(),
+        involved.apiVersion());
   }
 }

@@ -1,5 +1,7 @@
 package io.binnacle.admission.eventrate;
 
+import static io.binnacle.admission.AdmissionRequests.isCreateOrUpdate;
+
 import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -8,13 +10,13 @@ import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
+import io.binnacle.views.core.v1.Event;
 import java.util.List;
 
 /// The admission plugin EventRateLimit: denies Events when too many come in too short a time, so
 /// that they do not fill the store. As upstream, it does not limit those that are written by the
 /// group `events.k8s.io`. Thread-safe.
 public final class EventRateLimit implements ValidatingAdmission {
-  private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
 
   private final List<RateLimiter> limiters;
 
@@ -24,8 +26,7 @@ public final class EventRateLimit implements ValidatingAdmission {
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return (operation == Operation.CREATE || operation == Operation.UPDATE)
-        && resource.equals(EVENTS);
+    return isCreateOrUpdate(operation) && resource.equals(Event.TYPE.resource());
   }
 
   @Override

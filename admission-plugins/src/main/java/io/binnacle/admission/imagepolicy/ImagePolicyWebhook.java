@@ -1,5 +1,9 @@
 package io.binnacle.admission.imagepolicy;
 
+import static io.binnacle.admission.AdmissionRequests.ephemeralContainers;
+import static io.binnacle.admission.AdmissionRequests.isCreateOrUpdate;
+import static io.binnacle.admission.AdmissionRequests.object;
+
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.admission.imagepolicy.ImagePolicySettings.ImagePolicy;
 import io.binnacle.spi.Checkable;
@@ -17,16 +21,17 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.spi.webhook.ReviewClient;
 import io.binnacle.spi.webhook.WebhookClient.CallFailure;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The admission plugin ImagePolicyWebhook: a webhook decides by an ImageReview whether the images
 /// of a pod may be used. Thread-safe.
 public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle, Checkable {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String EPHEMERAL_CONTAINERS = "ephemeralcontainers";
   private static final String GROUP = ".image-policy.k8s.io/";
   private static final String AUDIT_PREFIX = "imagepolicywebhook" + GROUP;
@@ -69,8 +74,8 @@ public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle,
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return (operation == Operation.CREATE || operation == Operation.UPDATE)
-        && resource.equals(PODS)
+    return isCreateOrUpdate(operation)
+        && resource.equals(Pod.TYPE.resource())
         && (subresource.isEmpty() || subresource.equals(EPHEMERAL_CONTAINERS));
   }
 
@@ -103,7 +108,7 @@ public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle,
       return Verdict.allowed();
     }
     String reason = status.text("reason").orElse("");
-    return denied(
+    return AdmissionErrors.deny(
         request,
         reason.isEmpty()
             ? "one or more images rejected by webhook backend"
@@ -113,14 +118,10 @@ public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle,
   private Verdict withoutAnswer(
       AdmissionRequest request, AdmissionContext admission, CallFailure failure) {
     if (!settings.defaultAllow()) {
-      return denied(request, String.valueOf(failure.getMessage()));
+      return AdmissionErrors.deny(request, String.valueOf(failure.getMessage()));
     }
     admission.annotateAudit(AUDIT_PREFIX + "failed-open", "true");
     return Verdict.allowed();
-  }
-
-  private static Verdict denied(AdmissionRequest request, String reason) {
-    return new Verdict.Denied(AdmissionErrors.forbidden(request, reason));
   }
 
   private static ObjectValue review(ReviewClient client, ObjectValue spec, Duration remaining)
@@ -136,24 +137,21 @@ public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle,
   }
 
   private static ObjectValue reviewSpec(AdmissionRequest request) {
-    ObjectValue pod = request.object().orElse(ObjectValue.empty());
-    List<String> lists =
+    Pod pod = object(request, Pod.TYPE);
+    Stream<Container> reviewed =
         request.subresource().isEmpty()
-            ? List.of("containers", "initContainers")
-            : List.of("ephemeralContainers");
-    List<Value> containers = new ArrayList<>();
-    for (String list : lists) {
-      for (ObjectValue container : pod.objects("spec", list)) {
-        containers.add(ObjectValue.of("image", Value.of(container.text("image").orElse(""))));
-      }
-    }
+            ? Stream.concat(pod.spec().containers().stream(), pod.spec().initContainers().stream())
+            : ephemeralContainers(pod.spec()).stream();
+    List<Value> containers =
+        reviewed.<Value>map(each -> ObjectValue.of("image", Value.of(each.image()))).toList();
     ObjectValue.Builder annotations = ObjectValue.builder();
-    ObjectValue all = pod.object("metadata", "annotations").orElse(ObjectValue.empty());
-    for (int i = 0; i < all.size(); i++) {
-      if (all.nameAt(i).contains(GROUP)) {
-        annotations.put(all.nameAt(i), all.valueAt(i));
-      }
-    }
+    pod.annotations()
+        .forEach(
+            (key, value) -> {
+              if (key.contains(GROUP)) {
+                annotations.put(key, value);
+              }
+            });
     ObjectValue.Builder spec = ObjectValue.builder().put("containers", new ListValue(containers));
     if (annotations.size() > 0) {
       spec.put("annotations", annotations.build());

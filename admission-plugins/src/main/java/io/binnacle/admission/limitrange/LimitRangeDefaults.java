@@ -1,11 +1,17 @@
 package io.binnacle.admission.limitrange;
 
 import io.binnacle.kinds.pod.ResourceList;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.LimitRange;
+import io.binnacle.views.core.v1.LimitRangeItem;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.ResourceRequirements;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// The default requests and limits of a LimitRange for containers.
 ///
@@ -16,13 +22,13 @@ record LimitRangeDefaults(ResourceList requests, ResourceList limits) {
 
   /// Reads the defaults; if several items have a default for the same resource, the last one
   /// applies.
-  static LimitRangeDefaults of(ObjectValue range) {
+  static LimitRangeDefaults of(LimitRange range) {
     ResourceList requests = ResourceList.none();
     ResourceList limits = ResourceList.none();
-    for (ObjectValue item : range.objects("spec", "limits")) {
-      if (item.hasTextAt("Container", "type")) {
-        requests = requests.withOverrides(ResourceList.at(item, "defaultRequest"));
-        limits = limits.withOverrides(ResourceList.at(item, "default"));
+    for (LimitRangeItem item : range.spec().limits()) {
+      if (item.type().equals("Container")) {
+        requests = requests.withOverrides(ResourceList.of(item.defaultRequest()));
+        limits = limits.withOverrides(ResourceList.of(item.defaultValue()));
       }
     }
     return new LimitRangeDefaults(requests, limits);
@@ -30,55 +36,44 @@ record LimitRangeDefaults(ResourceList requests, ResourceList limits) {
 
   /// Adds the default requests and limits to the containers of a pod that lack their own, and lists
   /// these changes in an annotation.
-  ObjectValue applyTo(ObjectValue pod) {
+  Pod applyTo(Pod pod) {
     List<String> changes = new ArrayList<>();
-    ObjectValue result = applyToContainers(pod, "containers", "container", changes);
-    result = applyToContainers(result, "initContainers", "init container", changes);
+    PodSpec spec = pod.spec();
+    var containers = spec.containers().map(each -> applyTo(each, "container", changes));
+    var initContainers =
+        spec.initContainers().map(each -> applyTo(each, "init container", changes));
     return changes.isEmpty()
-        ? result
-        : result.withAt(
-            Value.of("LimitRanger plugin set: " + String.join("; ", changes)),
-            "metadata",
-            "annotations",
-            ANNOTATION);
+        ? pod
+        : pod.withSpec(spec.withContainers(containers).withInitContainers(initContainers))
+            .withAnnotation(ANNOTATION, "LimitRanger plugin set: " + String.join("; ", changes));
   }
 
-  private ObjectValue applyToContainers(
-      ObjectValue pod, String list, String containerType, List<String> changes) {
-    List<Value> containers = new ArrayList<>();
-    for (Value value : pod.items("spec", list)) {
-      containers.add(
-          value instanceof ObjectValue container
-              ? applyToContainer(container, containerType, changes)
-              : value);
-    }
-    return containers.isEmpty() ? pod : pod.withAt(new ListValue(containers), "spec", list);
+  private Container applyTo(Container container, String containerType, List<String> changes) {
+    String name = containerType + " " + container.name();
+    ResourceRequirements resources = container.resources();
+    resources =
+        withDefaults(resources.requests(), requests, " request for " + name, changes)
+            .map(resources::withRequests)
+            .orElse(resources);
+    resources =
+        withDefaults(resources.limits(), limits, " limit for " + name, changes)
+            .map(resources::withLimits)
+            .orElse(resources);
+    return container.withResources(resources);
   }
 
-  private ObjectValue applyToContainer(
-      ObjectValue container, String containerType, List<String> changes) {
-    String name = containerType + " " + container.text("name").orElse("");
-    ObjectValue result =
-        withDefaults(container, "requests", requests, " request for " + name, changes);
-    return withDefaults(result, "limits", limits, " limit for " + name, changes);
-  }
-
-  /// Adds the defaults that are missing in one field of a container's `resources`.
-  ///
-  /// @param field `requests` or `limits`
-  private static ObjectValue withDefaults(
-      ObjectValue container,
-      String field,
+  /// Returns requests or limits with the defaults that they lack; empty if they lack none.
+  private static Optional<Map<String, Quantity>> withDefaults(
+      Map<String, Quantity> declared,
       ResourceList defaults,
       String description,
       List<String> changes) {
-    ResourceList declared = ResourceList.at(container, "resources", field);
-    List<String> missing = defaults.names().stream().filter(name -> !declared.has(name)).toList();
+    List<String> missing =
+        defaults.names().stream().filter(name -> !declared.containsKey(name)).toList();
     if (missing.isEmpty()) {
-      return container;
+      return Optional.empty();
     }
     changes.add(String.join(", ", missing) + description);
-    ResourceList resources = declared.withOverrides(defaults.only(missing));
-    return container.withAt(resources.toValue(), "resources", field);
+    return Optional.of(defaults.withOverrides(ResourceList.of(declared)).byName());
   }
 }

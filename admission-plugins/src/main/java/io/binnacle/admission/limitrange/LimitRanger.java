@@ -1,7 +1,11 @@
 package io.binnacle.admission.limitrange;
 
+import static io.binnacle.admission.AdmissionRequests.changedIfDifferent;
+import static io.binnacle.admission.AdmissionRequests.isCreateOrUpdate;
+import static io.binnacle.admission.AdmissionRequests.object;
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
@@ -11,7 +15,10 @@ import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.LimitRange;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,27 +26,23 @@ import java.util.Optional;
 /// containers, pods and claims outside the bounds of the namespace's LimitRanges. It handles new
 /// and resized pods, and new and changed claims. Thread-safe.
 public final class LimitRanger implements MutatingAdmission, ValidatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
-  private static final GroupVersionResource CLAIMS =
-      GroupVersionResource.core("persistentvolumeclaims");
-  private static final GroupVersionResource LIMIT_RANGES = GroupVersionResource.core("limitranges");
 
-  private final ObjectReader objects;
+  private final TypedReader objects;
 
-  public LimitRanger(ObjectReader objects) {
+  public LimitRanger(TypedReader objects) {
     this.objects = objects;
   }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    if (resource.equals(PODS)) {
+    if (resource.equals(Pod.TYPE.resource())) {
       return operation == Operation.CREATE
           ? subresource.isEmpty()
           : operation == Operation.UPDATE && subresource.equals("resize");
     }
-    return resource.equals(CLAIMS)
+    return resource.equals(PersistentVolumeClaim.TYPE.resource())
         && subresource.isEmpty()
-        && (operation == Operation.CREATE || operation == Operation.UPDATE);
+        && isCreateOrUpdate(operation);
   }
 
   @Override
@@ -49,40 +52,32 @@ public final class LimitRanger implements MutatingAdmission, ValidatingAdmission
 
   @Override
   public Mutation mutate(AdmissionRequest request) throws SpiException {
-    ObjectValue object = request.object().orElse(ObjectValue.empty());
-    if (!request.resource().equals(PODS) || isBeingDeleted(request)) {
+    if (!request.resource().equals(Pod.TYPE.resource()) || oldObject(request).isBeingDeleted()) {
       return new Mutation.Unchanged();
     }
-    ObjectValue pod = object;
-    for (ObjectValue range : objects.list(LIMIT_RANGES, request.key().namespace())) {
+    Pod original = object(request, Pod.TYPE);
+    Pod pod = original;
+    for (LimitRange range : objects.list(LimitRange.TYPE, request.key().namespace())) {
       pod = LimitRangeDefaults.of(range).applyTo(pod);
     }
-    return pod.equals(object) ? new Mutation.Unchanged() : new Mutation.Changed(pod, List.of());
+    return changedIfDifferent(original, pod);
   }
 
   @Override
   public Verdict validate(AdmissionRequest request) throws SpiException {
-    if (isBeingDeleted(request)) {
+    if (oldObject(request).isBeingDeleted()) {
       return Verdict.allowed();
     }
-    ObjectValue object = request.object().orElse(ObjectValue.empty());
-    for (ObjectValue range : objects.list(LIMIT_RANGES, request.key().namespace())) {
+    for (LimitRange range : objects.list(LimitRange.TYPE, request.key().namespace())) {
       List<String> errors =
-          request.resource().equals(PODS)
-              ? LimitRangeItem.podErrors(range, object)
-              : LimitRangeItem.claimErrors(range, object);
+          request.resource().equals(Pod.TYPE.resource())
+              ? LimitRangeCheck.podErrors(range, object(request, Pod.TYPE))
+              : LimitRangeCheck.claimErrors(range, object(request, PersistentVolumeClaim.TYPE));
       Optional<Status> refusal = AdmissionErrors.forbidden(request, errors);
       if (refusal.isPresent()) {
         return new Verdict.Denied(refusal.get());
       }
     }
     return Verdict.allowed();
-  }
-
-  private static boolean isBeingDeleted(AdmissionRequest request) {
-    return request
-        .oldObject()
-        .flatMap(old -> old.text("metadata", "deletionTimestamp"))
-        .isPresent();
   }
 }

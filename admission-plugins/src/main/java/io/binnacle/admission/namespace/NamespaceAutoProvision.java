@@ -8,43 +8,32 @@ import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Namespace;
 
 /// The admission plugin NamespaceAutoProvision: the first object of a namespace creates the
 /// namespace. A dry run does not. Thread-safe.
 ///
 /// @param client reads and creates namespaces
-public record NamespaceAutoProvision(ControllerClient client) implements MutatingAdmission {
-  private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
+public record NamespaceAutoProvision(TypedClient client) implements MutatingAdmission {
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return operation == Operation.CREATE && !resource.equals(NAMESPACES);
+    return operation == Operation.CREATE && !resource.equals(Namespace.TYPE.resource());
   }
 
   @Override
   public Mutation mutate(AdmissionRequest request) throws SpiException {
     String name = request.key().namespace();
-    if (request.dryRun()
-        || name.isEmpty()
-        || client.get(NAMESPACES, new ObjectKey("", name)).isPresent()) {
+    if (request.dryRun() || name.isEmpty() || client.get(Namespace.TYPE, "", name).isPresent()) {
       return new Mutation.Unchanged();
     }
-    ObjectValue namespace =
-        ObjectValue.builder()
-            .put("apiVersion", "v1")
-            .put("kind", "Namespace")
-            .put("metadata", ObjectValue.of("name", Value.of(name)))
-            .build();
     try {
-      client.create(NAMESPACES, "", namespace);
+      client.create(new Namespace().withName(name));
     } catch (ControllerClient.ApiFailure e) {
       // Another request may have created it in the meantime.
       if (!e.status().reason().equals("AlreadyExists")) {
-        return new Mutation.Denied(
-            AdmissionErrors.forbidden(request, String.valueOf(e.getMessage())));
+        return AdmissionErrors.denyMutation(request, String.valueOf(e.getMessage()));
       }
     }
     return new Mutation.Unchanged();

@@ -1,7 +1,6 @@
 package io.binnacle.admission.namespace;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
@@ -10,9 +9,9 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.Namespace;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,23 +20,23 @@ import java.util.Set;
 /// terminating namespace, and the deletion of system namespaces. It checks creations as a mutating
 /// plugin, before other plugins see the object.
 public final class NamespaceLifecycle implements MutatingAdmission, ValidatingAdmission {
-  private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
   private static final Set<String> PROTECTED_NAMESPACES =
       Set.of("default", "kube-system", "kube-public");
   private static final Set<String> REVIEW_GROUPS =
       Set.of("authentication.k8s.io", "authorization.k8s.io");
 
-  private final ObjectReader objects;
+  private final TypedReader objects;
 
-  public NamespaceLifecycle(ObjectReader objects) {
+  public NamespaceLifecycle(TypedReader objects) {
     this.objects = objects;
   }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return switch (operation) {
-      case CREATE -> !resource.equals(NAMESPACES) && !REVIEW_GROUPS.contains(resource.group());
-      case DELETE -> resource.equals(NAMESPACES);
+      case CREATE ->
+          !resource.equals(Namespace.TYPE.resource()) && !REVIEW_GROUPS.contains(resource.group());
+      case DELETE -> resource.equals(Namespace.TYPE.resource());
       case UPDATE, CONNECT -> false;
     };
   }
@@ -67,13 +66,12 @@ public final class NamespaceLifecycle implements MutatingAdmission, ValidatingAd
     if (namespace.isEmpty()) {
       return new Mutation.Unchanged();
     }
-    Optional<ObjectValue> found = objects.get(NAMESPACES, new ObjectKey("", namespace));
+    Optional<Namespace> found = objects.get(Namespace.TYPE, "", namespace);
     if (found.isEmpty()) {
       return new Mutation.Denied(AdmissionErrors.namespaceNotFound(namespace));
     }
     boolean terminating =
-        found.get().hasTextAt("Terminating", "status", "phase")
-            || found.get().text("metadata", "deletionTimestamp").isPresent();
+        found.get().status().phase().equals("Terminating") || found.get().isBeingDeleted();
     return terminating
         ? new Mutation.Denied(terminatingError(request, namespace))
         : new Mutation.Unchanged();

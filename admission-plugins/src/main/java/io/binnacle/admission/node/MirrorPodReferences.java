@@ -1,9 +1,16 @@
 package io.binnacle.admission.node;
 
-import io.binnacle.spi.value.ObjectValue;
+import static io.binnacle.admission.AdmissionRequests.allContainers;
+
+import io.binnacle.views.View;
+import io.binnacle.views.core.v1.EnvFromSource;
+import io.binnacle.views.core.v1.EnvVarSource;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.Volume;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Finds references of a pod to other API objects, such as Secrets. Mirror pods must not have any:
@@ -35,64 +42,56 @@ final class MirrorPodReferences {
   private MirrorPodReferences() {}
 
   /// Returns the resource of the first reference, as kube-apiserver's error names it.
-  static Optional<String> first(ObjectValue pod) {
-    if (!pod.text("spec", "serviceAccountName").orElse("").isEmpty()) {
+  static Optional<String> first(PodSpec spec) {
+    if (!spec.serviceAccountName().isEmpty()) {
       return Optional.of("serviceaccounts");
     }
-    List<ObjectValue> volumes = pod.objects("spec", "volumes");
-    if (!pod.items("spec", "imagePullSecrets").isEmpty()
-        || isUsedByContainers(pod, "secretRef", "secretKeyRef")
-        || volumes.stream().anyMatch(MirrorPodReferences::hasSecret)) {
+    if (!spec.imagePullSecrets().isEmpty()
+        || isUsedByContainers(spec, EnvFromSource::secretRef, EnvVarSource::secretKeyRef)
+        || spec.volumes().anyMatch(MirrorPodReferences::hasSecret)) {
       return Optional.of("secrets");
     }
-    if (isUsedByContainers(pod, "configMapRef", "configMapKeyRef")
-        || volumes.stream().anyMatch(MirrorPodReferences::hasConfigMap)) {
+    if (isUsedByContainers(spec, EnvFromSource::configMapRef, EnvVarSource::configMapKeyRef)
+        || spec.volumes().anyMatch(MirrorPodReferences::hasConfigMap)) {
       return Optional.of("configmaps");
     }
-    if (!pod.items("spec", "resourceClaims").isEmpty()) {
+    if (!spec.resourceClaims().isEmpty()) {
       return Optional.of("resourceclaims");
     }
-    return volumes.stream().flatMap(MirrorPodReferences::references).findFirst();
+    return spec.volumes().stream().flatMap(MirrorPodReferences::references).findFirst();
   }
 
   private static boolean isUsedByContainers(
-      ObjectValue pod, String envFromField, String valueFromField) {
-    return Stream.of("containers", "initContainers", "ephemeralContainers")
-        .flatMap(containers -> pod.objects("spec", containers).stream())
+      PodSpec spec, Function<EnvFromSource, View<?>> whole, Function<EnvVarSource, View<?>> key) {
+    return allContainers(spec).stream()
         .anyMatch(
             container ->
-                container.objects("envFrom").stream()
-                        .anyMatch(source -> source.object(envFromField).isPresent())
-                    || container.objects("env").stream()
-                        .anyMatch(
-                            variable -> variable.object("valueFrom", valueFromField).isPresent()));
+                container.envFrom().anyMatch(source -> whole.apply(source).isPresent())
+                    || container.env().anyMatch(env -> key.apply(env.valueFrom()).isPresent()));
   }
 
-  private static boolean hasSecret(ObjectValue volume) {
-    return volume.object("secret").isPresent()
-        || volume.object("azureFile").isPresent()
-        || hasProjectedSource(volume, "secret")
-        || volume.names().stream()
-            .flatMap(type -> volume.object(type).stream())
+  private static boolean hasSecret(Volume volume) {
+    return volume.secret().isPresent()
+        || volume.azureFile().isPresent()
+        || volume.projected().sources().anyMatch(source -> source.secret().isPresent())
+        || volume.json().names().stream()
+            .flatMap(type -> volume.json().object(type).stream())
             .anyMatch(
                 source ->
                     SECRET_REFERENCES.stream().anyMatch(name -> source.object(name).isPresent()));
   }
 
-  private static boolean hasConfigMap(ObjectValue volume) {
-    return volume.object("configMap").isPresent() || hasProjectedSource(volume, "configMap");
+  private static boolean hasConfigMap(Volume volume) {
+    return volume.configMap().isPresent()
+        || volume.projected().sources().anyMatch(source -> source.configMap().isPresent());
   }
 
-  private static boolean hasProjectedSource(ObjectValue volume, String type) {
-    return volume.objects("projected", "sources").stream().anyMatch(source -> source.has(type));
-  }
-
-  private static Stream<String> references(ObjectValue volume) {
+  private static Stream<String> references(Volume volume) {
     return Stream.concat(
-        volume.names().stream()
+        volume.json().names().stream()
             .flatMap(type -> Optional.ofNullable(VOLUME_REFERENCES.get(type)).stream()),
-        volume.objects("projected", "sources").stream()
-            .flatMap(source -> source.names().stream())
+        volume.projected().sources().stream()
+            .flatMap(source -> source.json().names().stream())
             .flatMap(type -> Optional.ofNullable(PROJECTED_REFERENCES.get(type)).stream()));
   }
 }

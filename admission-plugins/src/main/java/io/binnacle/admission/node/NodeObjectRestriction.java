@@ -1,12 +1,19 @@
 package io.binnacle.admission.node;
 
+import static io.binnacle.admission.AdmissionRequests.object;
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
+import io.binnacle.admission.AdmissionRequests;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.NodeConfigSource;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Restricts a kubelet to its own Node object, and denies changes of taints and labels by which the
@@ -34,15 +41,12 @@ final class NodeObjectRestriction {
   private NodeObjectRestriction() {}
 
   static void check(String node, AdmissionRequest request) throws Refusal {
-    String name =
-        request.key().name().isEmpty()
-            ? request.object().flatMap(object -> object.text("metadata", "name")).orElse("")
-            : request.key().name();
+    String name = AdmissionRequests.name(request);
     if (!name.equals(node)) {
       throw Refusal.of(
           request, "node \"" + node + "\" is not allowed to modify node \"" + name + "\"");
     }
-    ObjectValue object = request.object().orElse(ObjectValue.empty());
+    Node object = object(request, Node.TYPE);
     if (request.operation() == Operation.CREATE) {
       checkCreation(node, request, object);
     } else if (request.operation() == Operation.UPDATE) {
@@ -50,14 +54,14 @@ final class NodeObjectRestriction {
     }
   }
 
-  private static void checkCreation(String node, AdmissionRequest request, ObjectValue object)
+  private static void checkCreation(String node, AdmissionRequest request, Node object)
       throws Refusal {
-    if (object.object("spec", "configSource").isPresent()) {
+    if (object.spec().configSource().isPresent()) {
       throw Refusal.of(
           request,
           "node \"" + node + "\" is not allowed to create pods with a non-nil configSource");
     }
-    Set<String> forbidden = forbiddenLabels(object, ObjectValue.empty());
+    Set<String> forbidden = forbiddenLabels(object.labels(), Map.of());
     if (!forbidden.isEmpty()) {
       throw Refusal.of(
           request,
@@ -68,11 +72,11 @@ final class NodeObjectRestriction {
     }
   }
 
-  private static void checkUpdate(String node, AdmissionRequest request, ObjectValue object)
+  private static void checkUpdate(String node, AdmissionRequest request, Node object)
       throws Refusal {
-    ObjectValue old = request.oldObject().orElse(ObjectValue.empty());
-    Optional<ObjectValue> source = object.object("spec", "configSource");
-    if (source.isPresent() && !source.equals(old.object("spec", "configSource"))) {
+    Node old = oldObject(request, Node.TYPE);
+    NodeConfigSource source = object.spec().configSource();
+    if (source.isPresent() && !source.equals(old.spec().configSource())) {
       throw Refusal.of(
           request,
           "node \""
@@ -80,30 +84,24 @@ final class NodeObjectRestriction {
               + "\" is not allowed to update configSource to a new non-nil"
               + " configSource");
     }
-    if (!object.items("spec", "taints").equals(old.items("spec", "taints"))) {
+    if (!object.spec().taints().equals(old.spec().taints())) {
       throw Refusal.of(request, "node \"" + node + "\" is not allowed to modify taints");
     }
-    if (!object
-        .items("metadata", "ownerReferences")
-        .equals(old.items("metadata", "ownerReferences"))) {
+    if (!object.metadata().ownerReferences().equals(old.metadata().ownerReferences())) {
       throw Refusal.of(request, "node \"" + node + "\" is not allowed to modify ownerReferences");
     }
-    Set<String> forbidden = forbiddenLabels(object, old);
+    Set<String> forbidden = forbiddenLabels(object.labels(), old.labels());
     if (!forbidden.isEmpty()) {
       throw Refusal.of(request, "is not allowed to modify labels: " + String.join(", ", forbidden));
     }
   }
 
   /// The changed labels that a kubelet may not set, sorted.
-  private static Set<String> forbiddenLabels(ObjectValue object, ObjectValue old) {
-    ObjectValue after = object.object("metadata", "labels").orElse(ObjectValue.empty());
-    ObjectValue before = old.object("metadata", "labels").orElse(ObjectValue.empty());
-    Set<String> forbidden = new TreeSet<>();
-    Stream.concat(after.names().stream(), before.names().stream())
-        .filter(key -> !after.get(key).equals(before.get(key)))
-        .filter(NodeObjectRestriction::isForbidden)
-        .forEach(forbidden::add);
-    return forbidden;
+  private static Set<String> forbiddenLabels(
+      Map<String, String> after, Map<String, String> before) {
+    return Stream.concat(after.keySet().stream(), before.keySet().stream())
+        .filter(key -> !Objects.equals(after.get(key), before.get(key)) && isForbidden(key))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static boolean isForbidden(String key) {

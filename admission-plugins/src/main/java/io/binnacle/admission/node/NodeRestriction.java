@@ -1,6 +1,8 @@
 package io.binnacle.admission.node;
 
-import io.binnacle.spi.ObjectReader;
+import static io.binnacle.admission.AdmissionRequests.object;
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -9,7 +11,9 @@ import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.resource.v1.ResourceSlice;
 import io.binnacle.x509.Csr;
 import java.security.cert.CertificateParsingException;
 import java.util.Optional;
@@ -42,7 +46,7 @@ public final class NodeRestriction implements ValidatingAdmission {
   private final PodRestriction pods;
   private final TokenRestriction tokens;
 
-  public NodeRestriction(ObjectReader objects, Authorizer authorizer) {
+  public NodeRestriction(TypedReader objects, Authorizer authorizer) {
     this.pods = new PodRestriction(objects);
     this.tokens = new TokenRestriction(objects, authorizer);
   }
@@ -83,7 +87,7 @@ public final class NodeRestriction implements ValidatingAdmission {
       // As in kube-apiserver, where the feature is disabled by default.
       case "podcertificaterequests.certificates.k8s.io" ->
           throw Refusal.of(request, "PodCertificateRequest feature gate is disabled");
-      default -> checkSigningRequest(node, request);
+      default -> checkCsr(node, request);
     }
   }
 
@@ -98,9 +102,7 @@ public final class NodeRestriction implements ValidatingAdmission {
   private static void checkName(String node, AdmissionRequest request, String description)
       throws Refusal {
     String name =
-        request.operation() == Operation.CREATE
-            ? request.object().flatMap(object -> object.text("metadata", "name")).orElse("")
-            : request.key().name();
+        request.operation() == Operation.CREATE ? object(request).name() : request.key().name();
     if (!name.equals(node)) {
       throw Refusal.of(
           request, "can only access " + description + " with the same name as the requesting node");
@@ -114,8 +116,9 @@ public final class NodeRestriction implements ValidatingAdmission {
       return;
     }
     boolean isCreation = request.operation() == Operation.CREATE;
-    Optional<ObjectValue> slice = isCreation ? request.object() : request.oldObject();
-    if (slice.filter(object -> object.hasTextAt(node, "spec", "nodeName")).isEmpty()) {
+    ResourceSlice slice =
+        isCreation ? object(request, ResourceSlice.TYPE) : oldObject(request, ResourceSlice.TYPE);
+    if (!slice.spec().nodeName().equals(Optional.of(node))) {
       throw Refusal.of(
           request,
           "can only "
@@ -124,15 +127,15 @@ public final class NodeRestriction implements ValidatingAdmission {
     }
   }
 
-  private static void checkSigningRequest(String node, AdmissionRequest request) throws Refusal {
-    ObjectValue object = request.object().orElse(ObjectValue.empty());
+  private static void checkCsr(String node, AdmissionRequest request) throws Refusal {
+    CertificateSigningRequest csr = object(request, CertificateSigningRequest.TYPE);
     if (request.operation() != Operation.CREATE
-        || !NODE_SIGNERS.contains(object.text("spec", "signerName").orElse(""))) {
+        || !NODE_SIGNERS.contains(csr.spec().signerName())) {
       return;
     }
     String commonName;
     try {
-      commonName = Csr.of(object).subject().commonName();
+      commonName = Csr.of(csr.json()).subject().commonName();
     } catch (CertificateParsingException e) {
       throw Refusal.of(request, "unable to parse csr: " + e.getMessage());
     }

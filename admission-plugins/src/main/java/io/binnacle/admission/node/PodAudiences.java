@@ -1,11 +1,19 @@
 package io.binnacle.admission.node;
 
 import io.binnacle.apimachinery.error.AggregateError;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.ResourceObject;
+import io.binnacle.views.ResourceType;
+import io.binnacle.views.View;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.PersistentVolumeSpec;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Volume;
+import io.binnacle.views.core.v1.VolumeProjection;
+import io.binnacle.views.storage.v1.CSIDriver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +21,7 @@ import java.util.Optional;
 
 /// Checks whether a pod's volumes use service account tokens for an audience: projected volumes,
 /// and volumes whose CSI driver requests such tokens.
-record PodAudiences(ObjectReader objects) {
-  private static final GroupVersionResource CLAIMS =
-      GroupVersionResource.core("persistentvolumeclaims");
-  private static final GroupVersionResource VOLUMES =
-      GroupVersionResource.core("persistentvolumes");
-  private static final GroupVersionResource DRIVERS =
-      new GroupVersionResource("storage.k8s.io", "v1", "csidrivers");
+record PodAudiences(TypedReader objects) {
 
   /// The CSI drivers that have replaced built-in types of volumes, by type.
   private static final Map<String, String> MIGRATED_DRIVERS =
@@ -46,9 +48,9 @@ record PodAudiences(ObjectReader objects) {
     }
   }
 
-  Result check(ObjectValue pod, String audience) throws SpiException {
+  Result check(Pod pod, String audience) throws SpiException {
     List<String> errors = new ArrayList<>();
-    for (ObjectValue volume : pod.objects("spec", "volumes")) {
+    for (Volume volume : pod.spec().volumes()) {
       try {
         if (isProjected(volume, audience) || isRequestedByDriver(pod, volume, audience)) {
           return new Result(/* isUsed= */ true, "");
@@ -60,60 +62,50 @@ record PodAudiences(ObjectReader objects) {
     return new Result(/* isUsed= */ false, AggregateError.message(errors));
   }
 
-  private static boolean isProjected(ObjectValue volume, String audience) {
-    return volume.items("projected", "sources").stream()
-        .anyMatch(
-            source ->
-                source instanceof ObjectValue object
-                    && object
-                        .object("serviceAccountToken")
-                        .filter(token -> token.text("audience").orElse("").equals(audience))
-                        .isPresent());
+  private static boolean isProjected(Volume volume, String audience) {
+    return volume.projected().sources().stream()
+        .map(VolumeProjection::serviceAccountToken)
+        .anyMatch(token -> token.isPresent() && token.audience().equals(audience));
   }
 
-  private boolean isRequestedByDriver(ObjectValue pod, ObjectValue volume, String audience)
+  private boolean isRequestedByDriver(Pod pod, Volume volume, String audience)
       throws NotFoundException, SpiException {
     String driver = driver(pod, volume);
     return !driver.isEmpty()
-        && get(DRIVERS, "", driver).items("spec", "tokenRequests").stream()
-            .anyMatch(
-                request ->
-                    request instanceof ObjectValue object
-                        && object.text("audience").orElse("").equals(audience));
+        && get(CSIDriver.TYPE, "", driver)
+            .spec()
+            .tokenRequests()
+            .anyMatch(request -> request.audience().equals(audience));
   }
 
   /// The name of the CSI driver that mounts a volume; empty for none.
-  private String driver(ObjectValue pod, ObjectValue volume)
-      throws NotFoundException, SpiException {
-    String namespace = pod.text("metadata", "namespace").orElse("");
-    if (volume.object("ephemeral", "volumeClaimTemplate").isPresent()) {
-      String podName = pod.text("metadata", "name").orElse("");
-      return claimDriver(namespace, podName + "-" + volume.text("name").orElse(""));
+  private String driver(Pod pod, Volume volume) throws NotFoundException, SpiException {
+    if (volume.ephemeral().volumeClaimTemplate().isPresent()) {
+      return claimDriver(pod.namespace(), pod.name() + "-" + volume.name());
     }
-    Optional<String> claim = volume.text("persistentVolumeClaim", "claimName");
-    return claim.isPresent() ? claimDriver(namespace, claim.get()) : sourceDriver(volume);
+    if (volume.persistentVolumeClaim().isPresent()) {
+      return claimDriver(pod.namespace(), volume.persistentVolumeClaim().claimName());
+    }
+    return volume.csi().isPresent() ? volume.csi().driver() : migratedDriver(volume);
   }
 
   private String claimDriver(String namespace, String name) throws NotFoundException, SpiException {
-    String volume = get(CLAIMS, namespace, name).text("spec", "volumeName").orElse("");
-    return sourceDriver(get(VOLUMES, "", volume).object("spec").orElse(ObjectValue.empty()));
+    String volume = get(PersistentVolumeClaim.TYPE, namespace, name).spec().volumeName();
+    PersistentVolumeSpec spec = get(PersistentVolume.TYPE, "", volume).spec();
+    return spec.csi().isPresent() ? spec.csi().driver() : migratedDriver(spec);
   }
 
-  private static String sourceDriver(ObjectValue source) {
-    return source
-        .text("csi", "driver")
-        .or(
-            () ->
-                source.names().stream()
-                    .flatMap(type -> Optional.ofNullable(MIGRATED_DRIVERS.get(type)).stream())
-                    .findFirst())
+  private static String migratedDriver(View<?> source) {
+    return source.json().names().stream()
+        .flatMap(type -> Optional.ofNullable(MIGRATED_DRIVERS.get(type)).stream())
+        .findFirst()
         .orElse("");
   }
 
-  private ObjectValue get(GroupVersionResource resource, String namespace, String name)
+  private <T extends ResourceObject<T>> T get(ResourceType<T> type, String namespace, String name)
       throws NotFoundException, SpiException {
     return objects
-        .get(resource, new ObjectKey(namespace, name))
-        .orElseThrow(() -> new NotFoundException(resource, name));
+        .get(type, namespace, name)
+        .orElseThrow(() -> new NotFoundException(type.resource(), name));
   }
 }

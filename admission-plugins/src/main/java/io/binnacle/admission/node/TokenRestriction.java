@@ -1,6 +1,7 @@
 package io.binnacle.admission.node;
 
-import io.binnacle.spi.ObjectReader;
+import static io.binnacle.admission.AdmissionRequests.object;
+
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -8,9 +9,11 @@ import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.authentication.v1.BoundObjectReference;
+import io.binnacle.views.authentication.v1.TokenRequest;
+import io.binnacle.views.authentication.v1.TokenRequestSpec;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 
 /// Lets a kubelet request tokens only for pods on its node, and for the audiences that these pods
@@ -22,7 +25,7 @@ final class TokenRestriction {
   private final PodAudiences audiences;
   private final Authorizer authorizer;
 
-  TokenRestriction(ObjectReader objects, Authorizer authorizer) {
+  TokenRestriction(TypedReader objects, Authorizer authorizer) {
     this.pods = new PodRestriction(objects);
     this.audiences = new PodAudiences(objects);
     this.authorizer = authorizer;
@@ -32,20 +35,18 @@ final class TokenRestriction {
     if (request.operation() != Operation.CREATE || !request.subresource().equals("token")) {
       return;
     }
-    ObjectValue token = request.object().orElse(ObjectValue.empty());
-    ObjectValue reference = token.object("spec", "boundObjectRef").orElse(ObjectValue.empty());
-    String name = reference.text("name").orElse("");
-    if (!reference.hasTextAt("v1", "apiVersion")
-        || !reference.hasTextAt("Pod", "kind")
-        || name.isEmpty()) {
+    TokenRequestSpec token = TokenRequest.of(object(request).json()).spec();
+    BoundObjectReference reference = token.boundObjectRef();
+    String name = reference.name();
+    if (!reference.apiVersion().equals("v1") || !reference.kind().equals("Pod") || name.isEmpty()) {
       throw Refusal.of(request, "node requested token not bound to a pod");
     }
-    String uid = reference.text("uid").orElse("");
+    String uid = reference.uid();
     if (uid.isEmpty()) {
       throw Refusal.of(request, "node requested token with a pod binding without a uid");
     }
-    ObjectValue pod = pods.pod(new ObjectKey(request.key().namespace(), name));
-    if (!uid.equals(pod.text("metadata", "uid").orElse(""))) {
+    Pod pod = pods.pod(new ObjectKey(request.key().namespace(), name));
+    if (!uid.equals(pod.uid())) {
       throw Refusal.of(
           request,
           "the UID in the bound object reference ("
@@ -53,20 +54,19 @@ final class TokenRestriction {
               + ") does not match the UID in record. The object might have been deleted and then"
               + " recreated");
     }
-    if (!PodRestriction.nodeOf(pod).equals(node)) {
+    if (!pod.spec().nodeName().equals(node)) {
       throw Refusal.of(
           request, "node requested token bound to a pod scheduled on a different node");
     }
-    checkAudience(request, pod, token.items("spec", "audiences"));
+    checkAudience(request, pod, token.audiences());
   }
 
-  private void checkAudience(AdmissionRequest request, ObjectValue pod, List<Value> requested)
+  private void checkAudience(AdmissionRequest request, Pod pod, List<String> requested)
       throws Refusal, SpiException {
     if (requested.size() > 1) {
       throw Refusal.of(request, "node may only request 0 or 1 audiences");
     }
-    String audience =
-        !requested.isEmpty() && requested.getFirst() instanceof TextValue text ? text.text() : "";
+    String audience = requested.isEmpty() ? "" : requested.getFirst();
     PodAudiences.Result result = audiences.check(pod, audience);
     if (result.isUsed()) {
       return;

@@ -1,5 +1,8 @@
 package io.binnacle.admission.nodeselector;
 
+import static io.binnacle.admission.AdmissionRequests.changed;
+import static io.binnacle.admission.AdmissionRequests.object;
+
 import io.binnacle.admission.nodeselector.NodeLabels.InvalidSelectorException;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
@@ -11,17 +14,15 @@ import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.HashMap;
-import java.util.List;
+import io.binnacle.views.core.v1.Namespace;
+import io.binnacle.views.core.v1.Pod;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /// The admission plugin PodNodeSelector: adds the node selector of their namespace to new pods, and
 /// refuses pods that select nodes which their namespace may not use. Thread-safe.
 public final class PodNodeSelector implements MutatingAdmission, ValidatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String ANNOTATION = "scheduler.alpha.kubernetes.io/node-selector";
 
   private final Map<String, String> clusterDefault;
@@ -36,41 +37,34 @@ public final class PodNodeSelector implements MutatingAdmission, ValidatingAdmis
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return operation == Operation.CREATE && resource.equals(PODS) && subresource.isEmpty();
+    return operation == Operation.CREATE
+        && resource.equals(Pod.TYPE.resource())
+        && subresource.isEmpty();
   }
 
   @Override
   public Mutation mutate(AdmissionRequest request, AdmissionContext context) throws SpiException {
-    ObjectValue pod = request.object().orElse(ObjectValue.empty());
+    Pod pod = object(request, Pod.TYPE);
     Map<String, String> namespaceSelector;
     try {
       namespaceSelector = namespaceSelector(context);
     } catch (InvalidSelectorException e) {
       return new Mutation.Denied(failure(e));
     }
-    ObjectValue podSelector = pod.object("spec", "nodeSelector").orElse(ObjectValue.empty());
-    ObjectValue merged = podSelector;
-    for (Map.Entry<String, String> label : namespaceSelector.entrySet()) {
-      if (!podSelector.has(label.getKey())) {
-        merged = merged.with(label.getKey(), Value.of(label.getValue()));
-      }
-    }
+    Map<String, String> merged = new LinkedHashMap<>(pod.spec().nodeSelector());
+    namespaceSelector.forEach(merged::putIfAbsent);
     Optional<Status> refusal = refusal(request, merged, namespaceSelector);
     if (refusal.isPresent()) {
       return new Mutation.Denied(refusal.get());
     }
-    return merged.equals(podSelector)
+    return merged.equals(pod.spec().nodeSelector())
         ? new Mutation.Unchanged()
-        : new Mutation.Changed(pod.withAt(merged, "spec", "nodeSelector"), List.of());
+        : changed(pod.withSpec(spec -> spec.withNodeSelector(merged)));
   }
 
   @Override
   public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
-    ObjectValue selector =
-        request
-            .object()
-            .flatMap(pod -> pod.object("spec", "nodeSelector"))
-            .orElse(ObjectValue.empty());
+    Map<String, String> selector = object(request, Pod.TYPE).spec().nodeSelector();
     try {
       return refusal(request, selector, namespaceSelector(context))
           .<Verdict>map(Verdict.Denied::new)
@@ -84,14 +78,12 @@ public final class PodNodeSelector implements MutatingAdmission, ValidatingAdmis
   private Map<String, String> namespaceSelector(AdmissionContext context)
       throws SpiException, InvalidSelectorException {
     Optional<String> annotation =
-        context.namespace().flatMap(found -> found.text("metadata", "annotations", ANNOTATION));
+        context.namespace().flatMap(found -> Namespace.of(found).annotation(ANNOTATION));
     return annotation.isPresent() ? NodeLabels.parse(annotation.get()) : clusterDefault;
   }
 
   private Optional<Status> refusal(
-      AdmissionRequest request, ObjectValue selector, Map<String, String> namespaceSelector) {
-    Map<String, String> labels = new HashMap<>();
-    selector.names().forEach(name -> labels.put(name, selector.text(name).orElse("")));
+      AdmissionRequest request, Map<String, String> labels, Map<String, String> namespaceSelector) {
     if (namespaceSelector.entrySet().stream()
         .anyMatch(
             label ->
@@ -110,7 +102,7 @@ public final class PodNodeSelector implements MutatingAdmission, ValidatingAdmis
 
   /// Returns a 403 that, as upstream's, has no name for a pod whose name is generated later.
   private static Status forbidden(AdmissionRequest request, String reason) {
-    String name = request.object().flatMap(pod -> pod.text("metadata", "name")).orElse("");
+    String name = object(request).name();
     String pod = name.isEmpty() ? "pods" : "pods \"" + name + "\"";
     return new Status(
         403,

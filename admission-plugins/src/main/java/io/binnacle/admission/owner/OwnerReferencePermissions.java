@@ -1,5 +1,9 @@
 package io.binnacle.admission.owner;
 
+import static io.binnacle.admission.AdmissionRequests.isCreateOrUpdate;
+import static io.binnacle.admission.AdmissionRequests.object;
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
@@ -14,8 +18,9 @@ import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.ListView;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.OwnerReference;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,39 +31,35 @@ import java.util.Optional;
 ///
 /// @param authorizer combines all authorizers of the server
 public record OwnerReferencePermissions(Authorizer authorizer) implements ValidatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String FINALIZERS = "finalizers";
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     // The status of a pod cannot change its owners, and old kubelets send wrong ones with it.
-    return (operation == Operation.CREATE || operation == Operation.UPDATE)
-        && !(resource.equals(PODS) && subresource.equals("status"));
+    return isCreateOrUpdate(operation)
+        && !(resource.equals(Pod.TYPE.resource()) && subresource.equals("status"));
   }
 
   @Override
   public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
-    List<Value> old = owners(request.oldObject());
-    List<Value> current = owners(request.object());
+    ListView<OwnerReference> old = oldObject(request).metadata().ownerReferences();
+    ListView<OwnerReference> current = object(request).metadata().ownerReferences();
     if (current.equals(old)) {
       return Verdict.allowed();
     }
     if (request.operation() == Operation.UPDATE) {
       Optional<String> refusal = refusal(accessToObject(request));
       if (refusal.isPresent()) {
-        return denied(
+        return AdmissionErrors.deny(
             request, "cannot set an ownerRef on a resource you can't delete: " + refusal.get());
       }
     }
-    List<ObjectValue> blocking =
-        current.stream()
-            .map(ObjectValue.class::cast)
-            .filter(owner -> isBlocking(owner) && !wasBlocking(old, owner))
-            .toList();
+    List<OwnerReference> blocking =
+        current.filter(owner -> isBlocking(owner) && !wasBlocking(old, owner));
     if (blocking.isEmpty() || refusal(accessToAllFinalizers(request.user())).isEmpty()) {
       return Verdict.allowed();
     }
-    for (ObjectValue owner : blocking) {
+    for (OwnerReference owner : blocking) {
       Verdict verdict = checkFinalizers(request, context, owner);
       if (verdict instanceof Verdict.Denied) {
         return verdict;
@@ -68,12 +69,13 @@ public record OwnerReferencePermissions(Authorizer authorizer) implements Valida
   }
 
   private Verdict checkFinalizers(
-      AdmissionRequest request, AdmissionContext context, ObjectValue owner) throws SpiException {
-    String apiVersion = owner.text("apiVersion").orElse("");
-    String kind = owner.text("kind").orElse("");
+      AdmissionRequest request, AdmissionContext context, OwnerReference owner)
+      throws SpiException {
+    String apiVersion = owner.apiVersion();
+    String kind = owner.kind();
     Optional<ScopedResource> resource = context.findResource(GroupVersionKind.of(apiVersion, kind));
     if (resource.isEmpty()) {
-      return denied(
+      return AdmissionErrors.deny(
           request,
           "cannot set blockOwnerDeletion in this case because cannot find RESTMapping for"
               + " APIVersion "
@@ -98,10 +100,10 @@ public record OwnerReferencePermissions(Authorizer authorizer) implements Valida
                 FINALIZERS,
                 // An owner in a namespace is in that of the object.
                 resource.get().namespaced() ? request.key().namespace() : "",
-                owner.text("name").orElse("")));
+                owner.name()));
     return refusal.isEmpty()
         ? Verdict.allowed()
-        : denied(
+        : AdmissionErrors.deny(
             request,
             "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set"
                 + " finalizers on: "
@@ -134,21 +136,11 @@ public record OwnerReferencePermissions(Authorizer authorizer) implements Valida
         : Optional.of(decision.reason() + ", <nil>");
   }
 
-  private static Verdict denied(AdmissionRequest request, String reason) {
-    return new Verdict.Denied(AdmissionErrors.forbidden(request, reason));
+  private static boolean isBlocking(OwnerReference owner) {
+    return owner.blockOwnerDeletion().orElse(false);
   }
 
-  private static List<Value> owners(Optional<ObjectValue> object) {
-    return object.orElse(ObjectValue.empty()).items("metadata", "ownerReferences");
-  }
-
-  private static boolean isBlocking(ObjectValue owner) {
-    return owner.flag("blockOwnerDeletion");
-  }
-
-  private static boolean wasBlocking(List<Value> old, ObjectValue owner) {
-    return old.stream()
-        .map(ObjectValue.class::cast)
-        .anyMatch(other -> other.text("uid").equals(owner.text("uid")) && isBlocking(other));
+  private static boolean wasBlocking(ListView<OwnerReference> old, OwnerReference owner) {
+    return old.anyMatch(other -> other.uid().equals(owner.uid()) && isBlocking(other));
   }
 }

@@ -1,19 +1,22 @@
 package io.binnacle.admission.podresize;
 
+import static io.binnacle.admission.AdmissionRequests.object;
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,31 +26,29 @@ import java.util.Optional;
 /// run Linux, nor to more than the node has. Thread-safe.
 ///
 /// @param objects reads nodes
-public record PodResizeValidator(ObjectReader objects) implements ValidatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
-  private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
+public record PodResizeValidator(TypedReader objects) implements ValidatingAdmission {
   private static final int MILLI_DIGITS = 3;
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return operation == Operation.UPDATE && resource.equals(PODS) && subresource.equals("resize");
+    return operation == Operation.UPDATE
+        && resource.equals(Pod.TYPE.resource())
+        && subresource.equals("resize");
   }
 
   @Override
   public Verdict validate(AdmissionRequest request) throws SpiException {
-    ObjectValue pod = request.object().orElse(ObjectValue.empty());
-    String nodeName = pod.text("spec", "nodeName").orElse("");
-    boolean isResized =
-        !pod.get("spec").equals(request.oldObject().flatMap(old -> old.get("spec")));
+    Pod pod = object(request, Pod.TYPE);
+    String nodeName = pod.spec().nodeName();
+    boolean isResized = !pod.spec().equals(oldObject(request, Pod.TYPE).spec());
     if (nodeName.isEmpty() || !isResized) {
       return Verdict.allowed();
     }
-    Optional<ObjectValue> node = objects.get(NODES, new ObjectKey("", nodeName));
+    Optional<Node> node = objects.get(Node.TYPE, "", nodeName);
     if (node.isEmpty()) {
-      return new Verdict.Denied(
-          AdmissionErrors.forbidden(request, "node \"" + nodeName + "\" not found"));
+      return AdmissionErrors.deny(request, "node \"" + nodeName + "\" not found");
     }
-    String system = node.get().text("metadata", "labels", "kubernetes.io/os").orElse("linux");
+    String system = node.get().label("kubernetes.io/os").orElse("linux");
     if (!system.equals("linux")) {
       return denied(
           request,
@@ -67,10 +68,10 @@ public record PodResizeValidator(ObjectReader objects) implements ValidatingAdmi
             "NodeCapacity");
   }
 
-  private static List<String> lackingResources(ObjectValue pod, ObjectValue node) {
+  private static List<String> lackingResources(Pod pod, Node node) {
     ResourceList requests =
-        PodResources.of(pod).requests().plus(ResourceList.at(pod, "spec", "overhead"));
-    ResourceList allocatable = ResourceList.at(node, "status", "allocatable");
+        PodResources.of(pod.json()).requests().plus(ResourceList.of(pod.spec().overhead()));
+    ResourceList allocatable = ResourceList.of(node.status().allocatable());
     List<String> lacking = new ArrayList<>();
     for (String name : List.of("cpu", "memory")) {
       Quantity requested = requests.quantity(name);

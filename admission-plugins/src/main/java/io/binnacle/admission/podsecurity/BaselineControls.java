@@ -4,9 +4,14 @@ import static io.binnacle.admission.podsecurity.Violation.named;
 import static io.binnacle.admission.podsecurity.Violation.plural;
 import static io.binnacle.admission.podsecurity.Violation.quoted;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.AppArmorProfile;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerPort;
+import io.binnacle.views.core.v1.SecurityContext;
+import io.binnacle.views.core.v1.Volume;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,17 +45,17 @@ final class BaselineControls {
   private BaselineControls() {}
 
   static Optional<Violation> appArmorProfile(PodTemplate pod) {
-    Predicate<ObjectValue> isForbidden = context -> forbiddenAppArmorType(context).isPresent();
+    Predicate<SecurityContext> isForbidden = context -> forbiddenAppArmorType(context).isPresent();
     List<String> offenders = new ArrayList<>(Offenders.of(pod, isForbidden));
     List<String> values =
         new ArrayList<>(
             sorted(pod.securityContexts().flatMap(c -> forbiddenAppArmorType(c).stream())));
     Set<String> annotations =
         sorted(
-            pod.annotations().names().stream()
-                .filter(name -> name.startsWith(APP_ARMOR_ANNOTATION))
-                .filter(name -> !allowsAppArmorProfile(pod.annotations().text(name).orElse("")))
-                .map(name -> name + "=\"" + pod.annotations().text(name).orElse("") + "\""));
+            pod.annotations().entrySet().stream()
+                .filter(each -> each.getKey().startsWith(APP_ARMOR_ANNOTATION))
+                .filter(each -> !allowsAppArmorProfile(each.getValue()))
+                .map(each -> each.getKey() + "=\"" + each.getValue() + "\""));
     if (!annotations.isEmpty()) {
       offenders.add(plural(annotations.size(), "annotation", "annotations"));
       values.addAll(annotations);
@@ -64,10 +69,11 @@ final class BaselineControls {
                 + quoted(values));
   }
 
-  private static Optional<String> forbiddenAppArmorType(ObjectValue securityContext) {
+  private static Optional<String> forbiddenAppArmorType(SecurityContext securityContext) {
     return securityContext
-        .object("appArmorProfile")
-        .map(profile -> profile.text("type").orElse(""))
+        .appArmorProfile()
+        .toOptional()
+        .map(AppArmorProfile::type)
         .filter(type -> !APP_ARMOR_TYPES.contains(type));
   }
 
@@ -95,25 +101,28 @@ final class BaselineControls {
                 + " in securityContext.capabilities.add");
   }
 
-  private static Stream<String> forbidden(ObjectValue container, Set<String> allowed) {
-    return PodTemplate.securityContext(container).texts("capabilities", "add").stream()
+  private static Stream<String> forbidden(Container container, Set<String> allowed) {
+    return container.securityContext().capabilities().add().stream()
         .filter(capability -> !allowed.contains(capability));
   }
 
   static Optional<Violation> hostNamespaces(PodTemplate pod) {
     List<String> shared =
-        Stream.of("hostNetwork", "hostPID", "hostIPC")
-            .filter(pod.spec()::flag)
-            .map(field -> field + "=true")
+        Stream.of(
+                Map.entry("hostNetwork", pod.spec().hostNetwork()),
+                Map.entry("hostPID", pod.spec().hostPID()),
+                Map.entry("hostIPC", pod.spec().hostIPC()))
+            .filter(Map.Entry::getValue)
+            .map(field -> field.getKey() + "=true")
             .toList();
     return Violation.unlessEmpty(shared, "host namespaces", () -> String.join(", ", shared));
   }
 
   static Optional<Violation> hostPathVolumes(PodTemplate pod) {
     List<String> volumes =
-        pod.spec().objects("volumes").stream()
-            .filter(volume -> volume.has("hostPath"))
-            .map(PodTemplate::name)
+        pod.spec().volumes().stream()
+            .filter(volume -> volume.hostPath().isPresent())
+            .map(Volume::name)
             .toList();
     return Violation.unlessEmpty(volumes, "hostPath volumes", () -> named("volume", volumes));
   }
@@ -135,16 +144,16 @@ final class BaselineControls {
         });
   }
 
-  private static Stream<String> hostPorts(ObjectValue container) {
-    return container.objects("ports").stream()
-        .flatMap(port -> port.integer("hostPort").stream())
+  private static Stream<String> hostPorts(Container container) {
+    return container.ports().stream()
+        .map(ContainerPort::hostPort)
         .filter(port -> port != 0)
         .map(String::valueOf);
   }
 
   static Optional<Violation> privileged(PodTemplate pod) {
     List<String> containers =
-        pod.containersWith(container -> container.flag("securityContext", "privileged"));
+        pod.containersWith(container -> container.securityContext().privileged().orElse(false));
     return Violation.unlessEmpty(
         containers,
         "privileged",
@@ -164,15 +173,16 @@ final class BaselineControls {
                     sorted(pod.containers().stream().flatMap(c -> unusualProcMount(c).stream()))));
   }
 
-  private static Optional<String> unusualProcMount(ObjectValue container) {
+  private static Optional<String> unusualProcMount(Container container) {
     return container
-        .text("securityContext", "procMount")
+        .securityContext()
+        .procMount()
         .filter(procMount -> !procMount.equals("Default"));
   }
 
   static Optional<Violation> windowsHostProcess(PodTemplate pod) {
     List<String> offenders =
-        Offenders.of(pod, context -> context.flag("windowsOptions", "hostProcess"));
+        Offenders.of(pod, context -> context.windowsOptions().hostProcess().orElse(false));
     return Violation.unlessEmpty(
         offenders,
         "hostProcess",

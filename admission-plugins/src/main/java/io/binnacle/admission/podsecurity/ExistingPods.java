@@ -2,17 +2,15 @@ package io.binnacle.admission.podsecurity;
 
 import static io.binnacle.admission.podsecurity.Violation.plural;
 
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.Ticker;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,8 +19,7 @@ import java.util.TreeSet;
 /// changes the policy is warned of them.
 ///
 /// @param exemptRuntimeClasses the RuntimeClasses whose pods are not checked
-record ExistingPods(ObjectReader objects, Ticker ticker, Set<String> exemptRuntimeClasses) {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
+record ExistingPods(TypedReader objects, Ticker ticker, Set<String> exemptRuntimeClasses) {
   private static final int MAX_PODS = 3_000;
   private static final Duration MAX_DURATION = Duration.ofSeconds(1);
 
@@ -33,21 +30,21 @@ record ExistingPods(ObjectReader objects, Ticker ticker, Set<String> exemptRunti
   List<String> warnings(String namespace, LevelVersion enforced, Duration remaining) {
     long start = ticker.nanoTime();
     long limit = Math.min(MAX_DURATION.toNanos(), remaining.dividedBy(2).toNanos());
-    List<ObjectValue> pods;
+    List<Pod> pods;
     try {
-      pods = inOrderOfImportance(objects.list(PODS, namespace));
+      pods = inOrderOfImportance(objects.list(Pod.TYPE, namespace));
     } catch (SpiException e) {
       return List.of("failed to list pods while checking new PodSecurity enforce level");
     }
     Map<String, TreeSet<String>> podsByReason = new TreeMap<>();
     int checked = 0;
     while (checked < Math.min(pods.size(), MAX_PODS)) {
-      ObjectValue pod = pods.get(checked++);
+      Pod pod = pods.get(checked++);
       List<Violation> violations = PodSecurityStandards.violations(enforced, PodTemplate.of(pod));
       if (!violations.isEmpty()) {
         podsByReason
             .computeIfAbsent(Violation.reasons(violations), _ -> new TreeSet<>())
-            .add(pod.text("metadata", "name").orElse(""));
+            .add(pod.name());
       }
       if (ticker.nanoTime() - start > limit) {
         break;
@@ -95,25 +92,18 @@ record ExistingPods(ObjectReader objects, Ticker ticker, Set<String> exemptRunti
 
   /// Returns the pods that are checked: those without a controller and the first of each
   /// controller, then the others, which are probably alike.
-  private List<ObjectValue> inOrderOfImportance(List<ObjectValue> pods) {
-    List<ObjectValue> first = new ArrayList<>();
-    List<ObjectValue> others = new ArrayList<>();
+  private List<Pod> inOrderOfImportance(List<Pod> pods) {
+    List<Pod> first = new ArrayList<>();
+    List<Pod> others = new ArrayList<>();
     Set<String> controllers = new HashSet<>();
-    for (ObjectValue pod : pods) {
-      if (pod.text("spec", "runtimeClassName").filter(exemptRuntimeClasses::contains).isPresent()) {
+    for (Pod pod : pods) {
+      if (pod.spec().runtimeClassName().filter(exemptRuntimeClasses::contains).isPresent()) {
         continue;
       }
-      boolean isFirst = controller(pod).map(controllers::add).orElse(true);
+      boolean isFirst = pod.controllerRef().map(owner -> controllers.add(owner.uid())).orElse(true);
       (isFirst ? first : others).add(pod);
     }
     first.addAll(others);
     return first;
-  }
-
-  private static Optional<String> controller(ObjectValue pod) {
-    return pod.objects("metadata", "ownerReferences").stream()
-        .filter(owner -> owner.flag("controller"))
-        .flatMap(owner -> owner.text("uid").stream())
-        .findFirst();
   }
 }

@@ -4,7 +4,7 @@ import static io.binnacle.admission.podsecurity.Violation.named;
 import static io.binnacle.admission.podsecurity.Violation.plural;
 import static io.binnacle.admission.podsecurity.Violation.quoted;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Container;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -12,14 +12,6 @@ import java.util.stream.Stream;
 /// The control of hosts in probes and lifecycle handlers: with a host other than the pod's own,
 /// kubelets would send requests wherever the author of a pod wants. Pure.
 final class HandlerHosts {
-  private static final String[][] HANDLERS = {
-    {"livenessProbe"},
-    {"readinessProbe"},
-    {"startupProbe"},
-    {"lifecycle", "postStart"},
-    {"lifecycle", "preStop"}
-  };
-
   private HandlerHosts() {}
 
   static Optional<Violation> check(PodTemplate pod) {
@@ -39,14 +31,13 @@ final class HandlerHosts {
         });
   }
 
-  private static Stream<String> hosts(ObjectValue container) {
-    return Stream.of(HANDLERS)
-        .flatMap(path -> container.object(path).stream())
-        .flatMap(
-            handler ->
-                Stream.concat(
-                    handler.text("httpGet", "host").stream(),
-                    handler.text("tcpSocket", "host").stream()))
+  private static Stream<String> hosts(Container container) {
+    return Stream.concat(
+            Stream.of(
+                    container.livenessProbe(), container.readinessProbe(), container.startupProbe())
+                .flatMap(probe -> Stream.of(probe.httpGet().host(), probe.tcpSocket().host())),
+            Stream.of(container.lifecycle().postStart(), container.lifecycle().preStop())
+                .flatMap(hook -> Stream.of(hook.httpGet().host(), hook.tcpSocket().host())))
         .filter(host -> !host.isEmpty());
   }
 }

@@ -1,13 +1,17 @@
 package io.binnacle.admission.podsecurity;
 
+import static io.binnacle.admission.AdmissionRequests.object;
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
 import io.binnacle.admission.podsecurity.PodSecuritySettings.Exemptions;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Namespace;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,15 +21,14 @@ record NamespaceLabelCheck(
     NamespacePolicy defaultPolicy, Exemptions exemptions, ExistingPods existingPods) {
 
   Verdict validate(AdmissionRequest request, AdmissionContext context) {
-    ObjectValue namespace = request.object().orElse(ObjectValue.empty());
+    Namespace namespace = object(request, Namespace.TYPE);
     PolicyLabels labels = PolicyLabels.of(namespace, defaultPolicy);
     if (request.operation() == Operation.CREATE) {
       return labels.errors().isEmpty()
           ? new Verdict.Allowed(exemptionWarnings(namespace, labels.policy()))
           : new Verdict.Denied(invalid(request, labels));
     }
-    PolicyLabels old =
-        PolicyLabels.of(request.oldObject().orElse(ObjectValue.empty()), defaultPolicy);
+    PolicyLabels old = PolicyLabels.of(oldObject(request, Namespace.TYPE), defaultPolicy);
     // Errors that are stored already must not prevent other changes.
     if (!labels.errors().isEmpty() && !labels.errors().equals(old.errors())) {
       return new Verdict.Denied(invalid(request, labels));
@@ -33,7 +36,7 @@ record NamespaceLabelCheck(
     if (!isStricter(labels.policy().enforce(), old.policy().enforce())) {
       return Verdict.allowed();
     }
-    String name = namespace.text("metadata", "name").orElse("");
+    String name = namespace.name();
     return new Verdict.Allowed(
         exemptions.namespaces().contains(name)
             ? exemptionWarnings(namespace, labels.policy())
@@ -48,8 +51,8 @@ record NamespaceLabelCheck(
   }
 
   /// Returns a warning if the Namespace has labels that have no effect, since it is exempt.
-  private List<String> exemptionWarnings(ObjectValue namespace, NamespacePolicy policy) {
-    String name = namespace.text("metadata", "name").orElse("");
+  private List<String> exemptionWarnings(Namespace namespace, NamespacePolicy policy) {
+    String name = namespace.name();
     if (!exemptions.namespaces().contains(name)
         || policy.isPrivileged()
         || policy.isEquivalent(defaultPolicy)) {
@@ -71,10 +74,11 @@ record NamespaceLabelCheck(
   }
 
   private static Optional<String> describe(
-      String mode, LevelVersion standard, ObjectValue namespace) {
-    ObjectValue labels = namespace.object("metadata", "labels").orElse(ObjectValue.empty());
+      String mode, LevelVersion standard, Namespace namespace) {
+    Map<String, String> labels = namespace.labels();
     String label = PolicyLabels.PREFIX + mode;
-    return !standard.isPrivileged() && (labels.has(label) || labels.has(label + "-version"))
+    return !standard.isPrivileged()
+            && (labels.containsKey(label) || labels.containsKey(label + "-version"))
         ? Optional.of(mode + "=" + standard)
         : Optional.empty();
   }

@@ -1,6 +1,6 @@
 package io.binnacle.admission.podsecurity;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -13,13 +13,13 @@ final class Offenders {
   /// Returns the places in words, as `pod` and `container "a"`; none if no value is forbidden.
   ///
   /// @param isForbidden tests a security context
-  static List<String> of(PodTemplate pod, Predicate<ObjectValue> isForbidden) {
+  static List<String> of(PodTemplate pod, Predicate<SecurityContext> isForbidden) {
     List<String> offenders = new ArrayList<>();
     if (isForbidden.test(pod.securityContext())) {
       offenders.add("pod");
     }
     List<String> containers =
-        pod.containersWith(container -> isForbidden.test(PodTemplate.securityContext(container)));
+        pod.containersWith(container -> isForbidden.test(container.securityContext()));
     if (!containers.isEmpty()) {
       offenders.add(Violation.named("container", containers));
     }

@@ -40,8 +40,7 @@ record PodEvaluation(PodSecurityMetrics metrics) {
       metrics.countEvaluation(/* allowed= */ false, policy.audit(), "audit", request);
     }
     if (denied) {
-      return new Verdict.Denied(
-          AdmissionErrors.forbidden(request, describe("violates", policy.enforce(), violations)));
+      return AdmissionErrors.deny(request, describe("violates", policy.enforce(), violations));
     }
     if (violations(policy.warn(), pod, violations).isEmpty()) {
       return Verdict.allowed();

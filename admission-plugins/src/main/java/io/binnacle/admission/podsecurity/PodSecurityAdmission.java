@@ -1,5 +1,8 @@
 package io.binnacle.admission.podsecurity;
 
+import static io.binnacle.admission.AdmissionRequests.object;
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
 import io.binnacle.admission.podsecurity.PodSecuritySettings.Exemptions;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -11,6 +14,9 @@ import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.Namespace;
+import io.binnacle.views.core.v1.Pod;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -61,7 +67,9 @@ public final class PodSecurityAdmission implements ValidatingAdmission {
             defaultPolicy,
             exemptions,
             new ExistingPods(
-                context.objects(), context.ticker(), Set.copyOf(exemptions.runtimeClasses())));
+                new TypedReader(context.objects()),
+                context.ticker(),
+                Set.copyOf(exemptions.runtimeClasses())));
   }
 
   @Override
@@ -118,9 +126,9 @@ public final class PodSecurityAdmission implements ValidatingAdmission {
       context.annotateAudit(PodEvaluation.ENFORCED, LevelVersion.PRIVILEGED.toString());
       return Verdict.allowed();
     }
-    ObjectValue pod = request.object().orElse(ObjectValue.empty());
+    Pod pod = object(request, Pod.TYPE);
     if (request.operation() == Operation.UPDATE
-        && !PodUpdate.isSignificant(pod, request.oldObject().orElse(ObjectValue.empty()))) {
+        && !PodUpdate.isSignificant(pod.spec(), oldObject(request, Pod.TYPE).spec())) {
       return Verdict.allowed();
     }
     return evaluate(pod, labels, request, context, /* enforces= */ true);
@@ -147,26 +155,25 @@ public final class PodSecurityAdmission implements ValidatingAdmission {
     String[] path = TEMPLATES.getOrDefault(request.resource().qualifiedResource(), TEMPLATE);
     Optional<ObjectValue> template = request.object().flatMap(object -> object.object(path));
     return template.isPresent()
-        ? evaluate(template.get(), labels, request, context, /* enforces= */ false)
+        ? evaluate(Pod.of(template.get()), labels, request, context, /* enforces= */ false)
         : Verdict.allowed();
   }
 
   private Verdict evaluate(
-      ObjectValue pod,
+      Pod pod,
       PolicyLabels labels,
       AdmissionRequest request,
       AdmissionContext context,
       boolean enforces) {
-    if (pod.text("spec", "runtimeClassName")
-        .filter(exemptions.runtimeClasses()::contains)
-        .isPresent()) {
+    if (pod.spec().runtimeClassName().filter(exemptions.runtimeClasses()::contains).isPresent()) {
       return exempt("runtimeClass", request, context);
     }
     return evaluation.evaluate(PodTemplate.of(pod), labels, request, context, enforces);
   }
 
   private PolicyLabels labels(AdmissionContext context) throws SpiException {
-    return PolicyLabels.of(context.namespace().orElse(ObjectValue.empty()), defaultPolicy);
+    return PolicyLabels.of(
+        Namespace.of(context.namespace().orElse(ObjectValue.empty())), defaultPolicy);
   }
 
   private static Status namespaceUnknown(AdmissionRequest request) {

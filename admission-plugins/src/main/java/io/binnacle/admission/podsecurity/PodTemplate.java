@@ -1,7 +1,12 @@
 package io.binnacle.admission.podsecurity;
 
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import static io.binnacle.admission.AdmissionRequests.allContainers;
+
+import io.binnacle.views.MapView;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.SecurityContext;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -11,51 +16,34 @@ import java.util.stream.Stream;
 /// @param annotations the annotations of the pods
 /// @param spec their `PodSpec`
 /// @param containers init containers, containers and ephemeral containers, in this order
-record PodTemplate(ObjectValue annotations, ObjectValue spec, List<ObjectValue> containers) {
-  private static final String SECURITY_CONTEXT = "securityContext";
-
-  /// @param pod a pod, or a template with the same members
-  static PodTemplate of(ObjectValue pod) {
-    ObjectValue spec = pod.object("spec").orElse(ObjectValue.empty());
-    return new PodTemplate(
-        pod.object("metadata", "annotations").orElse(ObjectValue.empty()),
-        spec,
-        Stream.of("initContainers", "containers", "ephemeralContainers")
-            .flatMap(field -> spec.objects(field).stream())
-            .toList());
+record PodTemplate(MapView<String> annotations, PodSpec spec, List<Container> containers) {
+  /// @param pod a pod, or the view of a template as one
+  static PodTemplate of(Pod pod) {
+    return new PodTemplate(pod.annotations(), pod.spec(), allContainers(pod.spec()));
   }
 
-  static String name(ObjectValue named) {
-    return named.text("name").orElse("");
-  }
-
-  /// Returns a container's security context; an empty object if it has none.
-  static ObjectValue securityContext(ObjectValue container) {
-    return container.object(SECURITY_CONTEXT).orElse(ObjectValue.empty());
-  }
-
-  /// The security context of the pod; an empty object if it has none.
-  ObjectValue securityContext() {
-    return spec.object(SECURITY_CONTEXT).orElse(ObjectValue.empty());
+  /// Returns the pod's security context, for the fields that it shares with a container's.
+  SecurityContext securityContext() {
+    return SecurityContext.of(spec.securityContext().json());
   }
 
   /// Returns the security contexts of the pod and of its containers.
-  Stream<ObjectValue> securityContexts() {
+  Stream<SecurityContext> securityContexts() {
     return Stream.concat(
-        Stream.of(securityContext()), containers.stream().map(PodTemplate::securityContext));
+        Stream.of(securityContext()), containers.stream().map(Container::securityContext));
   }
 
   /// Returns the names of the containers that fulfil a condition.
-  List<String> containersWith(Predicate<ObjectValue> condition) {
-    return containers.stream().filter(condition).map(PodTemplate::name).toList();
+  List<String> containersWith(Predicate<Container> condition) {
+    return containers.stream().filter(condition).map(Container::name).toList();
   }
 
   boolean isForWindows() {
-    return spec.hasTextAt("windows", "os", "name");
+    return spec.os().name().equals("windows");
   }
 
   /// Whether the pod has a user namespace of its own, in which root is nobody on the node.
   boolean hasUserNamespace() {
-    return spec.at("hostUsers").filter(Value.of(false)::equals).isPresent();
+    return !spec.hostUsers().orElse(true);
   }
 }

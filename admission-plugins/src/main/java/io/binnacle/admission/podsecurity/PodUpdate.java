@@ -1,8 +1,9 @@
 package io.binnacle.admission.podsecurity;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.EphemeralContainer;
+import io.binnacle.views.core.v1.PodSpec;
 import java.util.List;
-import java.util.Optional;
 
 /// Finds out whether the update of a pod can violate a policy that the pod did not violate before.
 /// Of what the controls look at, updates can only add containers; upstream also checks a pod again
@@ -10,29 +11,20 @@ import java.util.Optional;
 final class PodUpdate {
   private PodUpdate() {}
 
-  static boolean isSignificant(ObjectValue pod, ObjectValue old) {
-    return !images(pod, "containers").equals(images(old, "containers"))
-        || !images(pod, "initContainers").equals(images(old, "initContainers"))
-        || changesEphemeralContainers(pod, old);
+  static boolean isSignificant(PodSpec spec, PodSpec old) {
+    return !images(spec.containers()).equals(images(old.containers()))
+        || !images(spec.initContainers()).equals(images(old.initContainers()))
+        || spec.ephemeralContainers().anyMatch(container -> !isIn(old, container));
   }
 
-  private static List<Optional<String>> images(ObjectValue pod, String field) {
-    return containers(pod, field).stream().map(container -> container.text("image")).toList();
+  private static List<String> images(List<Container> containers) {
+    return containers.stream().map(Container::image).toList();
   }
 
-  private static boolean changesEphemeralContainers(ObjectValue pod, ObjectValue old) {
-    List<ObjectValue> before = containers(old, "ephemeralContainers");
-    return containers(pod, "ephemeralContainers").stream()
+  private static boolean isIn(PodSpec spec, EphemeralContainer container) {
+    return spec.ephemeralContainers()
         .anyMatch(
-            container -> before.stream().noneMatch(other -> hasSameNameAndImage(container, other)));
-  }
-
-  private static boolean hasSameNameAndImage(ObjectValue container, ObjectValue other) {
-    return container.text("name").equals(other.text("name"))
-        && container.text("image").equals(other.text("image"));
-  }
-
-  private static List<ObjectValue> containers(ObjectValue pod, String field) {
-    return pod.objects("spec", field);
+            other ->
+                other.name().equals(container.name()) && other.image().equals(container.image()));
   }
 }

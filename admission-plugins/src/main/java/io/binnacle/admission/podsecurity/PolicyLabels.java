@@ -1,6 +1,7 @@
 package io.binnacle.admission.podsecurity;
 
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Namespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +38,8 @@ record PolicyLabels(NamespacePolicy policy, List<InvalidLabel> errors) {
   /// Reads the labels of a Namespace.
   ///
   /// @param defaults what applies without labels
-  static PolicyLabels of(ObjectValue namespace, NamespacePolicy defaults) {
-    ObjectValue labels = namespace.object("metadata", "labels").orElse(ObjectValue.empty());
+  static PolicyLabels of(Namespace namespace, NamespacePolicy defaults) {
+    ObjectValue labels = namespace.labels().json();
     return hasPolicy(labels)
         ? new Reader(labels).read(defaults)
         : new PolicyLabels(defaults, List.of());

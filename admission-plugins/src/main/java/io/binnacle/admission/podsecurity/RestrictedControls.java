@@ -4,8 +4,8 @@ import static io.binnacle.admission.podsecurity.Violation.named;
 import static io.binnacle.admission.podsecurity.Violation.plural;
 import static io.binnacle.admission.podsecurity.Violation.quoted;
 
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Volume;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 /// Controls that only the level `restricted` has: pods must give up what they do not need. Pure.
 final class RestrictedControls {
-  private static final String RUN_AS_NON_ROOT = "runAsNonRoot";
   private static final Set<String> VOLUMES =
       Set.of(
           "configMap",
@@ -31,8 +30,7 @@ final class RestrictedControls {
   static Optional<Violation> privilegeEscalation(PodTemplate pod) {
     List<String> containers =
         pod.containersWith(
-            container ->
-                !has(PodTemplate.securityContext(container), "allowPrivilegeEscalation", false));
+            container -> container.securityContext().allowPrivilegeEscalation().orElse(true));
     return Violation.unlessEmpty(
         containers,
         "allowPrivilegeEscalation != false",
@@ -56,22 +54,20 @@ final class RestrictedControls {
         details, "unrestricted capabilities", () -> String.join("; ", details));
   }
 
-  private static boolean dropsAllCapabilities(ObjectValue container) {
-    return container.items("securityContext", "capabilities", "drop").contains(Value.of("ALL"));
+  private static boolean dropsAllCapabilities(Container container) {
+    return container.securityContext().capabilities().drop().contains("ALL");
   }
 
   static Optional<Violation> volumes(PodTemplate pod) {
-    List<ObjectValue> restricted =
-        pod.spec().objects("volumes").stream()
-            .filter(volume -> !VOLUMES.contains(type(volume)))
-            .toList();
+    List<Volume> restricted =
+        pod.spec().volumes().stream().filter(volume -> !VOLUMES.contains(type(volume))).toList();
     return Violation.unlessEmpty(
         restricted,
         "restricted volume types",
         () -> {
           Set<String> types =
               BaselineControls.sorted(restricted.stream().map(RestrictedControls::type));
-          return named("volume", restricted.stream().map(PodTemplate::name).toList())
+          return named("volume", restricted.stream().map(Volume::name).toList())
               + plural(restricted.size(), " uses ", " use ")
               + plural(types.size(), "restricted volume type ", "restricted volume types ")
               + quoted(types);
@@ -79,8 +75,8 @@ final class RestrictedControls {
   }
 
   /// Returns the type of a volume, which is the name of the only member besides its own name.
-  private static String type(ObjectValue volume) {
-    return volume.names().stream()
+  private static String type(Volume volume) {
+    return volume.json().names().stream()
         .filter(member -> !member.equals("name"))
         .findFirst()
         .orElse("unknown");
@@ -88,16 +84,15 @@ final class RestrictedControls {
 
   static Optional<Violation> runAsNonRoot(PodTemplate pod) {
     String reason = "runAsNonRoot != true";
-    List<String> offenders = Offenders.of(pod, context -> has(context, RUN_AS_NON_ROOT, false));
-    if (!offenders.isEmpty() || has(pod.securityContext(), RUN_AS_NON_ROOT, true)) {
+    List<String> offenders = Offenders.of(pod, context -> !context.runAsNonRoot().orElse(true));
+    if (!offenders.isEmpty() || pod.securityContext().runAsNonRoot().orElse(false)) {
       return Violation.unlessEmpty(
           offenders,
           reason,
           () -> Offenders.joined(offenders) + " must not set securityContext.runAsNonRoot=false");
     }
     List<String> containers =
-        pod.containersWith(
-            container -> !has(PodTemplate.securityContext(container), RUN_AS_NON_ROOT, true));
+        pod.containersWith(container -> !container.securityContext().runAsNonRoot().orElse(false));
     return Violation.unlessEmpty(
         containers,
         reason,
@@ -107,14 +102,9 @@ final class RestrictedControls {
                 + " must set securityContext.runAsNonRoot=true");
   }
 
-  private static boolean has(ObjectValue securityContext, String field, boolean value) {
-    return securityContext.get(field).filter(Value.of(value)::equals).isPresent();
-  }
-
   static Optional<Violation> runAsUser(PodTemplate pod) {
     List<String> offenders =
-        Offenders.of(
-            pod, context -> context.integer("runAsUser").filter(id -> id == 0).isPresent());
+        Offenders.of(pod, context -> context.runAsUser().filter(id -> id == 0).isPresent());
     return Violation.unlessEmpty(
         offenders, "runAsUser=0", () -> Offenders.joined(offenders) + " must not set runAsUser=0");
   }

@@ -2,7 +2,7 @@ package io.binnacle.admission.podsecurity;
 
 import static io.binnacle.admission.podsecurity.Violation.named;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +22,7 @@ record SeLinuxOptions(Set<String> types) implements Check {
   public Optional<Violation> apply(PodTemplate pod) {
     List<String> offenders =
         Offenders.of(
-            pod,
-            context ->
-                !types.contains(type(context)) || has(context, "user") || has(context, "role"));
+            pod, context -> !types.contains(type(context)) || hasUser(context) || hasRole(context));
     return Violation.unlessEmpty(
         offenders,
         "seLinuxOptions",
@@ -42,22 +40,24 @@ record SeLinuxOptions(Set<String> types) implements Check {
     if (!forbiddenTypes.isEmpty()) {
       options.add(named("type", forbiddenTypes));
     }
-    for (String option : List.of("user", "role")) {
-      if (pod.securityContexts().anyMatch(context -> has(context, option))) {
-        options.add(option + " may not be set");
-      }
+    if (pod.securityContexts().anyMatch(SeLinuxOptions::hasUser)) {
+      options.add("user may not be set");
+    }
+    if (pod.securityContexts().anyMatch(SeLinuxOptions::hasRole)) {
+      options.add("role may not be set");
     }
     return options;
   }
 
-  private static String type(ObjectValue securityContext) {
-    return securityContext.text("seLinuxOptions", "type").orElse("");
+  private static String type(SecurityContext context) {
+    return context.seLinuxOptions().type();
   }
 
-  private static boolean has(ObjectValue securityContext, String option) {
-    return securityContext
-        .text("seLinuxOptions", option)
-        .filter(value -> !value.isEmpty())
-        .isPresent();
+  private static boolean hasUser(SecurityContext context) {
+    return !context.seLinuxOptions().user().isEmpty();
+  }
+
+  private static boolean hasRole(SecurityContext context) {
+    return !context.seLinuxOptions().role().isEmpty();
   }
 }

@@ -4,7 +4,7 @@ import static io.binnacle.admission.podsecurity.Violation.named;
 import static io.binnacle.admission.podsecurity.Violation.plural;
 import static io.binnacle.admission.podsecurity.Violation.quoted;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +27,7 @@ final class SeccompProfile {
             Stream.concat(
                     Stream.of(POD_ANNOTATION),
                     pod.containers().stream()
-                        .map(container -> CONTAINER_ANNOTATION + PodTemplate.name(container)))
+                        .map(container -> CONTAINER_ANNOTATION + container.name()))
                 .flatMap(name -> forbiddenAnnotation(pod, name).stream()));
     return Violation.unlessEmpty(
         forbidden,
@@ -39,7 +39,7 @@ final class SeccompProfile {
 
   private static Optional<String> forbiddenAnnotation(PodTemplate pod, String name) {
     return pod.annotations()
-        .text(name)
+        .find(name)
         .filter(
             value ->
                 !value.equals("runtime/default")
@@ -73,7 +73,7 @@ final class SeccompProfile {
       return forbidden;
     }
     List<String> containers =
-        pod.containersWith(container -> type(PodTemplate.securityContext(container)).isEmpty());
+        pod.containersWith(container -> type(container.securityContext()).isEmpty());
     return Violation.unlessEmpty(
         containers,
         REASON,
@@ -84,7 +84,7 @@ final class SeccompProfile {
                 + " \"Localhost\"");
   }
 
-  private static Optional<String> type(ObjectValue securityContext) {
-    return securityContext.object("seccompProfile").map(profile -> profile.text("type").orElse(""));
+  private static Optional<String> type(SecurityContext securityContext) {
+    return securityContext.seccompProfile().toOptional().map(profile -> profile.type());
   }
 }

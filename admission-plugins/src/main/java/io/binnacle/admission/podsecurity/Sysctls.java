@@ -1,5 +1,6 @@
 package io.binnacle.admission.podsecurity;
 
+import io.binnacle.views.core.v1.Sysctl;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +28,8 @@ record Sysctls(int minor) implements Check {
   @Override
   public Optional<Violation> apply(PodTemplate pod) {
     List<String> forbidden =
-        pod.securityContext().objects("sysctls").stream()
-            .map(PodTemplate::name)
+        pod.spec().securityContext().sysctls().stream()
+            .map(Sysctl::name)
             .filter(name -> ALLOWED.getOrDefault(name, Integer.MAX_VALUE) > minor)
             .toList();
     return Violation.unlessEmpty(

@@ -1,7 +1,12 @@
 package io.binnacle.admission.priority;
 
+import static io.binnacle.admission.AdmissionRequests.changed;
+import static io.binnacle.admission.AdmissionRequests.changedIfDifferent;
+import static io.binnacle.admission.AdmissionRequests.isCreateOrUpdate;
+import static io.binnacle.admission.AdmissionRequests.object;
+import static io.binnacle.admission.AdmissionRequests.oldObject;
+
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
@@ -10,32 +15,29 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.scheduling.v1.PriorityClass;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /// The admission plugin Priority: sets priority and preemption policy of new pods from their
 /// priority class or the default one, and allows only one default class. Thread-safe.
 public final class PriorityAdmission implements MutatingAdmission, ValidatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
-  private static final GroupVersionResource CLASSES =
-      new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses");
   private static final String DEFAULT_POLICY = "PreemptLowerPriority";
 
-  private final ObjectReader objects;
+  private final TypedReader objects;
 
-  public PriorityAdmission(ObjectReader objects) {
+  public PriorityAdmission(TypedReader objects) {
     this.objects = objects;
   }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return (operation == Operation.CREATE || operation == Operation.UPDATE)
+    return isCreateOrUpdate(operation)
         && subresource.isEmpty()
-        && (resource.equals(PODS) || resource.equals(CLASSES));
+        && (resource.equals(Pod.TYPE.resource()) || resource.equals(PriorityClass.TYPE.resource()));
   }
 
   @Override
@@ -45,99 +47,94 @@ public final class PriorityAdmission implements MutatingAdmission, ValidatingAdm
 
   @Override
   public Mutation mutate(AdmissionRequest request) throws SpiException {
-    if (!request.resource().equals(PODS)) {
+    if (!request.resource().equals(Pod.TYPE.resource())) {
       return new Mutation.Unchanged();
     }
-    ObjectValue pod = request.object().orElse(ObjectValue.empty());
+    Pod pod = object(request, Pod.TYPE);
     return request.operation() == Operation.UPDATE
-        ? restoreOmitted(pod, request.oldObject().orElse(ObjectValue.empty()))
+        ? restoreOmitted(pod, oldObject(request, Pod.TYPE).spec())
         : withPriority(request, pod);
   }
 
   /// Restores the computed fields if an update omits them: clients that do not know these fields
   /// send the pod without them.
-  private static Mutation restoreOmitted(ObjectValue pod, ObjectValue old) {
-    ObjectValue result = pod;
-    for (String field : List.of("priority", "preemptionPolicy")) {
-      Optional<Value> oldValue = old.at("spec", field);
-      if (result.at("spec", field).isEmpty() && oldValue.isPresent()) {
-        result = result.withAt(oldValue.get(), "spec", field);
-      }
-    }
-    return result.equals(pod) ? new Mutation.Unchanged() : new Mutation.Changed(result, List.of());
+  private static Mutation restoreOmitted(Pod pod, PodSpec old) {
+    PodSpec spec = pod.spec();
+    return changedIfDifferent(
+        pod,
+        pod.withSpec(
+            spec.withPriority(spec.priority().or(old::priority))
+                .withPreemptionPolicy(spec.preemptionPolicy().or(old::preemptionPolicy))));
   }
 
-  private Mutation withPriority(AdmissionRequest request, ObjectValue pod) throws SpiException {
-    String name = pod.text("spec", "priorityClassName").orElse("");
-    Optional<ObjectValue> priorityClass =
-        name.isEmpty() ? defaultClass() : objects.get(CLASSES, new ObjectKey("", name));
+  private Mutation withPriority(AdmissionRequest request, Pod pod) throws SpiException {
+    String name = pod.spec().priorityClassName();
+    Optional<PriorityClass> priorityClass =
+        name.isEmpty() ? defaultClass() : objects.get(PriorityClass.TYPE, "", name);
     if (!name.isEmpty() && priorityClass.isEmpty()) {
-      return new Mutation.Denied(
-          AdmissionErrors.forbidden(request, "no PriorityClass with name " + name + " was found"));
+      return AdmissionErrors.denyMutation(
+          request, "no PriorityClass with name " + name + " was found");
     }
-    long priority = priorityClass.flatMap(c -> c.integer("value")).orElse(0L);
+    int priority = priorityClass.map(PriorityClass::value).orElse(0);
     String policy =
         priorityClass
-            .flatMap(c -> c.text("preemptionPolicy"))
+            .flatMap(PriorityClass::preemptionPolicy)
             .filter(p -> !p.isEmpty())
             .orElse(DEFAULT_POLICY);
-    Optional<Long> requestedPriority = pod.integer("spec", "priority");
+    Optional<Integer> requestedPriority = pod.spec().priority();
     if (requestedPriority.isPresent() && requestedPriority.get() != priority) {
-      return new Mutation.Denied(
-          AdmissionErrors.forbidden(
-              request,
-              "the integer value of priority ("
-                  + requestedPriority.get()
-                  + ") must not be provided in pod spec; priority admission controller computed "
-                  + priority
-                  + " from the given PriorityClass name"));
+      return AdmissionErrors.denyMutation(
+          request,
+          "the integer value of priority ("
+              + requestedPriority.get()
+              + ") must not be provided in pod spec; priority admission controller computed "
+              + priority
+              + " from the given PriorityClass name");
     }
-    Optional<String> requestedPolicy = pod.text("spec", "preemptionPolicy");
+    Optional<String> requestedPolicy = pod.spec().preemptionPolicy();
     if (requestedPolicy.isPresent() && !requestedPolicy.get().equals(policy)) {
-      return new Mutation.Denied(
-          AdmissionErrors.forbidden(
-              request,
-              "the string value of PreemptionPolicy ("
-                  + requestedPolicy.get()
-                  + ") must not be provided in pod spec; priority admission controller computed "
-                  + policy
-                  + " from the given PriorityClass name"));
+      return AdmissionErrors.denyMutation(
+          request,
+          "the string value of PreemptionPolicy ("
+              + requestedPolicy.get()
+              + ") must not be provided in pod spec; priority admission controller computed "
+              + policy
+              + " from the given PriorityClass name");
     }
-    ObjectValue result =
-        pod.withAt(Value.of(priority), "spec", "priority")
-            .withAt(Value.of(policy), "spec", "preemptionPolicy");
-    String className = priorityClass.flatMap(c -> c.text("metadata", "name")).orElse("");
-    if (!className.isEmpty()) {
-      result = result.withAt(Value.of(className), "spec", "priorityClassName");
-    }
-    return new Mutation.Changed(result, List.of());
+    String className = priorityClass.map(PriorityClass::name).orElse("");
+    return changed(
+        pod.withSpec(
+            spec ->
+                spec.withPriority(priority)
+                    .withPreemptionPolicy(policy)
+                    .withPriorityClassName(className)));
   }
 
   /// The default class; if concurrent requests created several, the one with the lowest value.
-  private Optional<ObjectValue> defaultClass() throws SpiException {
-    return objects.list(CLASSES, "").stream()
-        .filter(c -> c.flag("globalDefault"))
-        .min(Comparator.comparingLong(c -> c.integer("value").orElse(0L)));
+  private Optional<PriorityClass> defaultClass() throws SpiException {
+    return objects.list(PriorityClass.TYPE, "").stream()
+        .filter(PriorityClass::globalDefault)
+        .min(Comparator.comparingInt(PriorityClass::value));
   }
 
   @Override
   public Verdict validate(AdmissionRequest request) throws SpiException {
-    ObjectValue priorityClass = request.object().orElse(ObjectValue.empty());
-    if (!request.resource().equals(CLASSES) || !priorityClass.flag("globalDefault")) {
+    PriorityClass priorityClass = object(request, PriorityClass.TYPE);
+    if (!request.resource().equals(PriorityClass.TYPE.resource())
+        || !priorityClass.globalDefault()) {
       return Verdict.allowed();
     }
-    String currentDefault = defaultClass().flatMap(c -> c.text("metadata", "name")).orElse("");
+    String currentDefault = defaultClass().map(PriorityClass::name).orElse("");
     boolean anotherDefault =
         !currentDefault.isEmpty()
             && (request.operation() == Operation.CREATE
-                || !priorityClass.text("metadata", "name").orElse("").equals(currentDefault));
+                || !priorityClass.name().equals(currentDefault));
     return anotherDefault
-        ? new Verdict.Denied(
-            AdmissionErrors.forbidden(
-                request,
-                "PriorityClass "
-                    + currentDefault
-                    + " is already marked as default. Only one default can exist"))
+        ? AdmissionErrors.deny(
+            request,
+            "PriorityClass "
+                + currentDefault
+                + " is already marked as default. Only one default can exist")
         : Verdict.allowed();
   }
 }

@@ -1,15 +1,17 @@
 package io.binnacle.admission.protection;
 
+import static io.binnacle.admission.AdmissionRequests.changedIfDifferent;
+import static io.binnacle.admission.AdmissionRequests.object;
+
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
-import java.util.List;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.storage.v1.VolumeAttributesClass;
 import java.util.Map;
 
 /// The admission plugin StorageObjectInUseProtection: adds a finalizer to new volumes, claims and
@@ -18,11 +20,11 @@ import java.util.Map;
 public final class StorageObjectInUseProtection implements MutatingAdmission {
   private static final Map<GroupVersionResource, String> FINALIZERS =
       Map.of(
-          GroupVersionResource.core("persistentvolumeclaims"),
+          PersistentVolumeClaim.TYPE.resource(),
           "kubernetes.io/pvc-protection",
-          GroupVersionResource.core("persistentvolumes"),
+          PersistentVolume.TYPE.resource(),
           "kubernetes.io/pv-protection",
-          new GroupVersionResource("storage.k8s.io", "v1", "volumeattributesclasses"),
+          VolumeAttributesClass.TYPE.resource(),
           "kubernetes.io/vac-protection");
 
   @Override
@@ -34,14 +36,8 @@ public final class StorageObjectInUseProtection implements MutatingAdmission {
 
   @Override
   public Mutation mutate(AdmissionRequest request) {
-    Value finalizer = Value.of(FINALIZERS.getOrDefault(request.resource(), ""));
-    ObjectValue object = request.object().orElse(ObjectValue.empty());
-    List<Value> finalizers = new ArrayList<>(object.items("metadata", "finalizers"));
-    if (finalizers.contains(finalizer)) {
-      return new Mutation.Unchanged();
-    }
-    finalizers.add(finalizer);
-    return new Mutation.Changed(
-        object.withAt(new ListValue(finalizers), "metadata", "finalizers"), List.of());
+    AnyObject object = object(request);
+    return changedIfDifferent(
+        object, object.withFinalizer(FINALIZERS.getOrDefault(request.resource(), "")));
   }
 }

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 record RequiredQuotas(List<LimitedResource> limited) {
 
   /// @param quotas all quotas of the request's namespace
-  Optional<Status> refusal(List<Quota> quotas, AdmissionRequest request, Evaluator evaluator) {
+  Optional<Status> refusal(
+      List<QuotaAccount> quotas, AdmissionRequest request, Evaluator evaluator) {
     ObjectValue object = request.object().orElse(ObjectValue.empty());
     if (limited.isEmpty() || !addsUsage(quotas, object, request.oldObject(), evaluator)) {
       return Optional.empty();
@@ -38,7 +39,10 @@ record RequiredQuotas(List<LimitedResource> limited) {
 
   /// Objects that are older than the limit can still be updated, unless they grow.
   private static boolean addsUsage(
-      List<Quota> quotas, ObjectValue object, Optional<ObjectValue> old, Evaluator evaluator) {
+      List<QuotaAccount> quotas,
+      ObjectValue object,
+      Optional<ObjectValue> old,
+      Evaluator evaluator) {
     ResourceList counted =
         old.filter(
                 before ->
@@ -51,7 +55,10 @@ record RequiredQuotas(List<LimitedResource> limited) {
   }
 
   private List<String> uncoveredResources(
-      List<Quota> quotas, AdmissionRequest request, ObjectValue object, Evaluator evaluator) {
+      List<QuotaAccount> quotas,
+      AdmissionRequest request,
+      ObjectValue object,
+      Evaluator evaluator) {
     List<String> parts =
         limited.stream()
             .filter(entry -> entry.apiGroup().equals(request.resource().group()))
@@ -61,7 +68,7 @@ record RequiredQuotas(List<LimitedResource> limited) {
     Set<String> covered =
         quotas.stream()
             .filter(quota -> quota.appliesTo(object, evaluator))
-            .flatMap(quota -> quota.hard().names().stream())
+            .flatMap(quota -> quota.limitedResources().stream())
             .collect(Collectors.toSet());
     return evaluator.usage(object).withoutZeros().names().stream()
         .filter(name -> !covered.contains(name) && parts.stream().anyMatch(name::contains))
@@ -70,10 +77,10 @@ record RequiredQuotas(List<LimitedResource> limited) {
 
   /// As in Kubernetes, an entry's scopes apply whatever its resource is.
   private List<QuotaScope> uncoveredScopes(
-      List<Quota> quotas, ObjectValue object, Evaluator evaluator) {
+      List<QuotaAccount> quotas, ObjectValue object, Evaluator evaluator) {
     Set<String> covered =
         quotas.stream()
-            .flatMap(quota -> QuotaScope.ofQuota(quota.stored()).stream())
+            .flatMap(quota -> QuotaScope.ofQuota(quota.stored().json()).stream())
             .filter(scope -> evaluator.matchesScope(scope, object))
             .map(QuotaScope::name)
             .collect(Collectors.toSet());

@@ -11,6 +11,7 @@ import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
+import io.binnacle.views.client.TypedClient;
 import java.util.Optional;
 
 /// The admission plugin ResourceQuota: adds the usage of a new or changed object to the quotas of
@@ -18,18 +19,19 @@ import java.util.Optional;
 /// again, e.g. when an object is deleted. Thread-safe.
 public final class ResourceQuotaAdmission implements ValidatingAdmission {
   private final EvaluatorRegistry registry;
-  private final QuotaEvaluator quotaEvaluator;
+  private final QuotaBatches batches;
 
   public static ResourceQuotaAdmission of(ResourceQuotaSettings settings, PluginContext context) {
     return new ResourceQuotaAdmission(
         new EvaluatorRegistry(context.clock(), QuotaUsageLookup.of(context.client())),
-        new QuotaEvaluator(
-            new QuotaAccessor(context.client()), new RequiredQuotas(settings.limitedResources())));
+        new QuotaBatches(
+            new QuotaLedger(new TypedClient(context.client())),
+            new RequiredQuotas(settings.limitedResources())));
   }
 
-  ResourceQuotaAdmission(EvaluatorRegistry registry, QuotaEvaluator quotaEvaluator) {
+  ResourceQuotaAdmission(EvaluatorRegistry registry, QuotaBatches batches) {
     this.registry = registry;
-    this.quotaEvaluator = quotaEvaluator;
+    this.batches = batches;
   }
 
   @Override
@@ -55,7 +57,7 @@ public final class ResourceQuotaAdmission implements ValidatingAdmission {
         || !resourceEvaluator.get().affectsUsage(request)) {
       return Verdict.allowed();
     }
-    Optional<Status> refusal = quotaEvaluator.evaluate(request, resourceEvaluator.get());
+    Optional<Status> refusal = batches.evaluate(request, resourceEvaluator.get());
     return refusal.<Verdict>map(Verdict.Denied::new).orElse(Verdict.allowed());
   }
 }

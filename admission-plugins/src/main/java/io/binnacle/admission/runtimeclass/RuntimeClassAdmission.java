@@ -1,9 +1,11 @@
 package io.binnacle.admission.runtimeclass;
 
+import static io.binnacle.admission.AdmissionRequests.changedIfDifferent;
+import static io.binnacle.admission.AdmissionRequests.object;
+
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Toleration;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
@@ -12,31 +14,34 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.node.v1.Overhead;
+import io.binnacle.views.node.v1.RuntimeClass;
+import io.binnacle.views.node.v1.Scheduling;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The admission plugin RuntimeClass: sets overhead, node selector and tolerations of new pods from
 /// their runtime class, and denies pods that conflict with it. Thread-safe.
 public final class RuntimeClassAdmission implements MutatingAdmission, ValidatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
-  private static final GroupVersionResource CLASSES =
-      new GroupVersionResource("node.k8s.io", "v1", "runtimeclasses");
   private static final String MISMATCH =
       "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
 
-  private final ObjectReader objects;
+  private final TypedReader objects;
 
-  public RuntimeClassAdmission(ObjectReader objects) {
+  public RuntimeClassAdmission(TypedReader objects) {
     this.objects = objects;
   }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return operation == Operation.CREATE && subresource.isEmpty() && resource.equals(PODS);
+    return operation == Operation.CREATE
+        && subresource.isEmpty()
+        && resource.equals(Pod.TYPE.resource());
   }
 
   @Override
@@ -46,111 +51,77 @@ public final class RuntimeClassAdmission implements MutatingAdmission, Validatin
 
   @Override
   public Mutation mutate(AdmissionRequest request) throws SpiException {
-    ObjectValue pod = request.object().orElse(ObjectValue.empty());
-    Optional<String> name = pod.text("spec", "runtimeClassName");
+    Pod pod = object(request, Pod.TYPE);
+    PodSpec spec = pod.spec();
+    Optional<String> name = spec.runtimeClassName();
     if (name.isEmpty()) {
       return new Mutation.Unchanged();
     }
-    Optional<ObjectValue> found = find(name.get());
+    Optional<RuntimeClass> found = objects.get(RuntimeClass.TYPE, "", name.get());
     if (found.isEmpty()) {
-      return new Mutation.Denied(AdmissionErrors.forbidden(request, notFound(name.get())));
+      return AdmissionErrors.denyMutation(request, notFound(name.get()));
     }
-    ObjectValue runtime = found.get();
-    ObjectValue changed = pod;
-    if (runtime.object("overhead").isPresent()) {
-      ResourceList overhead = overhead(runtime);
-      ResourceList declared = ResourceList.at(pod, "spec", "overhead");
-      if (!declared.isEmpty() && !declared.hasEqualQuantities(overhead)) {
-        return new Mutation.Denied(AdmissionErrors.forbidden(request, MISMATCH));
+    Overhead overhead = found.get().overhead();
+    if (overhead.isPresent()) {
+      if (!spec.overhead().isEmpty() && !hasOverhead(spec, overhead)) {
+        return AdmissionErrors.denyMutation(request, MISMATCH);
       }
-      changed =
-          overhead.isEmpty()
-              ? changed.withoutAt("spec", "overhead")
-              : changed.withAt(overhead.toValue(), "spec", "overhead");
+      spec = spec.withOverhead(ResourceList.of(overhead.podFixed()).byName());
     }
-    Optional<ObjectValue> scheduling = runtime.object("scheduling");
-    if (scheduling.isPresent()) {
-      Optional<String> conflict = nodeSelectorConflict(changed, scheduling.get());
-      if (conflict.isPresent()) {
-        return new Mutation.Denied(AdmissionErrors.forbidden(request, conflict.get()));
-      }
-      changed = withScheduling(changed, scheduling.get());
+    Scheduling scheduling = found.get().scheduling();
+    if (!scheduling.isPresent()) {
+      return changedIfDifferent(pod, pod.withSpec(spec));
     }
-    return changed.equals(pod)
-        ? new Mutation.Unchanged()
-        : new Mutation.Changed(changed, List.of());
-  }
-
-  /// Returns an error for the first label that has different values in the two node selectors.
-  private static Optional<String> nodeSelectorConflict(ObjectValue pod, ObjectValue scheduling) {
-    ObjectValue runtimeSelector = scheduling.object("nodeSelector").orElse(ObjectValue.empty());
-    for (int i = 0; i < runtimeSelector.size(); i++) {
-      String key = runtimeSelector.nameAt(i);
-      Optional<String> podValue = pod.text("spec", "nodeSelector", key);
-      if (podValue.isPresent() && !podValue.get().equals(text(runtimeSelector.valueAt(i)))) {
-        return Optional.of(
-            "conflict: runtimeClass.scheduling.nodeSelector["
-                + key
-                + "] = "
-                + text(runtimeSelector.valueAt(i))
-                + "; pod.spec.nodeSelector["
-                + key
-                + "] = "
-                + podValue.get());
+    Map<String, String> selector = new LinkedHashMap<>(spec.nodeSelector());
+    for (Map.Entry<String, String> label : scheduling.nodeSelector().entrySet()) {
+      String own = selector.put(label.getKey(), label.getValue());
+      if (own != null && !own.equals(label.getValue())) {
+        return AdmissionErrors.denyMutation(
+            request,
+            "conflict: runtimeClass.scheduling.nodeSelector[%1$s] = %2$s; pod.spec.nodeSelector[%1$s] = %3$s"
+                .formatted(label.getKey(), label.getValue(), own));
       }
     }
-    return Optional.empty();
+    return changedIfDifferent(
+        pod, withTolerations(pod.withSpec(spec.withNodeSelector(selector)), scheduling));
   }
 
-  private static String text(Value value) {
-    return value instanceof TextValue text ? text.text() : "";
-  }
-
-  private static ObjectValue withScheduling(ObjectValue pod, ObjectValue scheduling) {
-    ObjectValue result = pod;
-    ObjectValue selector = scheduling.object("nodeSelector").orElse(ObjectValue.empty());
-    for (int i = 0; i < selector.size(); i++) {
-      result = result.withAt(selector.valueAt(i), "spec", "nodeSelector", selector.nameAt(i));
-    }
+  private static Pod withTolerations(Pod pod, Scheduling scheduling) {
     List<Toleration> added =
-        scheduling.objects("tolerations").stream().map(Toleration::parse).toList();
-    List<Toleration> merged = Toleration.merge(Toleration.of(pod), added);
-    return merged.isEmpty() ? result : Toleration.replaceAll(result, merged);
+        scheduling.tolerations().stream().map(each -> Toleration.parse(each.json())).toList();
+    List<Toleration> merged = Toleration.merge(Toleration.of(pod.json()), added);
+    return merged.isEmpty() ? pod : Pod.of(Toleration.replaceAll(pod.json(), merged));
   }
 
   @Override
   public Verdict validate(AdmissionRequest request) throws SpiException {
-    ObjectValue pod = request.object().orElse(ObjectValue.empty());
-    Optional<String> name = pod.text("spec", "runtimeClassName");
-    Optional<ObjectValue> found = name.isEmpty() ? Optional.empty() : find(name.get());
-    if (name.isPresent() && found.isEmpty()) {
-      return new Verdict.Denied(AdmissionErrors.forbidden(request, notFound(name.get())));
+    PodSpec spec = object(request, Pod.TYPE).spec();
+    Optional<String> name = spec.runtimeClassName();
+    if (name.isPresent()) {
+      Optional<RuntimeClass> found = objects.get(RuntimeClass.TYPE, "", name.get());
+      if (found.isEmpty()) {
+        return AdmissionErrors.deny(request, notFound(name.get()));
+      }
+      if (found.get().overhead().isPresent()) {
+        return hasOverhead(spec, found.get().overhead())
+            ? Verdict.allowed()
+            : AdmissionErrors.deny(request, MISMATCH);
+      }
     }
-    if (found.flatMap(runtime -> runtime.object("overhead")).isPresent()) {
-      boolean same =
-          ResourceList.at(pod, "spec", "overhead").hasEqualQuantities(overhead(found.get()));
-      return same
-          ? Verdict.allowed()
-          : new Verdict.Denied(AdmissionErrors.forbidden(request, MISMATCH));
-    }
-    return pod.object("spec", "overhead").isEmpty()
+    // Unlike the view's empty map, `overhead: {}` counts as set.
+    return spec.json().object("overhead").isEmpty()
         ? Verdict.allowed()
-        : new Verdict.Denied(
-            AdmissionErrors.forbidden(
-                request,
-                "pod rejected: Pod Overhead set without corresponding RuntimeClass defined"
-                    + " Overhead"));
-  }
-
-  private Optional<ObjectValue> find(String name) throws SpiException {
-    return objects.get(CLASSES, new ObjectKey("", name));
+        : AdmissionErrors.deny(
+            request,
+            "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead");
   }
 
   private static String notFound(String name) {
     return "pod rejected: RuntimeClass \"" + name + "\" not found";
   }
 
-  private static ResourceList overhead(ObjectValue runtime) {
-    return ResourceList.at(runtime, "overhead", "podFixed");
+  private static boolean hasOverhead(PodSpec spec, Overhead overhead) {
+    return ResourceList.of(spec.overhead())
+        .hasEqualQuantities(ResourceList.of(overhead.podFixed()));
   }
 }

@@ -1,6 +1,14 @@
 package io.binnacle.admission.serviceaccount;
 
-import io.binnacle.spi.value.ObjectValue;
+import static io.binnacle.admission.AdmissionRequests.allContainers;
+import static io.binnacle.admission.AdmissionRequests.ephemeralContainers;
+
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.LocalObjectReference;
+import io.binnacle.views.core.v1.ObjectReference;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.ServiceAccount;
+import io.binnacle.views.core.v1.Volume;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,146 +17,101 @@ import java.util.stream.Stream;
 
 /// Checks the secrets that a pod refers to against those that its service account lists. Pure.
 final class SecretReferences {
-  /// The fields of volume sources that refer to a secret.
-  private static final List<List<String>> VOLUME_FIELDS =
-      List.of(
-          List.of("azureFile", "secretName"),
-          List.of("cephfs", "secretRef", "name"),
-          List.of("cinder", "secretRef", "name"),
-          List.of("flexVolume", "secretRef", "name"),
-          List.of("rbd", "secretRef", "name"),
-          List.of("secret", "secretName"),
-          List.of("scaleIO", "secretRef", "name"),
-          List.of("iscsi", "secretRef", "name"),
-          List.of("storageos", "secretRef", "name"),
-          List.of("csi", "nodePublishSecretRef", "name"));
-
   private SecretReferences() {}
 
   /// Whether the pod refers to any secret.
-  static boolean existIn(ObjectValue pod) {
-    Stream<String> ofVolumes =
-        pod.objects("spec", "volumes").stream()
-            .flatMap(
-                volume ->
-                    Stream.concat(
-                        VOLUME_FIELDS.stream()
-                            .flatMap(path -> volume.text(path.toArray(String[]::new)).stream()),
-                        volume.objects("projected", "sources").stream()
-                            .flatMap(source -> source.text("secret", "name").stream())));
-    Stream<String> ofContainers =
-        Stream.of("initContainers", "containers", "ephemeralContainers")
-            .flatMap(field -> pod.objects("spec", field).stream())
-            .flatMap(
-                container ->
-                    Stream.concat(
-                        variables(container).map(Variable::secret), envFromSecrets(container)));
-    Stream<String> ofImages =
-        pod.objects("spec", "imagePullSecrets").stream()
-            .flatMap(secret -> secret.text("name").stream());
-    return Stream.of(ofVolumes, ofContainers, ofImages)
+  static boolean existIn(PodSpec spec) {
+    return Stream.of(
+            spec.volumes().stream().flatMap(SecretReferences::secretsOf),
+            allContainers(spec).stream().flatMap(SecretReferences::usesOf).map(Use::secret),
+            spec.imagePullSecrets().stream().map(LocalObjectReference::name))
         .flatMap(names -> names)
         .anyMatch(name -> !name.isEmpty());
   }
 
+  /// Has an empty name for each source that the volume lacks.
+  private static Stream<String> secretsOf(Volume volume) {
+    return Stream.concat(
+        Stream.of(
+            volume.azureFile().secretName(),
+            volume.cephfs().secretRef().name(),
+            volume.cinder().secretRef().name(),
+            volume.flexVolume().secretRef().name(),
+            volume.rbd().secretRef().name(),
+            volume.secret().secretName(),
+            volume.scaleIO().secretRef().name(),
+            volume.iscsi().secretRef().name(),
+            volume.storageos().secretRef().name(),
+            volume.csi().nodePublishSecretRef().name()),
+        volume.projected().sources().stream().map(source -> source.secret().name()));
+  }
+
   /// The error for a secret that the service account does not list, in upstream's words.
-  static Optional<String> podError(ObjectValue pod, ObjectValue account) {
-    Set<String> allowed = names(account, "secrets");
-    String name = account.text("metadata", "name").orElse("");
-    Optional<String> ofVolumes =
-        pod.objects("spec", "volumes").stream()
-            .flatMap(volume -> volume.text("secret", "secretName").stream())
-            .filter(secret -> !allowed.contains(secret))
-            .findFirst()
-            .map(secret -> "volume with " + notAllowed(secret, name));
-    return ofVolumes
-        .or(() -> containerError(pod, "initContainers", "init container ", allowed, name))
-        .or(() -> containerError(pod, "containers", "container ", allowed, name))
-        .or(() -> imagePullSecretError(pod, account, name));
+  static Optional<String> podError(PodSpec spec, ServiceAccount account) {
+    Stream<Use> ofVolumes =
+        spec.volumes().stream()
+            .map(volume -> volume.secret().secretName())
+            .filter(secret -> !secret.isEmpty())
+            .map(secret -> new Use("volume with ", secret));
+    return firstError(ofVolumes, account)
+        .or(() -> firstError(usesOf(spec.initContainers(), "init container "), account))
+        .or(() -> firstError(usesOf(spec.containers(), "container "), account))
+        .or(() -> imagePullSecretError(spec.imagePullSecrets(), account));
   }
 
-  static Optional<String> ephemeralContainersError(ObjectValue pod, ObjectValue account) {
-    Set<String> allowed = names(account, "secrets");
-    String name = account.text("metadata", "name").orElse("");
-    return containerError(pod, "ephemeralContainers", "ephemeral container ", allowed, name);
+  static Optional<String> ephemeralContainersError(PodSpec spec, ServiceAccount account) {
+    return firstError(usesOf(ephemeralContainers(spec), "ephemeral container "), account);
   }
 
-  private static Optional<String> containerError(
-      ObjectValue pod, String field, String containerType, Set<String> allowed, String account) {
-    return pod.objects("spec", field).stream()
-        .flatMap(
-            container -> {
-              String prefix = containerType + container.text("name").orElse("") + " with ";
-              Stream<String> ofVariables =
-                  variables(container)
-                      .filter(variable -> !allowed.contains(variable.secret()))
-                      .map(
-                          variable ->
-                              prefix
-                                  + "envVar "
-                                  + variable.name()
-                                  + " referencing "
-                                  + notAllowed(variable.secret(), account));
-              Stream<String> ofEnvFrom =
-                  envFromSecrets(container)
-                      .filter(secret -> !allowed.contains(secret))
-                      .map(secret -> prefix + "envFrom referencing " + notAllowed(secret, account));
-              return Stream.concat(ofVariables, ofEnvFrom);
-            })
-        .findFirst();
+  private static Optional<String> firstError(Stream<Use> uses, ServiceAccount account) {
+    Set<String> allowed = names(account.secrets().stream().map(ObjectReference::name));
+    return uses.filter(use -> !allowed.contains(use.secret()))
+        .findFirst()
+        .map(
+            use ->
+                "%ssecret.secretName=\"%s\" is not allowed because service account %s does not reference that secret"
+                    .formatted(use.place(), use.secret(), account.name()));
   }
 
   private static Optional<String> imagePullSecretError(
-      ObjectValue pod, ObjectValue account, String name) {
-    Set<String> allowed = names(account, "imagePullSecrets");
-    List<String> pullSecrets =
-        pod.objects("spec", "imagePullSecrets").stream()
-            .map(secret -> secret.text("name").orElse(""))
-            .toList();
-    for (int i = 0; i < pullSecrets.size(); i++) {
-      if (!allowed.contains(pullSecrets.get(i))) {
+      List<LocalObjectReference> secrets, ServiceAccount account) {
+    Set<String> allowed =
+        names(account.imagePullSecrets().stream().map(LocalObjectReference::name));
+    for (int i = 0; i < secrets.size(); i++) {
+      if (!allowed.contains(secrets.get(i).name())) {
         return Optional.of(
-            "imagePullSecrets["
-                + i
-                + "].name=\""
-                + pullSecrets.get(i)
-                + "\" is not allowed because service account "
-                + name
-                + " does not reference that imagePullSecret");
+            "imagePullSecrets[%s].name=\"%s\" is not allowed because service account %s does not reference that imagePullSecret"
+                .formatted(i, secrets.get(i).name(), account.name()));
       }
     }
     return Optional.empty();
   }
 
-  private static String notAllowed(String secret, String account) {
-    return "secret.secretName=\""
-        + secret
-        + "\" is not allowed because service account "
-        + account
-        + " does not reference that secret";
+  /// @param place the start of an error message
+  private record Use(String place, String secret) {}
+
+  private static Stream<Use> usesOf(List<Container> containers, String containerType) {
+    return containers.stream()
+        .flatMap(SecretReferences::usesOf)
+        .map(use -> new Use(containerType + use.place(), use.secret()));
   }
 
-  private record Variable(String name, String secret) {}
-
-  private static Stream<Variable> variables(ObjectValue container) {
-    return container.objects("env").stream()
-        .filter(variable -> variable.object("valueFrom", "secretKeyRef").isPresent())
-        .map(
-            variable ->
-                new Variable(
-                    variable.text("name").orElse(""),
-                    variable.text("valueFrom", "secretKeyRef", "name").orElse("")));
+  private static Stream<Use> usesOf(Container container) {
+    String with = container.name() + " with ";
+    return Stream.concat(
+        container.env().stream()
+            .filter(env -> env.valueFrom().secretKeyRef().isPresent())
+            .map(
+                env ->
+                    new Use(
+                        with + "envVar " + env.name() + " referencing ",
+                        env.valueFrom().secretKeyRef().name())),
+        container.envFrom().stream()
+            .filter(source -> source.secretRef().isPresent())
+            .map(source -> new Use(with + "envFrom referencing ", source.secretRef().name())));
   }
 
-  private static Stream<String> envFromSecrets(ObjectValue container) {
-    return container.objects("envFrom").stream()
-        .filter(source -> source.object("secretRef").isPresent())
-        .map(source -> source.text("secretRef", "name").orElse(""));
-  }
-
-  private static Set<String> names(ObjectValue account, String field) {
-    return account.objects(field).stream()
-        .flatMap(reference -> reference.text("name").stream())
-        .collect(Collectors.toSet());
+  private static Set<String> names(Stream<String> names) {
+    return names.filter(name -> !name.isEmpty()).collect(Collectors.toSet());
   }
 }

@@ -1,5 +1,8 @@
 package io.binnacle.admission.serviceaccount;
 
+import static io.binnacle.admission.AdmissionRequests.changedIfDifferent;
+import static io.binnacle.admission.AdmissionRequests.object;
+
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -11,10 +14,10 @@ import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.List;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.ServiceAccount;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +27,6 @@ import java.util.random.RandomGenerator;
 /// name none, checks that it exists, and adds its image pull secrets and the volume with its token.
 /// Thread-safe.
 public final class ServiceAccountAdmission implements MutatingAdmission, ValidatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String EPHEMERAL = "ephemeralcontainers";
   private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
   private static final String ENFORCE_ANNOTATION = "kubernetes.io/enforce-mountable-secrets";
@@ -38,7 +40,7 @@ public final class ServiceAccountAdmission implements MutatingAdmission, Validat
   public static ServiceAccountAdmission of(PluginContext context) {
     return new ServiceAccountAdmission(
         new ServiceAccountLookup(
-            context.objects(), new ServiceAccountLookup.Sleep(context.random())),
+            new TypedReader(context.objects()), new ServiceAccountLookup.Sleep(context.random())),
         context.random());
   }
 
@@ -49,7 +51,7 @@ public final class ServiceAccountAdmission implements MutatingAdmission, Validat
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return resource.equals(PODS)
+    return resource.equals(Pod.TYPE.resource())
         && switch (operation) {
           case CREATE -> subresource.isEmpty();
           case UPDATE -> subresource.equals(EPHEMERAL);
@@ -64,95 +66,82 @@ public final class ServiceAccountAdmission implements MutatingAdmission, Validat
 
   @Override
   public Mutation mutate(AdmissionRequest request) throws SpiException {
-    ObjectValue pod = request.object().orElse(ObjectValue.empty());
+    Pod pod = object(request, Pod.TYPE);
     if (request.operation() != Operation.CREATE || isMirrorPod(pod)) {
       return new Mutation.Unchanged();
     }
     String name = name(pod).orElse(ServiceAccountLookup.DEFAULT);
-    Optional<ObjectValue> account = accounts.find(new ObjectKey(request.key().namespace(), name));
+    Optional<ServiceAccount> account =
+        accounts.find(new ObjectKey(request.key().namespace(), name));
     if (account.isEmpty()) {
-      return new Mutation.Denied(AdmissionErrors.forbidden(request, notFound(request, name)));
+      return AdmissionErrors.denyMutation(request, notFound(request, name));
     }
     // Later plugins and webhooks may read the field by its deprecated name.
-    ObjectValue changed =
-        pod.withAt(Value.of(name), "spec", "serviceAccountName")
-            .withAt(Value.of(name), "spec", "serviceAccount");
-    if (mountsToken(account.get(), pod)) {
-      changed = TokenVolume.addTo(changed, random);
+    PodSpec spec = pod.spec().withServiceAccountName(name).withServiceAccount(name);
+    if (spec.automountServiceAccountToken()
+        .or(account.get()::automountServiceAccountToken)
+        .orElse(true)) {
+      spec = TokenVolume.addTo(spec, random);
     }
-    List<Value> pullSecrets = account.get().items("imagePullSecrets");
-    if (pod.items("spec", "imagePullSecrets").isEmpty() && !pullSecrets.isEmpty()) {
-      changed = changed.withAt(new ListValue(pullSecrets), "spec", "imagePullSecrets");
+    if (spec.imagePullSecrets().isEmpty() && !account.get().imagePullSecrets().isEmpty()) {
+      spec = spec.withImagePullSecrets(account.get().imagePullSecrets());
     }
-    return changed.equals(pod)
-        ? new Mutation.Unchanged()
-        : new Mutation.Changed(changed, List.of());
+    return changedIfDifferent(pod, pod.withSpec(spec));
   }
 
   @Override
   public Verdict validate(AdmissionRequest request) throws SpiException {
-    ObjectValue pod = request.object().orElse(ObjectValue.empty());
+    Pod pod = object(request, Pod.TYPE);
     boolean isCreate = request.operation() == Operation.CREATE;
     Optional<String> error =
         isCreate && isMirrorPod(pod) ? mirrorPodError(pod) : podError(request, pod, isCreate);
-    return error.isEmpty()
-        ? Verdict.allowed()
-        : new Verdict.Denied(AdmissionErrors.forbidden(request, error.get()));
+    return error.isEmpty() ? Verdict.allowed() : AdmissionErrors.deny(request, error.get());
   }
 
-  private Optional<String> podError(AdmissionRequest request, ObjectValue pod, boolean isCreate)
+  private Optional<String> podError(AdmissionRequest request, Pod pod, boolean isCreate)
       throws SpiException {
     String namespace = request.key().namespace();
     Optional<String> name = name(pod);
     if (name.isEmpty()) {
-      String podName = pod.text("metadata", "name").orElse("");
-      return Optional.of("no service account specified for pod " + namespace + "/" + podName);
+      return Optional.of("no service account specified for pod " + namespace + "/" + pod.name());
     }
-    Optional<ObjectValue> account = accounts.find(new ObjectKey(namespace, name.get()));
+    Optional<ServiceAccount> account = accounts.find(new ObjectKey(namespace, name.get()));
     if (account.isEmpty()) {
       return Optional.of(notFound(request, name.get()));
     }
     boolean enforced =
         account
             .get()
-            .text("metadata", "annotations", ENFORCE_ANNOTATION)
+            .annotation(ENFORCE_ANNOTATION)
             .filter(setting -> TRUE_TEXTS.contains(setting.toLowerCase(Locale.ROOT)))
             .isPresent();
     if (!enforced) {
       return Optional.empty();
     }
     return isCreate
-        ? SecretReferences.podError(pod, account.get())
-        : SecretReferences.ephemeralContainersError(pod, account.get());
+        ? SecretReferences.podError(pod.spec(), account.get())
+        : SecretReferences.ephemeralContainersError(pod.spec(), account.get());
   }
 
   /// A mirror pod must not refer to API objects.
-  private static Optional<String> mirrorPodError(ObjectValue pod) {
+  private static Optional<String> mirrorPodError(Pod pod) {
     if (name(pod).isPresent()) {
       return Optional.of("a mirror pod may not reference service accounts");
     }
-    if (SecretReferences.existIn(pod)) {
+    if (SecretReferences.existIn(pod.spec())) {
       return Optional.of("a mirror pod may not reference secrets");
     }
-    return TokenVolume.projectsToken(pod)
+    return TokenVolume.projectsToken(pod.spec())
         ? Optional.of("a mirror pod may not use ServiceAccountToken volume projections")
         : Optional.empty();
   }
 
-  private static boolean isMirrorPod(ObjectValue pod) {
-    return pod.at("metadata", "annotations", MIRROR_ANNOTATION).isPresent();
+  private static boolean isMirrorPod(Pod pod) {
+    return pod.annotation(MIRROR_ANNOTATION).isPresent();
   }
 
-  private static Optional<String> name(ObjectValue pod) {
-    return pod.text("spec", "serviceAccountName").filter(name -> !name.isEmpty());
-  }
-
-  /// The pod's setting takes precedence over the service account's.
-  private static boolean mountsToken(ObjectValue account, ObjectValue pod) {
-    String field = "automountServiceAccountToken";
-    return pod.at("spec", field).isPresent()
-        ? pod.flag("spec", field)
-        : account.at(field).isEmpty() || account.flag(field);
+  private static Optional<String> name(Pod pod) {
+    return Optional.of(pod.spec().serviceAccountName()).filter(name -> !name.isEmpty());
   }
 
   private static String notFound(AdmissionRequest request, String name) {

@@ -1,11 +1,10 @@
 package io.binnacle.admission.serviceaccount;
 
 import io.binnacle.spi.ErrorKind;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.ServiceAccount;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -14,8 +13,6 @@ import java.util.random.RandomGenerator;
 final class ServiceAccountLookup {
   static final String DEFAULT = "default";
 
-  private static final GroupVersionResource RESOURCE = GroupVersionResource.core("serviceaccounts");
-
   /// The number of attempts to find the account `default`, which a controller creates soon after
   /// the namespace.
   private static final int ATTEMPTS_FOR_DEFAULT = 10;
@@ -23,10 +20,10 @@ final class ServiceAccountLookup {
   /// The number of attempts to find any other account: a new one may not be in the cache yet.
   private static final int ATTEMPTS = 2;
 
-  private final ObjectReader objects;
+  private final TypedReader objects;
   private final Pause pause;
 
-  ServiceAccountLookup(ObjectReader objects, Pause pause) {
+  ServiceAccountLookup(TypedReader objects, Pause pause) {
     this.objects = objects;
     this.pause = pause;
   }
@@ -45,8 +42,8 @@ final class ServiceAccountLookup {
   }
 
   /// Returns the account; waits a short time for a missing one.
-  Optional<ObjectValue> find(ObjectKey key) throws SpiException {
-    Optional<ObjectValue> found = objects.get(RESOURCE, key);
+  Optional<ServiceAccount> find(ObjectKey key) throws SpiException {
+    Optional<ServiceAccount> found = objects.get(ServiceAccount.TYPE, key);
     int attempts = key.name().equals(DEFAULT) ? ATTEMPTS_FOR_DEFAULT : ATTEMPTS;
     for (int attempt = 1; found.isEmpty() && attempt < attempts; attempt++) {
       try {
@@ -59,7 +56,7 @@ final class ServiceAccountLookup {
             "the server stopped while waiting for service account " + key,
             e);
       }
-      found = objects.get(RESOURCE, key);
+      found = objects.get(ServiceAccount.TYPE, key);
     }
     return found;
   }

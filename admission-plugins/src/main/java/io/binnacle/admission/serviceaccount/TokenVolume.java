@@ -1,10 +1,18 @@
 package io.binnacle.admission.serviceaccount;
 
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
+import io.binnacle.views.core.v1.ConfigMapProjection;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.DownwardAPIVolumeFile;
+import io.binnacle.views.core.v1.KeyToPath;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.ProjectedVolumeSource;
+import io.binnacle.views.core.v1.ServiceAccountTokenProjection;
+import io.binnacle.views.core.v1.Volume;
+import io.binnacle.views.core.v1.VolumeMount;
+import io.binnacle.views.core.v1.VolumeProjection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /// The projected volume with the service account's token, the cluster's CA certificate and the
@@ -23,94 +31,63 @@ final class TokenVolume {
   private static final long EXPIRATION_SECONDS = 3_607;
 
   /// The file mode 0644.
-  private static final long FILE_MODE = 420;
+  private static final int FILE_MODE = 420;
+
+  private static final ProjectedVolumeSource SOURCE = projectedSource();
 
   private TokenVolume() {}
 
   /// Adds the volume to a pod, and mounts it in all containers that have no volume at its path.
-  static ObjectValue addTo(ObjectValue pod, RandomGenerator random) {
-    String existing =
-        pod.items("spec", "volumes").stream()
-            .flatMap(volume -> asObject(volume).text("name").stream())
-            .filter(name -> name.startsWith(PREFIX))
-            .findFirst()
-            .orElse("");
-    String name = existing.isEmpty() ? PREFIX + suffix(random) : existing;
-    ObjectValue result = pod;
-    for (String containers : List.of("initContainers", "containers")) {
-      List<Value> before = pod.items("spec", containers);
-      List<Value> after = before.stream().map(container -> withMount(container, name)).toList();
-      if (!after.equals(before)) {
-        result = result.withAt(new ListValue(after), "spec", containers);
-      }
+  static PodSpec addTo(PodSpec spec, RandomGenerator random) {
+    Optional<Volume> existing = spec.volumes().find(volume -> volume.name().startsWith(PREFIX));
+    String name = existing.map(Volume::name).orElseGet(() -> PREFIX + suffix(random));
+    if (!spec.initContainers().anyMatch(TokenVolume::lacksMount)
+        && !spec.containers().anyMatch(TokenVolume::lacksMount)) {
+      return spec;
     }
-    boolean isMounted = !result.equals(pod);
-    if (!isMounted || !existing.isEmpty()) {
-      return result;
-    }
-    List<Value> volumes = new ArrayList<>(pod.items("spec", "volumes"));
-    volumes.add(
-        ObjectValue.builder().put("name", name).put("projected", projectedSource()).build());
-    return result.withAt(new ListValue(volumes), "spec", "volumes");
+    VolumeMount mount = new VolumeMount().withName(name).withReadOnly(true).withMountPath(PATH);
+    UnaryOperator<Container> withMount =
+        each -> lacksMount(each) ? each.withVolumeMounts(each.volumeMounts().plus(mount)) : each;
+    PodSpec mounted =
+        spec.withInitContainers(spec.initContainers().map(withMount))
+            .withContainers(spec.containers().map(withMount));
+    return existing.isPresent()
+        ? mounted
+        : mounted.withVolumes(
+            spec.volumes().plus(new Volume().withName(name).withProjected(SOURCE)));
   }
 
   /// Whether the pod has a volume with a service account token.
-  static boolean projectsToken(ObjectValue pod) {
-    return pod.items("spec", "volumes").stream()
-        .flatMap(volume -> asObject(volume).items("projected", "sources").stream())
-        .anyMatch(source -> asObject(source).has("serviceAccountToken"));
+  static boolean projectsToken(PodSpec spec) {
+    return spec.volumes().stream()
+        .flatMap(volume -> volume.projected().sources().stream())
+        .anyMatch(source -> source.serviceAccountToken().isPresent());
   }
 
-  private static Value withMount(Value container, String volume) {
-    List<Value> mounts = new ArrayList<>(asObject(container).items("volumeMounts"));
-    boolean pathInUse =
-        mounts.stream()
-            .anyMatch(mount -> asObject(mount).text("mountPath").orElse("").equals(PATH));
-    if (pathInUse) {
-      return container;
-    }
-    mounts.add(
-        ObjectValue.builder()
-            .put("name", volume)
-            .put("readOnly", true)
-            .put("mountPath", PATH)
-            .build());
-    return asObject(container).with("volumeMounts", new ListValue(mounts));
+  private static boolean lacksMount(Container container) {
+    return !container.volumeMounts().anyMatch(mount -> mount.mountPath().equals(PATH));
   }
 
-  private static ObjectValue projectedSource() {
-    ObjectValue token =
-        ObjectValue.builder()
-            .put("expirationSeconds", EXPIRATION_SECONDS)
-            .put("path", "token")
-            .build();
-    ObjectValue certificates =
-        ObjectValue.builder()
-            .put("name", "kube-root-ca.crt")
-            .put(
-                "items",
-                ListValue.of(
-                    ObjectValue.builder().put("key", "ca.crt").put("path", "ca.crt").build()))
-            .build();
-    ObjectValue field =
-        ObjectValue.builder()
-            .put("apiVersion", "v1")
-            .put("fieldPath", "metadata.namespace")
-            .build();
-    ObjectValue namespace =
-        ObjectValue.of(
-            "items",
-            ListValue.of(
-                ObjectValue.builder().put("path", "namespace").put("fieldRef", field).build()));
-    return ObjectValue.builder()
-        .put(
-            "sources",
-            ListValue.of(
-                ObjectValue.of("serviceAccountToken", token),
-                ObjectValue.of("configMap", certificates),
-                ObjectValue.of("downwardAPI", namespace)))
-        .put("defaultMode", FILE_MODE)
-        .build();
+  private static ProjectedVolumeSource projectedSource() {
+    var token =
+        new ServiceAccountTokenProjection()
+            .withExpirationSeconds(EXPIRATION_SECONDS)
+            .withPath("token");
+    var ca =
+        new ConfigMapProjection()
+            .withName("kube-root-ca.crt")
+            .withItems(List.of(new KeyToPath().withKey("ca.crt").withPath("ca.crt")));
+    var namespace =
+        new DownwardAPIVolumeFile()
+            .withPath("namespace")
+            .withFieldRef(field -> field.withApiVersion("v1").withFieldPath("metadata.namespace"));
+    return new ProjectedVolumeSource()
+        .withSources(
+            List.of(
+                new VolumeProjection().withServiceAccountToken(token),
+                new VolumeProjection().withConfigMap(ca),
+                new VolumeProjection().withDownwardAPI(api -> api.withItems(List.of(namespace)))))
+        .withDefaultMode(FILE_MODE);
   }
 
   private static String suffix(RandomGenerator random) {
@@ -119,9 +96,5 @@ final class TokenVolume {
       suffix.append(SUFFIX_LETTERS.charAt(random.nextInt(SUFFIX_LETTERS.length())));
     }
     return suffix.toString();
-  }
-
-  private static ObjectValue asObject(Value value) {
-    return value instanceof ObjectValue object ? object : ObjectValue.empty();
   }
 }

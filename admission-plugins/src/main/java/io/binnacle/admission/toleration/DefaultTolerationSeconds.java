@@ -1,5 +1,7 @@
 package io.binnacle.admission.toleration;
 
+import static io.binnacle.admission.AdmissionRequests.isCreateOrUpdate;
+
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -8,6 +10,7 @@ import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +18,6 @@ import java.util.Optional;
 /// The admission plugin DefaultTolerationSeconds: pods tolerate nodes that are not ready or
 /// unreachable for a while, unless they have such tolerations themselves. Thread-safe.
 public final class DefaultTolerationSeconds implements MutatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
 
   private final List<Toleration> defaults;
 
@@ -32,8 +34,8 @@ public final class DefaultTolerationSeconds implements MutatingAdmission {
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return (operation == Operation.CREATE || operation == Operation.UPDATE)
-        && resource.equals(PODS)
+    return isCreateOrUpdate(operation)
+        && resource.equals(Pod.TYPE.resource())
         && subresource.isEmpty();
   }
 

@@ -1,5 +1,7 @@
 package io.binnacle.admission.tolerationrestriction;
 
+import static io.binnacle.admission.AdmissionRequests.isCreateOrUpdate;
+
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
@@ -15,7 +17,9 @@ import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Namespace;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +27,6 @@ import java.util.Optional;
 /// The admission plugin PodTolerationRestriction: gives new pods the default tolerations of their
 /// namespace, and refuses tolerations that their namespace does not allow. Thread-safe.
 public final class PodTolerationRestriction implements MutatingAdmission, ValidatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String DEFAULTS = "scheduler.alpha.kubernetes.io/defaultTolerations";
   private static final String ALLOWED = "scheduler.alpha.kubernetes.io/tolerationsWhitelist";
   private static final Toleration MEMORY_PRESSURE =
@@ -55,8 +58,8 @@ public final class PodTolerationRestriction implements MutatingAdmission, Valida
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return (operation == Operation.CREATE || operation == Operation.UPDATE)
-        && resource.equals(PODS)
+    return isCreateOrUpdate(operation)
+        && resource.equals(Pod.TYPE.resource())
         && subresource.isEmpty();
   }
 
@@ -116,22 +119,17 @@ public final class PodTolerationRestriction implements MutatingAdmission, Valida
   /// the annotation.
   private Optional<List<Toleration>> ofNamespace(String annotation, AdmissionContext context)
       throws SpiException {
-    ObjectValue namespace = context.namespace().orElse(ObjectValue.empty());
-    Optional<String> text = namespace.text("metadata", "annotations", annotation);
+    Namespace namespace = Namespace.of(context.namespace().orElse(ObjectValue.empty()));
+    Optional<String> text = namespace.annotation(annotation);
     if (text.isEmpty() || text.get().isEmpty()) {
       return text.map(_ -> List.of());
     }
-    String source =
-        "annotation "
-            + annotation
-            + " of namespace "
-            + namespace.text("metadata", "name").orElse("");
+    String source = "annotation " + annotation + " of namespace " + namespace.name();
     ObjectValue parsed = server.parseObject(source, "{\"tolerations\": " + text.get() + "}");
     List<Toleration> tolerations = new ArrayList<>();
-    for (Value toleration : parsed.items("tolerations")) {
-      ObjectValue fields = toleration instanceof ObjectValue object ? object : ObjectValue.empty();
+    for (var toleration : PodSpec.of(parsed).tolerations()) {
       try {
-        tolerations.add(ConfiguredToleration.of(Toleration.parse(fields)).toleration());
+        tolerations.add(ConfiguredToleration.of(Toleration.parse(toleration.json())).toleration());
       } catch (IllegalArgumentException e) {
         throw SpiException.misconfigured(source + ": " + e.getMessage());
       }

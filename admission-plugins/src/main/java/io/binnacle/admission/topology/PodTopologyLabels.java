@@ -1,15 +1,20 @@
 package io.binnacle.admission.topology;
 
-import io.binnacle.spi.ObjectReader;
+import static io.binnacle.admission.AdmissionRequests.changedIfDifferent;
+import static io.binnacle.admission.AdmissionRequests.object;
+
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.client.TypedReader;
+import io.binnacle.views.core.v1.Binding;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.ObjectReference;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,9 +23,7 @@ import java.util.Optional;
 /// whose labels the pod gets, or on a pod that is created with a node. Thread-safe.
 ///
 /// @param objects reads nodes
-public record PodTopologyLabels(ObjectReader objects) implements MutatingAdmission {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
-  private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
+public record PodTopologyLabels(TypedReader objects) implements MutatingAdmission {
   private static final List<String> LABELS =
       List.of("topology.kubernetes.io/region", "topology.kubernetes.io/zone");
   private static final String BINDING = "binding";
@@ -28,31 +31,31 @@ public record PodTopologyLabels(ObjectReader objects) implements MutatingAdmissi
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return operation == Operation.CREATE
-        && resource.equals(PODS)
+        && resource.equals(Pod.TYPE.resource())
         && (subresource.isEmpty() || subresource.equals(BINDING));
   }
 
   @Override
   public Mutation mutate(AdmissionRequest request) throws SpiException {
-    ObjectValue object = request.object().orElse(ObjectValue.empty());
-    Optional<String> nodeName =
-        request.subresource().equals(BINDING)
-            ? object.text("target", "name").filter(_ -> object.hasTextAt("Node", "target", "kind"))
-            : object.text("spec", "nodeName");
-    if (nodeName.isEmpty() || nodeName.get().isEmpty()) {
-      return new Mutation.Unchanged();
-    }
-    ObjectValue node =
-        objects.get(NODES, new ObjectKey("", nodeName.get())).orElse(ObjectValue.empty());
-    ObjectValue labelled = object;
+    AnyObject object = object(request);
+    String nodeName = nodeName(request);
+    Optional<Node> node =
+        nodeName.isEmpty() ? Optional.empty() : objects.get(Node.TYPE, "", nodeName);
+    AnyObject labelled = object;
     for (String label : LABELS) {
-      Optional<Value> value = node.at("metadata", "labels", label);
+      Optional<String> value = node.flatMap(found -> found.label(label));
       if (value.isPresent()) {
-        labelled = labelled.withAt(value.get(), "metadata", "labels", label);
+        labelled = labelled.withLabel(label, value.get());
       }
     }
-    return labelled.equals(object)
-        ? new Mutation.Unchanged()
-        : new Mutation.Changed(labelled, List.of());
+    return changedIfDifferent(object, labelled);
+  }
+
+  private static String nodeName(AdmissionRequest request) {
+    if (!request.subresource().equals(BINDING)) {
+      return object(request, Pod.TYPE).spec().nodeName();
+    }
+    ObjectReference target = Binding.of(object(request).json()).target();
+    return target.kind().equals("Node") ? target.name() : "";
   }
 }

@@ -18,7 +18,6 @@ public final class AlwaysDeny implements MutatingAdmission {
 
   @Override
   public Mutation mutate(AdmissionRequest request, AdmissionContext context) {
-    return new Mutation.Denied(
-        AdmissionErrors.forbidden(request, "admission control is denying all modifications"));
+    return AdmissionErrors.denyMutation(request, "admission control is denying all modifications");
   }
 }

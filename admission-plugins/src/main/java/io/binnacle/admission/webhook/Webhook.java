@@ -4,6 +4,8 @@ import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.kinds.admission.MatchRule;
 import io.binnacle.spi.admission.MatchConditions;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.admissionregistration.v1.MutatingWebhook;
+import io.binnacle.views.admissionregistration.v1.MutatingWebhookConfiguration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,19 +43,21 @@ record Webhook(
     boolean isReinvocable,
     Duration timeout,
     List<String> reviewVersions) {
-  private static final long DEFAULT_TIMEOUT_SECONDS = 10;
+  private static final int DEFAULT_TIMEOUT_SECONDS = 10;
 
   /// Returns the webhooks of a configuration in their order.
   ///
   /// @param compiler compiles `matchConditions`
   static List<Webhook> of(
       ObjectValue configuration, Function<ObjectValue, MatchConditions> compiler) {
-    String configurationName = configuration.text("metadata", "name").orElse("");
+    // A mutating webhook has all the fields of a validating one.
+    var view = MutatingWebhookConfiguration.of(configuration);
+    String configurationName = view.name();
     List<Webhook> webhooks = new ArrayList<>();
     // The names of webhooks need not be distinct.
     Map<String, Integer> timesSeen = new HashMap<>();
-    for (ObjectValue webhook : configuration.objects("webhooks")) {
-      String name = webhook.text("name").orElse("");
+    for (MutatingWebhook webhook : view.webhooks()) {
+      String name = webhook.name();
       int seen = timesSeen.merge(name, 1, Integer::sum) - 1;
       String id = configurationName + "/" + name + "/" + seen;
       webhooks.add(of(webhook, id, configurationName, name, compiler));
@@ -62,29 +66,29 @@ record Webhook(
   }
 
   private static Webhook of(
-      ObjectValue webhook,
+      MutatingWebhook webhook,
       String id,
       String configuration,
       String name,
       Function<ObjectValue, MatchConditions> compiler) {
-    String sideEffects = webhook.text("sideEffects").orElse("");
+    String sideEffects = webhook.sideEffects().orElse("");
     return new Webhook(
         id,
         configuration,
         name,
-        webhook.object("clientConfig").orElse(ObjectValue.empty()),
-        webhook.objects("rules").stream().map(MatchRule::of).toList(),
-        webhook.hasTextAt("Equivalent", "matchPolicy"),
-        selector(webhook, "namespaceSelector"),
-        selector(webhook, "objectSelector"),
-        webhook.items("matchConditions").isEmpty()
+        webhook.clientConfig().json(),
+        webhook.rules().stream().map(rule -> MatchRule.of(rule.json())).toList(),
+        webhook.matchPolicy().orElse("").equals("Equivalent"),
+        selector(webhook.json(), "namespaceSelector"),
+        selector(webhook.json(), "objectSelector"),
+        webhook.matchConditions().isEmpty()
             ? Optional.empty()
-            : Optional.of(new LazyMatchConditions(() -> compiler.apply(webhook))),
-        webhook.hasTextAt("Ignore", "failurePolicy"),
+            : Optional.of(new LazyMatchConditions(() -> compiler.apply(webhook.json()))),
+        webhook.failurePolicy().orElse("").equals("Ignore"),
         sideEffects.equals("None") || sideEffects.equals("NoneOnDryRun"),
-        webhook.hasTextAt("IfNeeded", "reinvocationPolicy"),
-        Duration.ofSeconds(webhook.integer("timeoutSeconds").orElse(DEFAULT_TIMEOUT_SECONDS)),
-        webhook.texts("admissionReviewVersions"));
+        webhook.reinvocationPolicy().orElse("").equals("IfNeeded"),
+        Duration.ofSeconds(webhook.timeoutSeconds().orElse(DEFAULT_TIMEOUT_SECONDS)),
+        List.copyOf(webhook.admissionReviewVersions()));
   }
 
   /// A selector that cannot be understood must not exempt every request from the webhook.

@@ -91,15 +91,15 @@ class CertificateAdmissionTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{} | {certificate: abc} | true",
-        "{certificate: abc} | {} | true",
-        "{certificate: abc} | {certificate: abd} | true",
+        "{} | {certificate: YWJj} | true",
+        "{certificate: YWJj} | {} | true",
+        "{certificate: YWJj} | {certificate: YWJk} | true",
         "{} | {conditions: [{type: Failed}]} | true",
         "{conditions: []} | {} | false",
-        "{certificate: abc} | {certificate: abc} | false",
+        "{certificate: YWJj} | {certificate: YWJj} | false",
       })
-  void aCertificateOrAConditionNeedsLeaveToSign(String before, String after, boolean asked)
-      throws SpiException {
+  void changingCertificateOrConditionsRequiresPermissionToSign(
+      String before, String after, boolean asked) throws SpiException {
     AdmissionRequest request =
         Requests.at(
             "status",

@@ -9,6 +9,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,7 +50,7 @@ class PersistentVolumeClaimResizeTest {
   void aClaimGrows(String phase, String storageClass, String from, String to, String why)
       throws SpiException {
     Verdict verdict =
-        new PersistentVolumeClaimResize(objects)
+        new PersistentVolumeClaimResize(new TypedReader(objects))
             .validate(
                 Requests.update(
                     CLAIMS, claim(phase, storageClass, to), claim(phase, storageClass, from)));

@@ -9,6 +9,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,7 +45,9 @@ class DefaultIngressClassTest {
     ingressClass("none", "3", false);
     ObjectValue object = Notation.object(ingress);
 
-    Mutation mutation = new DefaultIngressClass(objects).mutate(Requests.create(INGRESSES, object));
+    Mutation mutation =
+        new DefaultIngressClass(new TypedReader(objects))
+            .mutate(Requests.create(INGRESSES, object));
 
     ObjectValue admitted = mutation instanceof Mutation.Changed c ? c.object() : object;
     assertThat(admitted.text("spec", "ingressClassName").orElse("")).isEqualTo(expected);

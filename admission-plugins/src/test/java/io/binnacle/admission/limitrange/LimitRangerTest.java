@@ -12,6 +12,7 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,7 @@ class LimitRangerTest {
   private static final GroupVersionResource RANGES = GroupVersionResource.core("limitranges");
 
   private final FakeObjects objects = new FakeObjects();
-  private final LimitRanger plugin = new LimitRanger(objects);
+  private final LimitRanger plugin = new LimitRanger(new TypedReader(objects));
 
   private void range(String name, String limits) {
     objects.put(

@@ -9,12 +9,15 @@ import io.binnacle.admission.Requests;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.views.client.TypedReader;
 import org.junit.jupiter.api.Test;
 
 class NamespaceExistsTest {
   private final NamespaceExists plugin =
       new NamespaceExists(
-          new FakeObjects().put(GroupVersionResource.core("namespaces"), "{metadata: {name: a}}"));
+          new TypedReader(
+              new FakeObjects()
+                  .put(GroupVersionResource.core("namespaces"), "{metadata: {name: a}}")));
 
   private static AdmissionRequest in(String metadata) {
     return Requests.create(

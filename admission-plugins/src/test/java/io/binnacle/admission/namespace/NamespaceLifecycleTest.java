@@ -17,6 +17,7 @@ import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,8 @@ class NamespaceLifecycleTest {
     }
   }
 
-  private final NamespaceLifecycle plugin = new NamespaceLifecycle(new Namespaces(EXISTING));
+  private final NamespaceLifecycle plugin =
+      new NamespaceLifecycle(new TypedReader(new Namespaces(EXISTING)));
 
   private static AdmissionRequest request(
       Operation operation, GroupVersionResource resource, String namespace, String name) {
@@ -172,7 +174,7 @@ class NamespaceLifecycleTest {
 
   @Test
   void whatCannotBeToldFails() {
-    NamespaceLifecycle early = new NamespaceLifecycle(new Namespaces(Map.of()));
+    NamespaceLifecycle early = new NamespaceLifecycle(new TypedReader(new Namespaces(Map.of())));
     assertThatThrownBy(() -> early.mutate(request(Operation.CREATE, DEPLOYMENTS, "here", "d")))
         .isInstanceOf(SpiException.class)
         .hasMessage("not yet");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.admission.FakeObjects;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.views.client.TypedReader;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,7 +31,7 @@ class ExistingPodsTest {
   }
 
   private ExistingPods pods(Ticker ticker) {
-    return new ExistingPods(objects, ticker, Set.of("sandboxed"));
+    return new ExistingPods(new TypedReader(objects), ticker, Set.of("sandboxed"));
   }
 
   @Test

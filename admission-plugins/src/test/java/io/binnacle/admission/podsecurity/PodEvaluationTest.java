@@ -9,6 +9,8 @@ import io.binnacle.spi.Meters;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Namespace;
+import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleSupplier;
@@ -52,8 +54,8 @@ class PodEvaluationTest {
     ObjectValue pod = Notation.object("{metadata: {name: p}, spec: " + spec + "}");
     return new PodEvaluation(new PodSecurityMetrics(counters))
         .evaluate(
-            PodTemplate.of(pod),
-            PolicyLabels.of(namespace, DEFAULTS),
+            PodTemplate.of(Pod.of(pod)),
+            PolicyLabels.of(Namespace.of(namespace), DEFAULTS),
             Requests.create(GroupVersionResource.core("pods"), pod),
             admission,
             true);

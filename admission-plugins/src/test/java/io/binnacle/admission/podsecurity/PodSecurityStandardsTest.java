@@ -7,6 +7,7 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Pod;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -84,7 +85,7 @@ class PodSecurityStandardsTest {
   @ParameterizedTest
   @MethodSource("rows")
   void everyVersionForbidsWhatItForbidsUpstream(Row row) {
-    PodTemplate pod = PodTemplate.of(pod(Notation.object(row.changes())));
+    PodTemplate pod = PodTemplate.of(Pod.of(pod(Notation.object(row.changes()))));
     for (long minor = 0; minor <= NEWEST; minor++) {
       PolicyVersion version = new PolicyVersion(minor);
       assertThat(answer(Level.BASELINE, version, pod))
@@ -100,7 +101,7 @@ class PodSecurityStandardsTest {
   @Test
   void versionsOfTheFutureAreTheNewest() throws Exception {
     for (Row row : rows()) {
-      PodTemplate pod = PodTemplate.of(pod(Notation.object(row.changes())));
+      PodTemplate pod = PodTemplate.of(Pod.of(pod(Notation.object(row.changes()))));
       for (PolicyVersion version : List.of(new PolicyVersion(99), PolicyVersion.LATEST)) {
         assertThat(answer(Level.RESTRICTED, version, pod))
             .isEqualTo(row.restricted().lastEntry().getValue());

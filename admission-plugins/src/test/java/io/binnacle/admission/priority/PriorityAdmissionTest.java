@@ -12,6 +12,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ class PriorityAdmissionTest {
       new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses");
 
   private final Map<String, ObjectValue> classes = new TreeMap<>();
-  private final PriorityAdmission plugin = new PriorityAdmission(new Classes());
+  private final PriorityAdmission plugin = new PriorityAdmission(new TypedReader(new Classes()));
 
   /// The classes that there are.
   private final class Classes implements ObjectReader {

@@ -10,6 +10,7 @@ import io.binnacle.kinds.quota.QuotaUsageLookup;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.views.client.TypedClient;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,8 @@ class QuotaRaceTest {
       plugins.add(
           new ResourceQuotaAdmission(
               new EvaluatorRegistry(Clock.systemUTC(), QuotaUsageLookup.of(new FakeClient())),
-              new QuotaEvaluator(new QuotaAccessor(client), new RequiredQuotas(List.of()))));
+              new QuotaBatches(
+                  new QuotaLedger(new TypedClient(client)), new RequiredQuotas(List.of()))));
     }
     CyclicBarrier start = new CyclicBarrier(REQUESTS);
     List<Callable<Verdict>> tries = new ArrayList<>();

@@ -17,6 +17,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -39,7 +40,8 @@ class ResourceQuotaAdmissionTest {
   private ResourceQuotaAdmission pluginWith(LimitedResource... limited) {
     return new ResourceQuotaAdmission(
         new EvaluatorRegistry(CLOCK, QuotaUsageLookup.of(client)),
-        new QuotaEvaluator(new QuotaAccessor(client), new RequiredQuotas(List.of(limited))));
+        new QuotaBatches(
+            new QuotaLedger(new TypedClient(client)), new RequiredQuotas(List.of(limited))));
   }
 
   private void quota(String spec, String hard, String used) {

@@ -11,6 +11,7 @@ import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,15 +23,16 @@ class RuntimeClassAdmissionTest {
 
   private final RuntimeClassAdmission plugin =
       new RuntimeClassAdmission(
-          new FakeObjects()
-              .put(
-                  CLASSES,
-                  "{metadata: {name: heavy}, overhead: {podFixed: {cpu: 250m, memory: 64Mi}}}")
-              .put(
-                  CLASSES,
-                  "{metadata: {name: placed}, scheduling: {nodeSelector: {disk: fast, zone: a},"
-                      + " tolerations: [{key: k, operator: Exists}]}}")
-              .put(CLASSES, "{metadata: {name: plain}}"));
+          new TypedReader(
+              new FakeObjects()
+                  .put(
+                      CLASSES,
+                      "{metadata: {name: heavy}, overhead: {podFixed: {cpu: 250m, memory: 64Mi}}}")
+                  .put(
+                      CLASSES,
+                      "{metadata: {name: placed}, scheduling: {nodeSelector: {disk: fast, zone: a},"
+                          + " tolerations: [{key: k, operator: Exists}]}}")
+                  .put(CLASSES, "{metadata: {name: plain}}")));
 
   private static AdmissionRequest pod(String spec) {
     return Requests.create(

@@ -12,6 +12,7 @@ import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,8 @@ class ServiceAccountAdmissionTest {
   private final AtomicInteger pauses = new AtomicInteger();
   private final ServiceAccountAdmission plugin =
       new ServiceAccountAdmission(
-          new ServiceAccountLookup(objects, pauses::incrementAndGet), new Random(1));
+          new ServiceAccountLookup(new TypedReader(objects), pauses::incrementAndGet),
+          new Random(1));
 
   private static AdmissionRequest pod(String spec) {
     return Requests.create(
@@ -163,7 +165,7 @@ class ServiceAccountAdmissionTest {
     ServiceAccountAdmission waiting =
         new ServiceAccountAdmission(
             new ServiceAccountLookup(
-                later,
+                new TypedReader(later),
                 () -> {
                   if (pauses.incrementAndGet() == 3) {
                     later.put(ACCOUNTS, "{metadata: {name: default, namespace: ns}}");

@@ -9,6 +9,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedReader;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,7 +53,7 @@ class DefaultStorageClassTest {
         "a@true@1 | {storageClassName: ''} | ``",
       })
   void aClaimGetsTheDefaultClass(String classes, String spec, String expected) throws SpiException {
-    DefaultStorageClass plugin = new DefaultStorageClass(classes(classes));
+    DefaultStorageClass plugin = new DefaultStorageClass(new TypedReader(classes(classes)));
     ObjectValue claim = Notation.object("{metadata: {name: x, namespace: ns}, spec: " + spec + "}");
 
     Mutation mutation = plugin.mutate(Requests.create(CLAIMS, claim));
@@ -71,7 +72,9 @@ class DefaultStorageClassTest {
                 + name
                 + "'}}}");
 
-    assertThat(new DefaultStorageClass(classes("a@true@1")).mutate(Requests.create(CLAIMS, claim)))
+    assertThat(
+            new DefaultStorageClass(new TypedReader(classes("a@true@1")))
+                .mutate(Requests.create(CLAIMS, claim)))
         .isEqualTo(new Mutation.Unchanged());
   }
 }

@@ -3,70 +3,63 @@ package io.binnacle.admission.limitrange;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.LimitRange;
+import io.binnacle.views.core.v1.LimitRangeItem;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Checks requests and limits against one item of a LimitRange. The messages are upstream's, which
 /// have two spaces before "No request" and "No limit".
-final class LimitRangeItem {
-  private static final String POD = "Pod";
-  private static final String CONTAINER = "Container";
-  private static final String CLAIM = "PersistentVolumeClaim";
-
+final class LimitRangeCheck {
   private final String type;
-  private final ObjectValue item;
-  private final List<String> errors = new ArrayList<>();
+  private final LimitRangeItem item;
+  private final List<String> errors;
 
-  private LimitRangeItem(String type, ObjectValue item) {
-    this.type = type;
+  private LimitRangeCheck(LimitRangeItem item, List<String> errors) {
+    this.type = item.type();
     this.item = item;
+    this.errors = errors;
   }
 
   /// Returns the pod's violations of a LimitRange's items of type Container and Pod.
-  static List<String> podErrors(ObjectValue range, ObjectValue pod) {
-    PodResources podResources = PodResources.of(pod);
+  static List<String> podErrors(LimitRange range, Pod pod) {
+    PodResources podResources = PodResources.of(pod.json());
     List<String> errors = new ArrayList<>();
-    for (LimitRangeItem item : itemsOf(range)) {
-      if (item.type.equals(CONTAINER)) {
-        for (String list : List.of("containers", "initContainers")) {
-          for (ObjectValue container : pod.objects("spec", list)) {
-            item.check(
-                ResourceList.at(container, "resources", "requests"),
-                ResourceList.at(container, "resources", "limits"));
-          }
-        }
-      } else if (item.type.equals(POD)) {
-        item.check(podResources.requests(), podResources.limits());
+    for (LimitRangeItem item : range.spec().limits()) {
+      LimitRangeCheck check = new LimitRangeCheck(item, errors);
+      if (item.type().equals("Container")) {
+        Stream.concat(pod.spec().containers().stream(), pod.spec().initContainers().stream())
+            .map(Container::resources)
+            .forEach(
+                each ->
+                    check.check(ResourceList.of(each.requests()), ResourceList.of(each.limits())));
+      } else if (item.type().equals("Pod")) {
+        check.check(podResources.requests(), podResources.limits());
       }
-      errors.addAll(item.errors);
     }
     return errors;
   }
 
   /// Returns the violations of a PersistentVolumeClaim, which only has requests.
-  static List<String> claimErrors(ObjectValue range, ObjectValue claim) {
-    ResourceList requests = ResourceList.at(claim, "spec", "resources", "requests");
+  static List<String> claimErrors(LimitRange range, PersistentVolumeClaim claim) {
+    ResourceList requests = ResourceList.of(claim.spec().resources().requests());
     List<String> errors = new ArrayList<>();
-    for (LimitRangeItem item : itemsOf(range)) {
-      if (item.type.equals(CLAIM)) {
-        item.checkMinimum(requests, ResourceList.none());
-        item.checkRequestMaximum(requests);
+    for (LimitRangeItem item : range.spec().limits()) {
+      if (item.type().equals("PersistentVolumeClaim")) {
+        LimitRangeCheck check = new LimitRangeCheck(item, errors);
+        check.checkMinimum(requests, ResourceList.none());
+        check.checkRequestMaximum(requests);
       }
-      errors.addAll(item.errors);
     }
     return errors;
-  }
-
-  private static List<LimitRangeItem> itemsOf(ObjectValue range) {
-    List<LimitRangeItem> items = new ArrayList<>();
-    for (ObjectValue item : range.objects("spec", "limits")) {
-      items.add(new LimitRangeItem(item.text("type").orElse(""), item));
-    }
-    return items;
   }
 
   private void check(ResourceList requests, ResourceList limits) {
@@ -76,8 +69,7 @@ final class LimitRangeItem {
   }
 
   private void checkMinimum(ResourceList requests, ResourceList limits) {
-    ResourceList.at(item, "min")
-        .byName()
+    new TreeMap<>(item.min())
         .forEach(
             (name, min) -> {
               String error = "minimum " + name + " usage per " + type + " is " + min;
@@ -92,8 +84,7 @@ final class LimitRangeItem {
   }
 
   private void checkMaximum(ResourceList requests, ResourceList limits) {
-    ResourceList.at(item, "max")
-        .byName()
+    new TreeMap<>(item.max())
         .forEach(
             (name, max) -> {
               String error = "maximum " + name + " usage per " + type + " is " + max;
@@ -108,8 +99,7 @@ final class LimitRangeItem {
   }
 
   private void checkRequestMaximum(ResourceList requests) {
-    ResourceList.at(item, "max")
-        .byName()
+    new TreeMap<>(item.max())
         .forEach(
             (name, max) -> {
               String error = "maximum " + name + " usage per " + type + " is " + max;
@@ -122,8 +112,7 @@ final class LimitRangeItem {
   }
 
   private void checkRatio(ResourceList requests, ResourceList limits) {
-    ResourceList.at(item, "maxLimitRequestRatio")
-        .byName()
+    new TreeMap<>(item.maxLimitRequestRatio())
         .forEach(
             (name, max) -> {
               String error = name + " max limit to request ratio per " + type + " is " + max;

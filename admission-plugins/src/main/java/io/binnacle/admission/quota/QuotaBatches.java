@@ -1,38 +1,40 @@
 package io.binnacle.admission.quota;
 
+import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Checks requests against the quotas of their namespaces and updates the quotas' usage, as
-/// upstream's `quotaEvaluator` does. Concurrent requests of a namespace are evaluated in one batch
-/// by one of their threads, with one write of each quota. Thread-safe.
-final class QuotaEvaluator {
+/// Checks requests against the quotas of their namespaces and updates the quotas' usage. Concurrent
+/// requests of a namespace are evaluated in one batch by one of their threads, with one write of
+/// each quota. Thread-safe.
+final class QuotaBatches {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /// The maximum number of retries after conflicting updates of quotas.
-  private static final int RETRIES = 3;
+  /// How often a batch tries to write quotas that others keep changing.
+  private static final int ATTEMPTS = 4;
 
   private static final Status TIMED_OUT =
       Status.failure(
           500, "InternalError", "Internal error occurred: resource quota evaluation timed out");
 
-  private final QuotaAccessor accessor;
+  private final QuotaLedger ledger;
   private final RequiredQuotas required;
   private final Map<String, NamespaceQueue> queues = new ConcurrentHashMap<>();
 
-  QuotaEvaluator(QuotaAccessor accessor, RequiredQuotas required) {
-    this.accessor = accessor;
+  QuotaBatches(QuotaLedger ledger, RequiredQuotas required) {
+    this.ledger = ledger;
     this.required = required;
   }
 
@@ -141,60 +143,47 @@ final class QuotaEvaluator {
     }
   }
 
-  private void evaluateBatch(String namespace, List<Waiter> waiters) {
+  private void evaluateBatch(String namespace, List<Waiter> batch) {
     try {
-      List<Quota> quotas = accessor.quotas(namespace);
-      for (Waiter waiter : waiters) {
-        required.refusal(quotas, waiter.request, waiter.evaluator).ifPresent(waiter::refuse);
+      List<QuotaAccount> accounts = ledger.open(namespace);
+      for (Waiter waiter : batch) {
+        required.refusal(accounts, waiter.request, waiter.evaluator).ifPresent(waiter::refuse);
       }
-      evaluateBatch(namespace, quotas, unevaluated(waiters), RETRIES);
+      for (int attempt = 1; ; attempt++) {
+        for (Waiter waiter : unevaluated(batch)) {
+          charge(waiter, accounts);
+        }
+        SequencedMap<ObjectKey, Status> errors = ledger.save(accounts);
+        if (errors.isEmpty() || attempt == ATTEMPTS) {
+          unevaluated(batch)
+              .forEach(
+                  errors.isEmpty()
+                      ? Waiter::allow
+                      : each -> each.refuse(errors.lastEntry().getValue()));
+          return;
+        }
+        // The quotas that were written must not be charged twice.
+        accounts = ledger.reopen(errors.keySet());
+      }
     } catch (SpiException e) {
-      unevaluated(waiters).forEach(waiter -> waiter.fail(e));
+      unevaluated(batch).forEach(waiter -> waiter.fail(e));
+    }
+  }
+
+  /// Decides a request at once, unless it pays: then it has to wait until the quotas are written.
+  private static void charge(Waiter waiter, List<QuotaAccount> accounts) {
+    Bill bill = new Bill(waiter.request, waiter.evaluator, accounts);
+    Optional<String> objection = bill.objection();
+    if (objection.isPresent()) {
+      waiter.refuse(AdmissionErrors.forbidden(waiter.request, objection.get()));
+    } else if (bill.isFree()) {
+      waiter.allow();
+    } else {
+      bill.pay();
     }
   }
 
   private static List<Waiter> unevaluated(List<Waiter> waiters) {
     return waiters.stream().filter(waiter -> !waiter.evaluated).toList();
-  }
-
-  private void evaluateBatch(
-      String namespace, List<Quota> quotas, List<Waiter> waiters, int retries) throws SpiException {
-    List<Quota> current = quotas;
-    for (Waiter waiter : waiters) {
-      QuotaCheck check = QuotaCheck.of(current, waiter.request, waiter.evaluator);
-      check.refusal().ifPresent(waiter::refuse);
-      if (waiter.evaluated) {
-        continue;
-      }
-      boolean addsUsage = !check.quotas().equals(current);
-      if (waiter.request.dryRun() || !addsUsage) {
-        waiter.allow();
-      } else {
-        current = check.quotas();
-      }
-    }
-    List<String> failed = new ArrayList<>();
-    Optional<ApiFailure> failure = Optional.empty();
-    for (Quota quota : current) {
-      if (quota.hasChangedUsage()) {
-        try {
-          accessor.update(namespace, quota);
-        } catch (ApiFailure e) {
-          failed.add(quota.name());
-          failure = Optional.of(e);
-        }
-      }
-    }
-    List<Waiter> remaining = unevaluated(waiters);
-    if (failure.isEmpty()) {
-      remaining.forEach(Waiter::allow);
-    } else if (retries == 0) {
-      Status status = failure.get().status();
-      remaining.forEach(waiter -> waiter.refuse(status));
-    } else {
-      // The requests are checked again only against the quotas that could not be written. One that
-      // was deleted no longer limits anything.
-      evaluateBatch(namespace, accessor.refresh(namespace, failed), remaining, retries - 1);
-    }
   }
 }
