@@ -47,6 +47,9 @@ class PemBlockTest {
           <A/YQ==/<A/Yg==/A>               | A=b
           x/-----END <A/YQ==/A>            | A=a
           <A/A:>/<B/Yg==/B>                | ''
+          <A/YQ==/A:>/<B/Yg==/B>           | B=b
+          <A/h: <B/YQ==/A>                 | ''
+          <A/A>/-----END <B/Yg==/B>        | A=
           """)
   void findsTheBlocksThatGoFinds(String text, String blocks) {
     assertThat(
