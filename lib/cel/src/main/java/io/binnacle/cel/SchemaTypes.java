@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// Converts structural schemas to CEL types, as upstream's `SchemaDeclType` does. The limits of a
-/// type are those of its schema, or else follow from the largest possible request.
+/// Converts structural schemas to CEL types. The limits of a type are those of its schema, or else
+/// follow from the largest possible request.
 public final class SchemaTypes {
   /// The largest size of a request in bytes.
   public static final long LARGEST_REQUEST = 3L << 20;
@@ -55,6 +55,27 @@ public final class SchemaTypes {
 
   private static Optional<DeclaredType> of(ObjectValue schema) {
     return of(schema, schema.flag("x-kubernetes-embedded-resource"));
+  }
+
+  /// Returns the type of a property of an object type; empty if expressions cannot read it.
+  ///
+  /// @param name the name in the schema, which is not escaped
+  public static Optional<DeclaredType> ofProperty(DeclaredType type, String name) {
+    return type instanceof DeclaredType.ObjectType object
+        ? EscapedName.of(name).map(object.fields()::get)
+        : Optional.empty();
+  }
+
+  /// Returns the type of the items of a list type; empty for other types.
+  public static Optional<DeclaredType> ofItems(DeclaredType type) {
+    return type instanceof DeclaredType.ListType list
+        ? Optional.of(list.element())
+        : Optional.empty();
+  }
+
+  /// Returns the type of the values of a map type; empty for other types.
+  public static Optional<DeclaredType> ofValues(DeclaredType type) {
+    return type instanceof DeclaredType.MapType map ? Optional.of(map.value()) : Optional.empty();
   }
 
   private static Optional<DeclaredType> list(ObjectValue schema, ObjectValue items) {

@@ -1,67 +1,43 @@
 package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.cel.SchemaTypes;
-import io.binnacle.cel.value.CelUint;
-import io.binnacle.spi.value.NumberValue;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalLong;
 
-/// Collects the errors and the estimated costs of the CEL rules in one version of a
-/// CustomResourceDefinition. There is a limit for the cost of each rule and for the sum. Costs are
-/// unsigned numbers. Confined to one thread.
+/// Collects the errors and the estimated costs of the CEL rules in one version of a CRD. There is a
+/// limit for the cost of each rule and for the sum. Confined to one thread.
 final class CelRuleReport {
-  private static final long MAX_RULE_COST = 10_000_000;
-  private static final long MAX_TOTAL_COST = 100_000_000;
+  private static final BigInteger MAX_RULE_COST = BigInteger.valueOf(10_000_000);
+  private static final BigInteger MAX_TOTAL_COST = BigInteger.valueOf(100_000_000);
   private static final int MAX_REPORTED_RULES = 4;
-  private static final long LOWEST_REPORTED_COST = MAX_TOTAL_COST / 100;
+  private static final BigInteger LOWEST_REPORTED_COST = BigInteger.valueOf(1_000_000);
 
-  /// The greatest unsigned number. Stands for all costs that are too great for 64 bits.
-  private static final long OVERFLOW = -1;
+  /// Higher costs count as equal to this one, as in Kubernetes.
+  private static final BigInteger HIGHEST_COST = unsigned(-1);
 
   private final boolean limitSingleRules;
   private final List<FieldError> errors = new ArrayList<>();
-  private List<ExpensiveRule> expensive = new ArrayList<>();
-  private long total;
+  private final List<Cost> costs = new ArrayList<>();
 
-  /// A rule with a high cost.
-  private record ExpensiveRule(String path, long cost) {}
+  private record Cost(ValidatedField expression, BigInteger amount) {}
 
   /// @param limitSingleRules whether the limit for a single rule applies
   CelRuleReport(boolean limitSingleRules) {
     this.limitSingleRules = limitSingleRules;
   }
 
-  /// Returns how many values of an inner schema an object can contain at most, by the limits in the
-  /// outer schema; empty if the number is unbounded.
-  ///
-  /// @param outer how many values of the outer schema an object can contain; empty if unbounded
-  /// @param schema the outer schema
-  static OptionalLong maxValues(OptionalLong outer, ObjectValue schema) {
-    String bound =
-        switch (schema.text("type").orElse("")) {
-          case "array" -> "maxItems";
-          case "object" -> schema.has("additionalProperties") ? "maxProperties" : "";
-          default -> "";
-        };
-    if (outer.isEmpty() || bound.isEmpty()) {
-      return outer;
-    }
-    return schema.get(bound).isPresent()
-            && schema.get(bound).get() instanceof NumberValue.IntegerNumber most
-        ? OptionalLong.of(times(outer.getAsLong(), Math.max(0, most.number())))
-        : OptionalLong.empty();
+  /// Multiplies by an unsigned number, up to the highest cost.
+  static BigInteger times(BigInteger count, long factor) {
+    return count.multiply(unsigned(factor)).min(HIGHEST_COST);
   }
 
-  private static long times(long cost, long count) {
-    return cost != 0 && Long.compareUnsigned(Long.divideUnsigned(OVERFLOW, cost), count) < 0
-        ? OVERFLOW
-        : cost * count;
+  private static BigInteger unsigned(long number) {
+    return new BigInteger(Long.toUnsignedString(number));
   }
 
   void addError(FieldError error) {
@@ -70,37 +46,26 @@ final class CelRuleReport {
 
   /// Adds the cost of a rule.
   ///
-  /// @param cost the cost for one value
-  /// @param maxValues how many values an object can contain at most; empty if unbounded
-  /// @param minSize the smallest size of a value in bytes: if `maxValues` is empty, it limits the
-  ///   number of values that fit into a request
-  void addRuleCost(String path, long cost, OptionalLong maxValues, long minSize) {
-    addCost(
-        path,
-        times(cost, maxValues.orElse(SchemaTypes.LARGEST_REQUEST / (minSize + 1))),
-        "estimated rule cost");
+  /// @param cost the unsigned cost for one value
+  /// @param values how many values an object can contain at most
+  void addRuleCost(ValidatedField expression, long cost, BigInteger values) {
+    add("estimated rule cost", expression, times(values, cost));
   }
 
-  /// Adds the cost of a `messageExpression`.
-  void addMessageExpressionCost(String path, long cost) {
-    addCost(path, cost, "estimated messageExpression cost");
+  /// Adds the unsigned cost of a `messageExpression`.
+  void addMessageExpressionCost(ValidatedField expression, long cost) {
+    add("estimated messageExpression cost", expression, unsigned(cost));
   }
 
-  private void addCost(String path, long cost, String name) {
-    if (limitSingleRules && Long.compareUnsigned(cost, MAX_RULE_COST) > 0) {
-      errors.add(FieldError.forbidden(path, exceeded(name, cost, MAX_RULE_COST)));
-    }
-    total = Long.compareUnsigned(OVERFLOW - total, cost) < 0 ? OVERFLOW : total + cost;
-    if (Long.compareUnsigned(cost, LOWEST_REPORTED_COST) >= 0) {
-      expensive.add(new ExpensiveRule(path, cost));
-      expensive.sort(Comparator.comparing(ExpensiveRule::cost, Long::compareUnsigned).reversed());
-      expensive =
-          new ArrayList<>(expensive.subList(0, Math.min(MAX_REPORTED_RULES, expensive.size())));
+  private void add(String name, ValidatedField expression, BigInteger cost) {
+    costs.add(new Cost(expression, cost));
+    if (limitSingleRules && cost.compareTo(MAX_RULE_COST) > 0) {
+      errors.add(FieldError.forbidden(expression.path(), exceeded(name, cost, MAX_RULE_COST)));
     }
   }
 
-  private static String exceeded(String name, long cost, long limit) {
-    double factor = CelUint.toDouble(cost) / limit;
+  private static String exceeded(String name, BigInteger cost, BigInteger limit) {
+    double factor = cost.doubleValue() / limit.doubleValue();
     // A factor near 1 gets more digits, so that it is not printed as 1.0.
     String excess =
         factor > 100
@@ -121,14 +86,15 @@ final class CelRuleReport {
   /// @param path the path of the version's schema
   List<FieldError> errors(String path) {
     List<FieldError> all = new ArrayList<>(errors);
-    if (Long.compareUnsigned(total, MAX_TOTAL_COST) > 0) {
-      for (ExpensiveRule rule : expensive) {
-        all.add(
-            FieldError.forbidden(
-                rule.path(),
-                "contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3"
-                    + " schema"));
-      }
+    BigInteger total = costs.stream().map(Cost::amount).reduce(BigInteger.ZERO, BigInteger::add);
+    if (total.compareTo(MAX_TOTAL_COST) > 0) {
+      String blame =
+          "contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema";
+      costs.stream()
+          .filter(cost -> cost.amount().compareTo(LOWEST_REPORTED_COST) >= 0)
+          .sorted(Comparator.comparing(Cost::amount).reversed())
+          .limit(MAX_REPORTED_RULES)
+          .forEach(cost -> all.add(FieldError.forbidden(cost.expression().path(), blame)));
       all.add(
           FieldError.forbidden(
               path,

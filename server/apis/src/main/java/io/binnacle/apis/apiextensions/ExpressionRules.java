@@ -5,7 +5,7 @@ import io.binnacle.structural.SchemaFieldPath;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Validates the fields of `x-kubernetes-validations` rules; [CelSchemaContext] compiles their CEL
+/// Validates the fields of `x-kubernetes-validations` rules; [CelRuleCheck] compiles their CEL
 /// expressions.
 final class ExpressionRules {
   private static final Pattern LINE_BREAK = Pattern.compile("[\\n\\r]");

@@ -5,15 +5,13 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.structural.DefaultsValidator;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 
-/// Validates the OpenAPI schemas of CustomResourceDefinitions, as
-/// `validateCustomResourceDefinitionValidation` and `ValidateCustomResourceDefinitionOpenAPISchema`
-/// of Kubernetes 1.36 do.
+/// Validates the OpenAPI schemas of CRDs.
 final class SchemaRules {
   private static final Set<String> META_FIELDS = Set.of("metadata", "kind", "apiVersion");
   private static final List<String> KNOWN_TYPES =
@@ -67,35 +65,19 @@ final class SchemaRules {
           "XPreserveUnknownFields",
           "XValidations");
 
-  /// Where a schema is within the schema of the resource, and what follows from that.
+  /// What a schema may not have because of where it is.
   ///
-  /// @param whyNoDefault why a default is forbidden here; empty when it is allowed
-  /// @param insideMeta whether the schema is that of `metadata`, `kind` or `apiVersion` of an
-  ///   object
-  /// @param celContext compiles CEL rules; empty where they are not compiled
-  private record Position(
-      String whyNoDefault, boolean insideMeta, Optional<CelSchemaContext> celContext) {
-    Position withoutDefault(String reason) {
-      return new Position("must not be set " + reason, insideMeta, celContext);
-    }
-
-    Position inMeta() {
-      return new Position(whyNoDefault, /* insideMeta= */ true, celContext);
-    }
-
-    Position within(UnaryOperator<CelSchemaContext> step) {
-      return new Position(whyNoDefault, insideMeta, celContext.map(step));
-    }
-
-    /// Returns the position of a schema that specifies no fields, such as one in `allOf`: its CEL
-    /// rules are not compiled.
-    Position withoutCel() {
-      return new Position(whyNoDefault, insideMeta, Optional.empty());
-    }
+  /// @param whyNoDefault why a default is forbidden; empty when it is allowed
+  /// @param insideMeta whether the schema is within `metadata`, `kind` or `apiVersion` of an object
+  private record Position(String whyNoDefault, boolean insideMeta) {
+    static final Position FREE = new Position("", /* insideMeta= */ false);
   }
 
   private final SchemaValidationOptions options;
   private final RuleCompilations compilations = new RuleCompilations();
+
+  /// The paths of the current version's schemas that have CEL rules and other errors.
+  private final Set<String> invalidWithRules = new HashSet<>();
 
   SchemaRules(SchemaValidationOptions options) {
     this.options = options;
@@ -120,7 +102,7 @@ final class SchemaRules {
       root.field("nullable").reportForbidden("nullable cannot be true at the root");
     }
     Optional<String> conversionError = Optional.empty();
-    Optional<CelSchemaContext> celContext = Optional.empty();
+    boolean compilesRules = false;
     if (options.requireStructural()) {
       conversionError = StructuralRules.conversionError(root);
       int before = errors.size();
@@ -130,13 +112,16 @@ final class SchemaRules {
           DefaultsValidator.errors(root.path(), root.object(), options.requirePrunedDefaults())
               .forEach(root::report);
         }
-        if (errors.size() == before) {
-          celContext = Optional.of(CelSchemaContext.of(schema.object(), compilations, !unchanged));
-        }
+        compilesRules = errors.size() == before;
       }
     }
-    checkSchema(root, /* root= */ true, new Position("", /* insideMeta= */ false, celContext));
-    celContext.ifPresent(context -> context.errors(root.path()).forEach(root::report));
+    invalidWithRules.clear();
+    checkSchema(root, /* root= */ true, Position.FREE);
+    if (compilesRules) {
+      new CelRuleCheck(compilations, !unchanged)
+          .errors(root, invalidWithRules)
+          .forEach(root::report);
+    }
     if (errors.isEmpty()) {
       conversionError.ifPresent(error -> root.reportInvalid(error, ValidatedField.NO_VALUE));
     }
@@ -171,8 +156,8 @@ final class SchemaRules {
     List<FieldError> errors = new ArrayList<>();
     checkKeywords(schema.collectingErrorsIn(errors), root, position);
     errors.forEach(schema::report);
-    if (errors.isEmpty()) {
-      position.celContext().ifPresent(context -> context.check(schema.path()));
+    if (!errors.isEmpty() && schema.field(RuledSchema.RULES).isPresent()) {
+      invalidWithRules.add(schema.path());
     }
   }
 
@@ -187,12 +172,11 @@ final class SchemaRules {
     checkAdditionalProperties(schema, position);
     checkProperties(schema, root, position);
     if (!onlyCommon) {
-      checkClauses(schema, position.withoutCel());
+      checkClauses(schema, position);
     }
-    checkSchemaIfPresent(
-        schema.field("items"), position.within(context -> context.items(schema.path())));
+    checkSchemaIfPresent(schema.field("items"), position);
     if (!onlyCommon) {
-      checkOtherKeywords(schema, position.withoutCel());
+      checkOtherKeywords(schema, position);
     }
   }
 
@@ -214,22 +198,22 @@ final class SchemaRules {
     return onlyCommon;
   }
 
-  private void checkClauses(ValidatedField schema, Position withoutCel) {
-    checkSchemaIfPresent(schema.field("not"), withoutCel);
+  private void checkClauses(ValidatedField schema, Position position) {
+    checkSchemaIfPresent(schema.field("not"), position);
     for (String keyword : List.of("allOf", "oneOf", "anyOf")) {
       schema
           .field(keyword)
           .items()
-          .forEach(clause -> checkSchema(clause, /* root= */ false, withoutCel));
+          .forEach(clause -> checkSchema(clause, /* root= */ false, position));
     }
     SubSchemas.entries(schema.field("definitions"))
-        .forEach(d -> checkSchema(d, /* root= */ false, withoutCel));
+        .forEach(d -> checkSchema(d, /* root= */ false, position));
   }
 
-  private void checkOtherKeywords(ValidatedField schema, Position withoutCel) {
-    schema.field("items").items().forEach(item -> checkSchema(item, /* root= */ false, withoutCel));
+  private void checkOtherKeywords(ValidatedField schema, Position position) {
+    schema.field("items").items().forEach(item -> checkSchema(item, /* root= */ false, position));
     SubSchemas.entries(schema.field("dependencies"))
-        .forEach(d -> checkSchemaIfPresent(d, withoutCel));
+        .forEach(d -> checkSchemaIfPresent(d, position));
     ValidatedField preserve = schema.field("x-kubernetes-preserve-unknown-fields");
     if (preserve.isPresent() && !preserve.isTrue()) {
       preserve.reportInvalid("must be true or undefined");
@@ -289,21 +273,24 @@ final class SchemaRules {
     if (schema.field("properties").size() > 0 && !additional.isTrue()) {
       additional.reportForbidden("additionalProperties and properties are mutual exclusive");
     }
-    Position inner = position.within(CelSchemaContext::values);
     checkSchemaIfPresent(
         additional,
         position.insideMeta()
-            ? inner.withoutDefault("inside additionalProperties applying to object metadata")
-            : inner);
+            ? new Position(
+                "must not be set inside additionalProperties applying to object metadata",
+                /* insideMeta= */ true)
+            : position);
   }
 
   private void checkProperties(ValidatedField schema, boolean root, Position position) {
     boolean resource = root || schema.field("x-kubernetes-embedded-resource").isTrue();
     ValidatedField properties = schema.field("properties");
     for (String name : new TreeSet<>(properties.keys())) {
-      Position inner = position.within(context -> context.property(name));
+      Position inner = position;
       if (resource && META_FIELDS.contains(name)) {
-        inner = root ? inner.inMeta().withoutDefault("in top-level " + name) : inner.inMeta();
+        String whyNoDefault =
+            root ? "must not be set in top-level " + name : position.whyNoDefault();
+        inner = new Position(whyNoDefault, /* insideMeta= */ true);
       }
       checkSchema(properties.entry(name), /* root= */ false, inner);
     }
