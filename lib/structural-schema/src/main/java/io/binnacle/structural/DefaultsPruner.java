@@ -6,23 +6,33 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.structural.ObjectCoercer.Step;
 import io.binnacle.structural.SchemaCompiler.Purpose;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/// Prunes the defaults that a schema specifies, as upstream's `PruneDefaults`: removes the fields
-/// of a default that the schema does not have. Pure.
+/// Removes from the defaults in a schema what would be removed from the same values in an object.
+/// Pure.
 public final class DefaultsPruner {
   private static final Set<Step> STEPS = Set.of(Step.PRUNE, Step.DROP_MALFORMED_METADATA);
 
-  /// Stands for the names of the members that `additionalProperties` describes.
-  private static final String ANY_NAME = "*";
+  /// A place in an object, with what decides which fields its values may have.
+  private sealed interface Place {}
 
-  private final SchemaNode root;
+  /// The objects of the kind themselves.
+  private record Kind(SchemaNode schema) implements Place {}
 
-  private DefaultsPruner(SchemaNode root) {
-    this.root = root;
-  }
+  /// A place where the schema of the values decides.
+  ///
+  /// @param isPreserved whether the values are items of a list that preserves unknown fields
+  private record Schema(SchemaNode schema, boolean isPreserved) implements Place {}
+
+  /// A place where the object around it decides, as it does for its metadata.
+  ///
+  /// @param steps lead from the object to the place
+  private record Metadata(Place resource, List<SchemaStep> steps) implements Place {}
+
+  private DefaultsPruner() {}
 
   /// Returns whether a schema specifies a default with fields that the schema does not have.
   public static boolean hasUnprunedDefaults(ObjectValue schema) {
@@ -34,62 +44,73 @@ public final class DefaultsPruner {
   ///
   /// @param root the same schema, compiled
   static ObjectValue prune(ObjectValue schema, SchemaNode root) {
-    return root.has(SchemaNode.HAS_DEFAULTS)
-        ? new DefaultsPruner(root).pruneSchema(schema, null)
-        : schema;
+    return pruned(schema, root, new Kind(root)).orElse(schema);
   }
 
-  private ObjectValue pruneSchema(ObjectValue schema, @Nullable PositionInObject position) {
-    ObjectValue pruned = schema;
-    Value given = schema.get("default").orElse(NullValue.NULL);
-    if (given != NullValue.NULL) {
-      Optional<Value> kept = pruneDefault(given, position);
-      if (kept.isEmpty()) {
-        pruned = pruned.without("default");
-      } else if (!kept.get().equals(given)) {
-        pruned = pruned.with("default", kept.get());
+  /// Returns the schema with pruned defaults; empty if that changes nothing.
+  private static Optional<ObjectValue> pruned(ObjectValue schema, SchemaNode node, Place place) {
+    if (!node.has(SchemaNode.HAS_DEFAULTS)) {
+      return Optional.empty();
+    }
+    Optional<Value> given = schema.get("default").filter(value -> value != NullValue.NULL);
+    Optional<Value> kept = given.flatMap(value -> remainder(value, place));
+    Optional<ObjectValue> result =
+        kept.equals(given)
+            ? Optional.empty()
+            : Optional.of(
+                kept.map(value -> schema.with("default", value))
+                    .orElseGet(() -> schema.without("default")));
+    for (SchemaStep step : SchemaStep.from(schema)) {
+      SchemaNode part = step.in(node).orElseThrow();
+      Optional<ObjectValue> inner =
+          pruned(schema.object(step.path()).orElseThrow(), part, within(place, step, part));
+      if (inner.isPresent()) {
+        result = Optional.of(result.orElse(schema).withAt(inner.get(), step.path()));
       }
     }
-    pruned =
-        pruneMember(pruned, "additionalProperties", PositionInObject.ofMember(position, ANY_NAME));
-    pruned = pruneMember(pruned, "items", PositionInObject.ofItem(position));
-    ObjectValue properties = pruned.object("properties").orElse(ObjectValue.empty());
-    ObjectValue prunedProperties = properties;
-    for (String name : properties.names()) {
-      prunedProperties =
-          pruneMember(prunedProperties, name, PositionInObject.ofMember(position, name));
-    }
-    return same(prunedProperties, properties)
-        ? pruned
-        : pruned.with("properties", prunedProperties);
+    return result;
   }
 
-  private ObjectValue pruneMember(ObjectValue schema, String member, PositionInObject position) {
-    Optional<ObjectValue> inner = schema.object(member);
-    if (inner.isEmpty()) {
-      return schema;
-    }
-    ObjectValue pruned = pruneSchema(inner.get(), position);
-    return same(pruned, inner.get()) ? schema : schema.with(member, pruned);
+  private static Place within(Place outer, SchemaStep step, SchemaNode part) {
+    boolean isMeta = ObjectCoercer.isMeta(step.name());
+    return switch (outer) {
+      case Metadata(Place resource, List<SchemaStep> steps) ->
+          new Metadata(resource, Stream.concat(steps.stream(), Stream.of(step)).toList());
+      case Kind _ when isMeta || step.equals(SchemaStep.ITEMS) ->
+          new Metadata(outer, List.of(step));
+      case Schema(SchemaNode object, _) when isMeta && object.has(SchemaNode.EMBEDDED_RESOURCE) ->
+          new Metadata(outer, List.of(step));
+      case Schema(SchemaNode list, boolean isPreserved) when step.equals(SchemaStep.ITEMS) ->
+          new Schema(part, isPreserved || list.has(SchemaNode.PRESERVES_UNKNOWN_FIELDS));
+      case Kind _, Schema _ -> new Schema(part, /* isPreserved= */ false);
+    };
   }
 
-  /// Prunes a default within the object that it would be part of, since the fields of metadata do
-  /// not come from the schema.
-  private Optional<Value> pruneDefault(Value given, @Nullable PositionInObject position) {
-    if (!(PositionInObject.wrap(given, position) instanceof ObjectValue object)) {
-      return Optional.of(given);
-    }
+  /// Returns what is left of a value; empty if all of it is dropped.
+  private static Optional<Value> remainder(Value value, Place place) {
+    ObjectCoercer coercer = new ObjectCoercer(STEPS);
     try {
-      return PositionInObject.unwrap(
-          new ObjectCoercer(STEPS).decode(object, root).object(), position);
+      return switch (place) {
+        case Kind(SchemaNode schema) ->
+            Optional.of(
+                value instanceof ObjectValue object
+                    ? coercer.decode(object, schema).object()
+                    : value);
+        case Schema(SchemaNode schema, boolean isPreserved) ->
+            Optional.of(
+                isPreserved
+                    ? coercer.decodePreservedItem(value, schema)
+                    : coercer.decodePart(value, schema));
+        case Metadata(Place resource, List<SchemaStep> steps) -> {
+          Optional<Value> part = remainder(SchemaStep.nest(value, steps), resource);
+          for (SchemaStep step : steps) {
+            part = part.flatMap(step::in);
+          }
+          yield part;
+        }
+      };
     } catch (IllTypedException | MalformedMetadataException malformed) {
       throw new IllegalStateException("malformed metadata was not dropped", malformed);
     }
-  }
-
-  /// Compares by identity, which suffices: schemas that did not change are the same instances.
-  @SuppressWarnings("ReferenceEquality")
-  private static boolean same(ObjectValue one, ObjectValue other) {
-    return one == other;
   }
 }

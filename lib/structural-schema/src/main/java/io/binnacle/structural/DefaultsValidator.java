@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Validates the defaults that a schema specifies, as upstream's `ValidateDefaults`. A default must
-/// fit its own schema, satisfy the CEL rules of that schema, and have no unknown fields. Confined
-/// to one call.
+/// Validates the defaults that a schema specifies. A default must fit its own schema, satisfy the
+/// CEL rules of that schema, and have no unknown fields. Confined to one call.
 public final class DefaultsValidator {
   private static final String EMBEDDED = "x-kubernetes-embedded-resource";
 
@@ -57,30 +57,26 @@ public final class DefaultsValidator {
           path + ".properties[" + name + "]",
           inner(inner(schema, "properties"), name),
           property,
-          rules == null ? null : rules.properties().get(name));
+          rules == null ? null : rules.property(name));
     }
   }
 
   /// The place in an object where a default would be set.
   ///
   /// @param schema the schema of the nearest enclosing object with `kind` and `metadata`
-  /// @param position the position in that object; null for the object itself
-  /// @param inMetadata whether the position is in `apiVersion`, `kind` or `metadata`
-  private record Place(SchemaNode schema, @Nullable PositionInObject position, boolean inMetadata) {
+  /// @param inMetadata the steps from that object to a place in its `apiVersion`, `kind` or
+  ///   `metadata`; none for other places
+  private record Place(SchemaNode schema, List<SchemaStep> inMetadata) {
     /// Returns the place of an object that has `kind` and `metadata` itself.
     static Place of(SchemaNode schema) {
-      return new Place(schema, null, /* inMetadata= */ false);
+      return new Place(schema, List.of());
     }
 
-    Place member(String name, boolean resource) {
-      return new Place(
-          schema,
-          PositionInObject.ofMember(position, name),
-          inMetadata || (resource && ObjectCoercer.isMeta(name)));
-    }
-
-    Place item() {
-      return new Place(schema, PositionInObject.ofItem(position), inMetadata);
+    /// @param resource whether the step starts at an object with `kind` and `metadata`
+    Place after(SchemaStep step, boolean resource) {
+      return inMetadata.isEmpty() && !(resource && ObjectCoercer.isMeta(step.name()))
+          ? this
+          : new Place(schema, Stream.concat(inMetadata.stream(), Stream.of(step)).toList());
     }
   }
 
@@ -121,7 +117,7 @@ public final class DefaultsValidator {
     Value value = subSchema.schema().get("default").orElse(NullValue.NULL);
     SubSchema current = value == NullValue.NULL ? subSchema : subSchema.withRules();
     if (value != NullValue.NULL) {
-      if (place.inMetadata()) {
+      if (!place.inMetadata().isEmpty()) {
         checkInMetadata(current, value, place);
       } else {
         checkOutsideMetadata(current, value);
@@ -129,12 +125,12 @@ public final class DefaultsValidator {
     }
     SchemaNode items = node.items();
     if (items != null) {
-      check(current.items(items), place.item());
+      check(current.items(items), place.after(SchemaStep.ITEMS, resource));
     }
     for (String name : new TreeSet<>(inner(subSchema.schema(), "properties").names())) {
       SchemaNode property = node.property(name);
       if (property != null) {
-        check(current.property(name, property), place.member(name, resource));
+        check(current.property(name, property), place.after(SchemaStep.property(name), resource));
       }
     }
   }
@@ -147,7 +143,7 @@ public final class DefaultsValidator {
   private void checkInMetadata(SubSchema subSchema, Value value, Place place) {
     String defaultPath = subSchema.path() + ".default";
     ObjectValue object =
-        PositionInObject.wrap(value, place.position()) instanceof ObjectValue wrapped
+        SchemaStep.nest(value, place.inMetadata()) instanceof ObjectValue wrapped
             ? wrapped
             : ObjectValue.empty();
     object = object.has("kind") ? object : object.with("kind", Value.of("Validation"));

@@ -16,10 +16,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Decodes untyped objects by the schema of a custom resource, as upstream's
-/// `unstructuredSchemaCoercer`: decodes metadata as `ObjectMeta`, drops unknown fields, and drops
-/// nulls where the schema is not nullable and has no default. Unchanged values stay the same
-/// instances. Confined to one call.
+/// Decodes untyped objects by the schema of a custom resource: decodes metadata as `ObjectMeta`,
+/// drops unknown fields, and drops nulls where the schema is not nullable and has no default.
+/// Unchanged values stay the same instances. Confined to one call.
 final class ObjectCoercer {
   /// A step of decoding.
   enum Step {
@@ -83,6 +82,11 @@ final class ObjectCoercer {
   /// Decodes a part of an object.
   Value decodePart(Value value, SchemaNode schema) throws MalformedMetadataException {
     return coerce(value, schema, !prunes);
+  }
+
+  /// Decodes an item of a list that has `x-kubernetes-preserve-unknown-fields`.
+  Value decodePreservedItem(Value item, SchemaNode schema) throws MalformedMetadataException {
+    return coerce(item, schema, /* keepsUnknown= */ true);
   }
 
   private static boolean isTypeMeta(String name) {

@@ -17,10 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/// Compiles the rules (`x-kubernetes-validations`) in a schema, as upstream's `cel.NewValidator`.
-/// Pure.
+/// Compiles the rules (`x-kubernetes-validations`) in a schema. Pure.
 final class RuleCompiler {
   private static final String RULES = "x-kubernetes-validations";
 
@@ -30,104 +28,61 @@ final class RuleCompiler {
   /// @param node the same schema, compiled
   /// @param isResource whether the values have `apiVersion`, `kind` and `metadata`
   static RuleNode compile(ObjectValue schema, SchemaNode node, boolean isResource) {
-    return compile(schema, schema, node, isResource, SchemaTypes.of(schema, isResource));
+    return new Self(schema, node, isResource, SchemaTypes.of(schema, isResource)).bind(schema);
   }
 
-  /// @param source the schema with the rules: `schema`, or one in its `allOf`
-  /// @param schema the schema of the values
-  /// @param type the CEL type of the values; empty if expressions cannot access the values
-  private static RuleNode compile(
-      ObjectValue source,
-      ObjectValue schema,
-      SchemaNode node,
-      boolean isResource,
-      Optional<DeclaredType> type) {
-    List<ValidationRule> compiled = compileRules(source, schema, type);
-    List<RuleNode> allOf = new ArrayList<>();
-    for (Value item : source.items("allOf")) {
-      if (item instanceof ObjectValue inner) {
-        RuleNode innerRules = compile(inner, schema, node, isResource, type);
-        if (!innerRules.isEmpty()) {
-          allOf.add(innerRules);
+  /// What `self` stands for at one place in an object.
+  ///
+  /// @param type the CEL type; empty if expressions cannot access the values
+  private record Self(
+      ObjectValue schema, SchemaNode node, boolean isResource, Optional<DeclaredType> type) {
+
+    /// Compiles the rules in this place's schema, or in a clause of an `allOf` that restricts it.
+    RuleNode bind(ObjectValue source) {
+      Map<SchemaStep, RuleNode> parts = new HashMap<>();
+      for (SchemaStep step : SchemaStep.from(source)) {
+        Optional<Self> part = part(step);
+        if (part.isPresent()) {
+          parts.put(step, part.get().bind(source.object(step.path()).orElseThrow()));
         }
       }
-    }
-    return new RuleNode(
-        node,
-        schema.text("type").orElse(""),
-        compiled.isEmpty() ? Optional.empty() : Optional.of(ValueSchema.of(schema, isResource)),
-        compiled,
-        compileProperties(source, schema, node, type),
-        compileInner("items", source, schema, node.items(), type),
-        compileInner("additionalProperties", source, schema, node.additional(), type),
-        allOf);
-  }
-
-  private static @Nullable RuleNode compileInner(
-      String name,
-      ObjectValue source,
-      ObjectValue schema,
-      @Nullable SchemaNode node,
-      Optional<DeclaredType> outer) {
-    Optional<ObjectValue> innerSource = source.object(name);
-    Optional<ObjectValue> inner = schema.object(name);
-    if (innerSource.isEmpty() || inner.isEmpty() || node == null) {
-      return null;
-    }
-    Optional<DeclaredType> type =
-        outer.flatMap(
-            outerType ->
-                switch (outerType) {
-                  case DeclaredType.ListType items -> Optional.of(items.element());
-                  case DeclaredType.MapType entries -> Optional.of(entries.value());
-                  default -> Optional.empty();
-                });
-    RuleNode compiled =
-        compile(innerSource.get(), inner.get(), node, isEmbeddedResource(inner.get()), type);
-    return compiled.isEmpty() ? null : compiled;
-  }
-
-  private static boolean isEmbeddedResource(ObjectValue schema) {
-    return schema.flag("x-kubernetes-embedded-resource");
-  }
-
-  private static Map<String, RuleNode> compileProperties(
-      ObjectValue source, ObjectValue schema, SchemaNode node, Optional<DeclaredType> outer) {
-    Map<String, RuleNode> compiled = new HashMap<>();
-    ObjectValue sourceProperties = source.object("properties").orElse(ObjectValue.empty());
-    for (String name : sourceProperties.names()) {
-      Optional<ObjectValue> property = schema.object("properties", name);
-      SchemaNode inner = node.property(name);
-      if (property.isEmpty() || inner == null) {
-        // A schema in `allOf` can name fields that the outer schema does not have.
-        continue;
+      parts.values().removeIf(RuleNode::isEmpty);
+      List<RuleNode> clauses = new ArrayList<>();
+      for (ObjectValue clause : source.objects("allOf")) {
+        clauses.add(bind(clause));
       }
-      boolean isResource = isEmbeddedResource(property.get());
-      Optional<String> escaped = EscapedName.of(name);
-      Optional<DeclaredType> type =
-          escaped.isEmpty()
-              ? SchemaTypes.of(property.get(), isResource)
-              : outer.flatMap(outerType -> fieldType(outerType, escaped.get()));
-      if (type.isPresent()) {
-        RuleNode propertyRules =
-            compile(
-                sourceProperties.object(name).orElse(ObjectValue.empty()),
-                property.get(),
-                inner,
-                isResource,
-                type);
-        if (!propertyRules.isEmpty()) {
-          compiled.put(name, propertyRules);
-        }
-      }
+      clauses.removeIf(RuleNode::isEmpty);
+      List<ValidationRule> rules = compileRules(source, schema, type);
+      return new RuleNode(
+          node,
+          rules.isEmpty() ? Optional.empty() : Optional.of(ValueSchema.of(schema, isResource)),
+          rules,
+          Map.copyOf(parts),
+          List.copyOf(clauses));
     }
-    return Map.copyOf(compiled);
-  }
 
-  private static Optional<DeclaredType> fieldType(DeclaredType type, String name) {
-    return type instanceof DeclaredType.ObjectType fields
-        ? Optional.ofNullable(fields.fields().get(name))
-        : Optional.empty();
+    /// Returns a part of the values; empty if the schema does not have it, or if it is a property
+    /// without a CEL type, whose rules are ignored.
+    private Optional<Self> part(SchemaStep step) {
+      Optional<ObjectValue> inner = schema.object(step.path());
+      if (inner.isEmpty()) {
+        return Optional.empty();
+      }
+      boolean isEmbedded = inner.get().flag("x-kubernetes-embedded-resource");
+      boolean isProperty = step.keyword() == SchemaStep.Keyword.PROPERTIES;
+      Optional<DeclaredType> innerType;
+      if (!isProperty) {
+        innerType = type.flatMap(t -> SchemaTypes.ofItems(t).or(() -> SchemaTypes.ofValues(t)));
+      } else if (EscapedName.of(step.name()).isPresent()) {
+        innerType = type.flatMap(t -> SchemaTypes.ofProperty(t, step.name()));
+      } else {
+        // Outer rules cannot name the property, but it may have rules of its own.
+        innerType = SchemaTypes.of(inner.get(), isEmbedded);
+      }
+      return step.in(node)
+          .filter(_ -> !isProperty || innerType.isPresent())
+          .map(innerNode -> new Self(inner.get(), innerNode, isEmbedded, innerType));
+    }
   }
 
   private static List<ValidationRule> compileRules(

@@ -132,7 +132,7 @@ final class RuleEvaluation {
     for (int i = 0; isWithinLimits && i < object.size(); i++) {
       String name = object.nameAt(i);
       RuleNode additional = node.additional();
-      RuleNode inner = additional == null ? node.properties().get(name) : additional;
+      RuleNode inner = additional == null ? node.property(name) : additional;
       if (inner != null) {
         if (additional == null) {
           path.enterProperty(name);
