@@ -32,29 +32,13 @@ final class ConcatenatedList extends CelList {
   /// returns the first error.
   @Override
   public CelValue equalTo(CelValue other) {
-    if (!(other instanceof CelList list) || size != list.size()) {
-      return CelBool.FALSE;
-    }
-    CelValue result = CelBool.TRUE;
-    for (int i = 0; i < size; i++) {
-      CelValue equal = CelValue.equal(get(i), list.get(i));
-      if (equal == CelBool.FALSE) {
-        return CelBool.FALSE;
-      }
-      if (result == CelBool.TRUE && equal instanceof CelError) {
-        result = equal;
-      }
-    }
-    return result;
+    return other instanceof CelList list && size == list.size()
+        ? Outcomes.and(size, i -> CelValue.equal(get(i), list.get(i)))
+        : CelBool.FALSE;
   }
 
   @Override
   public CelValue contains(CelValue value) {
-    CelValue inHead = head.contains(value);
-    if (inHead == CelBool.TRUE) {
-      return inHead;
-    }
-    CelValue inTail = tail.contains(value);
-    return inTail != CelBool.TRUE && inHead instanceof CelError ? inHead : inTail;
+    return Outcomes.or(2, half -> (half == 0 ? head : tail).contains(value));
   }
 }

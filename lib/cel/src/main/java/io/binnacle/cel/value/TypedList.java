@@ -5,9 +5,14 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// A JSON list with a schema, followed by the elements that an expression added to it.
-class TypedList extends CelList {
+/// A JSON list with a schema, followed by the elements that an expression added to it. If its
+/// `x-kubernetes-list-type` is `set` or `map`, `==` ignores the order of the elements. `+` then
+/// adds only new elements: a set keeps those that it has, and a map replaces them.
+final class TypedList extends CelList {
   private final ListValue items;
   private final List<CelValue> added;
   private final ValueSchema schema;
@@ -17,18 +22,6 @@ class TypedList extends CelList {
     this.items = items;
     this.added = added;
     this.schema = schema;
-  }
-
-  ListValue items() {
-    return items;
-  }
-
-  List<CelValue> added() {
-    return added;
-  }
-
-  ValueSchema schema() {
-    return schema;
   }
 
   /// Returns the list as JSON; empty if an expression added elements to it.
@@ -58,31 +51,27 @@ class TypedList extends CelList {
     if (!(other instanceof CelList list)) {
       return CelError.NO_OVERLOAD;
     }
-    if (size() != list.size()) {
-      return CelBool.FALSE;
+    return size() == list.size() ? Outcomes.whileTrue(size(), matching(list)) : CelBool.FALSE;
+  }
+
+  /// Returns the test whether this list has the counterpart of another's element at an index.
+  private IntFunction<CelValue> matching(CelList other) {
+    if (schema.kind() == ValueSchema.Kind.LIST) {
+      return i -> get(i).equalTo(other.get(i));
     }
-    for (int i = 0; i < size(); i++) {
-      CelValue equal = get(i).equalTo(list.get(i));
-      if (equal != CelBool.TRUE) {
-        return equal;
-      }
-    }
-    return CelBool.TRUE;
+    ElementIndex index = new ElementIndex(schema, items, added);
+    return i -> {
+      CelValue element = other.get(i);
+      Optional<Integer> position = index.find(element);
+      return position.isEmpty() || isSet()
+          ? CelBool.of(position.isPresent())
+          : get(position.get()).equalTo(element);
+    };
   }
 
   @Override
   public CelValue contains(CelValue value) {
-    CelValue result = CelBool.FALSE;
-    for (int i = 0; i < size(); i++) {
-      CelValue equal = get(i).equalTo(value);
-      if (equal == CelBool.TRUE) {
-        return equal;
-      }
-      if (result == CelBool.FALSE && equal instanceof CelError) {
-        result = equal;
-      }
-    }
-    return result;
+    return Outcomes.or(size(), i -> get(i).equalTo(value));
   }
 
   @Override
@@ -90,10 +79,31 @@ class TypedList extends CelList {
     if (!(other instanceof CelList list)) {
       return CelError.NO_OVERLOAD;
     }
-    List<CelValue> more = new ArrayList<>(added);
-    for (int i = 0; i < list.size(); i++) {
-      more.add(list.get(i));
+    if (schema.kind() == ValueSchema.Kind.LIST) {
+      return new TypedList(items, Stream.concat(added.stream(), elements(list)).toList(), schema);
     }
-    return new TypedList(items, more, schema);
+    ElementIndex index = new ElementIndex(schema, items, added);
+    // Any element of a map may be replaced, so that none stays JSON.
+    List<CelValue> tail = new ArrayList<>(isSet() ? added : elements(this).toList());
+    for (CelValue element : elements(list).toList()) {
+      Optional<Integer> position = index.find(element);
+      if (position.isEmpty()) {
+        tail.add(element);
+        if (isSet()) {
+          index.add(element);
+        }
+      } else if (!isSet()) {
+        tail.set(position.get(), element);
+      }
+    }
+    return new TypedList(isSet() ? items : ListValue.empty(), tail, schema);
+  }
+
+  private boolean isSet() {
+    return schema.kind() == ValueSchema.Kind.SET;
+  }
+
+  private static Stream<CelValue> elements(CelList list) {
+    return IntStream.range(0, list.size()).mapToObj(list::get);
   }
 }

@@ -3,9 +3,9 @@ package io.binnacle.cel.value;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A JSON object with a schema. If the schema specifies fields, expressions use their escaped
 /// names, and a field that is null counts as absent.
@@ -33,76 +33,73 @@ final class TypedObject extends CelMap {
 
   @Override
   public CelValue find(CelValue key) {
-    if (!(key instanceof CelString(String identifier))) {
-      return CelError.NO_OVERLOAD;
-    }
-    Optional<String> name =
-        hasFields() ? EscapedName.property(identifier) : Optional.of(identifier);
-    if (name.isEmpty()) {
-      return ABSENT;
-    }
-    Optional<Value> value = members.get(name.get());
-    if (value.isEmpty() || (hasFields() && value.get() == NullValue.NULL)) {
-      return ABSENT;
-    }
-    Optional<ValueSchema> inner = schema.memberSchema(name.get());
-    return inner.isEmpty() ? ABSENT : inner.get().toCelValue(value.get());
+    return key instanceof CelString(String identifier)
+        ? nameOf(identifier).flatMap(this::member).orElse(ABSENT)
+        : CelError.NO_OVERLOAD;
   }
 
-  /// Returns the keys that the schema specifies. Like upstream, adds a null for each other key.
+  private Optional<String> nameOf(String identifier) {
+    return hasFields() ? EscapedName.property(identifier) : Optional.of(identifier);
+  }
+
+  private CelValue keyOf(String name) {
+    return new CelString(hasFields() ? EscapedName.of(name).orElse(name) : name);
+  }
+
+  private boolean isSpecified(String name) {
+    return schema.memberSchema(name).isPresent();
+  }
+
+  /// Returns a member; empty if expressions do not see it.
+  private Optional<CelValue> member(String name) {
+    Optional<Value> json = members.get(name).filter(v -> !hasFields() || v != NullValue.NULL);
+    return schema.memberSchema(name).flatMap(inner -> json.map(inner::toCelValue));
+  }
+
+  /// Returns the keys that the schema specifies. As in Kubernetes, a null follows for each other.
   @Override
   public List<CelValue> keys() {
-    List<CelValue> keys = new ArrayList<>(members.size());
-    for (int i = 0; i < members.size(); i++) {
-      String name = members.nameAt(i);
-      if (schema.memberSchema(name).isPresent()) {
-        keys.add(new CelString(hasFields() ? EscapedName.of(name).orElse(name) : name));
-      }
-    }
-    while (keys.size() < members.size()) {
-      keys.add(CelNull.NULL);
-    }
-    return keys;
+    return Stream.concat(
+            members.names().stream().filter(this::isSpecified).map(this::keyOf),
+            members.names().stream().filter(name -> !isSpecified(name)).map(_ -> CelNull.NULL))
+        .toList();
   }
 
+  /// A member that does not fit its schema makes the answer an error.
   @Override
-  @SuppressWarnings("ReferenceEquality")
   public CelValue contains(CelValue key) {
-    CelValue value = find(key);
-    return value instanceof CelError && value != ABSENT ? value : CelBool.of(value != ABSENT);
+    return present(find(key))
+        .map(value -> value instanceof CelError ? value : CelBool.TRUE)
+        .orElse(CelBool.FALSE);
   }
 
-  /// Compares fields as CEL values if the schema specifies them, and as JSON values if not. A field
-  /// that the schema does not specify may be absent from the other object.
   @Override
-  @SuppressWarnings("ReferenceEquality")
   public CelValue equalTo(CelValue other) {
     if (!(other instanceof CelMap map)) {
       return CelError.NO_OVERLOAD;
     }
-    if (size() != map.size()) {
-      return CelBool.FALSE;
+    return size() == map.size()
+        ? Outcomes.whileTrue(size(), i -> agreesOn(members.nameAt(i), map))
+        : CelBool.FALSE;
+  }
+
+  /// Compares a member as a CEL value if the schema specifies it. If not, compares it as JSON, and
+  /// the other object need not have it.
+  private CelValue agreesOn(String name, CelMap other) {
+    if (isSpecified(name)) {
+      Optional<CelValue> own = present(find(new CelString(name)));
+      Optional<CelValue> theirs = present(other.find(new CelString(name)));
+      return own.isPresent() && theirs.isPresent()
+          ? own.get().equalTo(theirs.get())
+          : CelBool.of(own.isEmpty() && theirs.isEmpty());
     }
-    for (int i = 0; i < members.size(); i++) {
-      String name = members.nameAt(i);
-      if (schema.memberSchema(name).isPresent()) {
-        CelString key = new CelString(name);
-        CelValue value = find(key);
-        CelValue otherValue = map.find(key);
-        if ((value == ABSENT) != (otherValue == ABSENT)) {
-          return CelBool.FALSE;
-        }
-        CelValue equal = value == ABSENT ? CelBool.TRUE : value.equalTo(otherValue);
-        if (equal != CelBool.TRUE) {
-          return equal;
-        }
-      } else if (!(other instanceof TypedObject object)) {
-        return CelError.NO_OVERLOAD;
-      } else if (object.members.has(name)
-          && !object.members.get(name).equals(Optional.of(members.valueAt(i)))) {
-        return CelBool.FALSE;
-      }
-    }
-    return CelBool.TRUE;
+    return other instanceof TypedObject typed
+        ? CelBool.of(!typed.members.has(name) || typed.members.get(name).equals(members.get(name)))
+        : CelError.NO_OVERLOAD;
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private static Optional<CelValue> present(CelValue found) {
+    return found == ABSENT ? Optional.empty() : Optional.of(found);
   }
 }

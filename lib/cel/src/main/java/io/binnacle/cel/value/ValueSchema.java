@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The parts of a structural schema that are needed to convert JSON values to CEL values, as
-/// upstream's `UnstructuredToVal` does: a string with the format `date-time` becomes a timestamp.
-/// Each value is converted when an expression reads it. Immutable and thread-safe.
+/// The parts of a structural schema that are needed to convert JSON values to CEL values: a string
+/// with the format `date-time` becomes a timestamp. Each value is converted when an expression
+/// reads it. Immutable and thread-safe.
 public final class ValueSchema {
   /// The schemas that differ only in their kind, and so are shared.
   private static final Map<Kind, ValueSchema> SIMPLE = simple(/* nullable= */ false);
@@ -220,12 +220,8 @@ public final class ValueSchema {
           };
       case OBJECT, MAP, EMPTY_OBJECT ->
           value instanceof ObjectValue object ? new TypedObject(object, this) : mismatch(value);
-      case LIST ->
+      case LIST, SET, KEYED_LIST ->
           value instanceof ListValue list ? new TypedList(list, List.of(), this) : mismatch(value);
-      case SET ->
-          value instanceof ListValue list ? new TypedSet(list, List.of(), this) : mismatch(value);
-      case KEYED_LIST ->
-          value instanceof ListValue list ? new KeyedList(list, List.of(), this) : mismatch(value);
       case LIST_WITHOUT_ITEMS ->
           new CelError("invalid array type, expected Items with a non-empty Schema");
       case STRING ->
