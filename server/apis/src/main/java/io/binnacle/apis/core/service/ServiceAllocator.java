@@ -28,8 +28,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Chooses the IP addresses and node ports of a Service in one write, as upstream's
-/// `pkg/registry/core/service/storage/alloc.go` does. Confined to one thread.
+/// Chooses the IP addresses and node ports of a Service in one write. Confined to one thread.
 final class ServiceAllocator {
 
   private static final GroupVersionKind SERVICE = new GroupVersionKind("", "v1", "Service");
@@ -187,7 +186,13 @@ final class ServiceAllocator {
       return;
     }
     List<Value> allocated = new ArrayList<>();
-    Map<Long, Long> chosenByPort = new HashMap<>();
+    // In a new Service, ports that differ only in their protocol share a node port: the first that
+    // is requested for any of them.
+    Map<Long, Long> firstRequests = new HashMap<>();
+    service.objects("spec", "ports").stream()
+        .filter(port -> nodePort(port) != 0)
+        .forEach(port -> firstRequests.putIfAbsent(portNumber(port), nodePort(port)));
+    Map<Long, Long> shared = new HashMap<>();
     Set<String> seen = new HashSet<>();
     for (int i = 0; i < ports.size(); i++) {
       Value value = ports.get(i);
@@ -195,7 +200,7 @@ final class ServiceAllocator {
         String path = "spec.ports[" + i + "].nodePort";
         long number =
             old.isEmpty()
-                ? nodePortOfNewService(port, path, chosenByPort)
+                ? nodePortOfNewService(port, path, firstRequests, shared)
                 : nodePortOfExistingService(port, path);
         String nodePort = port.text("protocol").orElse("") + " " + number;
         if (old.isPresent() && !seen.add(nodePort)) {
@@ -209,51 +214,33 @@ final class ServiceAllocator {
     service = service.withAt(new ListValue(allocated), "spec", "ports");
   }
 
-  /// Returns the node port for a port of a new Service, and chooses one if necessary. Ports with
-  /// the same number and different protocols share a node port; a client may request it for any of
-  /// them.
-  private long nodePortOfNewService(ObjectValue port, String path, Map<Long, Long> chosenByPort) {
-    long ownRequest = nodePort(port);
-    Long shared = chosenByPort.get(portNumber(port));
-    if (shared != null) {
-      if (ownRequest != 0 && ownRequest != shared) {
-        chooseRequestedNodePort(ownRequest, path);
-        return ownRequest;
-      }
-      return shared;
-    }
-    long requested = requestedNodePort(portNumber(port));
-    if (requested != 0) {
-      chooseRequestedNodePort(requested, path);
-    }
-    long nodePort = requested == 0 ? freeNodePort() : requested;
-    chosenByPort.put(portNumber(port), nodePort);
-    return nodePort;
+  /// Returns the node port for a port of a new Service: the one of its port number, unless it
+  /// requests another.
+  ///
+  /// @param shared the node ports chosen so far, by port number
+  private long nodePortOfNewService(
+      ObjectValue port, String path, Map<Long, Long> firstRequests, Map<Long, Long> shared) {
+    long common =
+        shared.computeIfAbsent(
+            portNumber(port), number -> choose(firstRequests.getOrDefault(number, 0L), path));
+    return nodePort(port) == 0 || nodePort(port) == common ? common : choose(nodePort(port), path);
   }
 
-  /// Returns the node port that the client requested for a port number; 0 if there is none.
-  private long requestedNodePort(long portNumber) {
-    for (Value other : service.items("spec", "ports")) {
-      if (other instanceof ObjectValue port
-          && portNumber(port) == portNumber
-          && nodePort(port) != 0) {
-        return nodePort(port);
-      }
+  /// Chooses the requested node port, or a free one for 0.
+  private long choose(long requested, String path) {
+    if (requested == 0) {
+      return freeNodePort();
     }
-    return 0;
+    chooseRequestedNodePort(requested, path);
+    return requested;
   }
 
   /// Returns the node port for a port of an existing Service, and chooses one if necessary.
   private long nodePortOfExistingService(ObjectValue port, String path) {
     long requested = nodePort(port);
-    if (requested == 0) {
-      return freeNodePort();
-    }
     Allocation allocation = Allocation.nodePort(requested);
-    if (!stored.contains(allocation) && !chosen.contains(allocation)) {
-      chooseRequestedNodePort(requested, path);
-    }
-    return requested;
+    boolean isOwn = requested != 0 && (stored.contains(allocation) || chosen.contains(allocation));
+    return isOwn ? requested : choose(requested, path);
   }
 
   private static long nodePort(ObjectValue port) {

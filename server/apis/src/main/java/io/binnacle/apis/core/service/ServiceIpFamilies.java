@@ -11,163 +11,148 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// Sets the IP families and the family policy of a Service, as `initIPFamilyFields` of Kubernetes
-/// 1.36 does. Invalid combinations are refused here, before allocation and validation. Pure.
+/// Sets the IP families and the family policy of a Service. Invalid combinations are refused here,
+/// before allocation and validation. Pure.
 final class ServiceIpFamilies {
   private static final GroupVersionKind SERVICE = new GroupVersionKind("", "v1", "Service");
-  private static final String POLICY = "spec.ipFamilyPolicy";
+  private static final String NOT_CONFIGURED = "not configured on this cluster";
+  private static final String IPV4 = IpFamily.IPV4.toString();
+  private static final String IPV6 = IpFamily.IPV6.toString();
   private static final String SINGLE = "SingleStack";
   private static final String PREFER_DUAL = "PreferDualStack";
   private static final String REQUIRE_DUAL = "RequireDualStack";
 
-  private final List<IpFamily> clusterFamilies;
+  /// The lists that have an entry for each family of a Service.
+  private static final List<PerFamily> LISTS =
+      List.of(
+          new PerFamily("clusterIPs", "cluster IP", "cluster IPs"),
+          new PerFamily("ipFamilies", "IP family", "IP families"));
+
+  /// A field of the spec, and what messages call one and several of its entries.
+  private record PerFamily(String field, String singular, String plural) {}
+
+  /// The IP families of the cluster, the default one first.
+  private final List<String> configured;
 
   /// @param clusterFamilies the IP families of the cluster, the default one first
   ServiceIpFamilies(List<IpFamily> clusterFamilies) {
-    this.clusterFamilies = clusterFamilies;
+    this.configured = clusterFamilies.stream().map(IpFamily::toString).toList();
   }
 
+  /// @param old the stored Service; empty for a new one
   ObjectValue withIpFamilyFields(String name, ObjectValue submitted, Optional<ObjectValue> old) {
-    if (Services.isExternalName(submitted)
-        || old.filter(o -> keepsPreferDualStack(submitted, o)).isPresent()) {
+    ObjectValue stored = old.orElse(ObjectValue.empty());
+    if (Services.isExternalName(submitted) || (old.isPresent() && isSettled(submitted, stored))) {
       return submitted;
     }
-    ObjectValue service = submitted;
-    if (service.text("spec", "ipFamilyPolicy").isEmpty()) {
-      String inferred =
-          old.map(ServiceIpFamilies::policy)
-              .filter(before -> !before.isEmpty())
-              .orElse(isHeadlessWithoutSelector(service) ? REQUIRE_DUAL : SINGLE);
-      service = service.withAt(Value.of(inferred), "spec", "ipFamilyPolicy");
-    }
-    refuseIfAny(name, ServiceAddressRules.errors(service, old.orElse(ObjectValue.empty())));
-    List<FieldError> errors = new ArrayList<>();
-    if (old.isPresent()) {
-      service = releaseSecondary(service, old.get(), errors);
-    }
-    if (policy(service).equals(SINGLE)) {
-      requireSingle(Services.clusterIps(service), "cluster IPs", service, errors);
-      requireSingle(Services.families(service), "IP families", service, errors);
-    }
-    service = withFamiliesOfAddresses(service, errors);
-    refuseIfAny(name, errors);
-    if (isHeadlessWithoutSelector(service)) {
-      return withMissingFamilies(service, /* isSecondPossible= */ true);
-    }
-    refuseIfAny(name, unavailableFamilyErrors(service));
-    return withMissingFamilies(service, clusterFamilies.size() == 2);
-  }
+    // Such a Service needs nothing from the cluster's network, so it may have any family.
+    boolean isUnbound =
+        Services.isHeadless(submitted)
+            && submitted.object("spec", "selector").orElse(ObjectValue.empty()).isEmpty();
+    String policy =
+        policy(submitted)
+            .or(() -> policy(stored).filter(text -> !text.isEmpty()))
+            .orElse(isUnbound ? REQUIRE_DUAL : SINGLE);
+    ObjectValue service = submitted.withAt(Value.of(policy), "spec", "ipFamilyPolicy");
+    refuseIfAny(name, ServiceAddressRules.errors(service, stored));
 
-  /// Whether an update keeps the policy PreferDualStack, the type, the addresses and the families.
-  /// Then nothing needs to be set.
-  private static boolean keepsPreferDualStack(ObjectValue service, ObjectValue old) {
-    return policy(service).equals(PREFER_DUAL)
-        && (policy(old).isEmpty() || policy(old).equals(PREFER_DUAL))
-        && Services.type(service).equals(Services.type(old))
-        && Services.clusterIps(service).equals(Services.clusterIps(old))
-        && Services.families(service).equals(Services.families(old));
-  }
-
-  /// Removes the second address and family when the policy changes to SingleStack. With another
-  /// policy it is an error to remove them.
-  private static ObjectValue releaseSecondary(
-      ObjectValue submitted, ObjectValue old, List<FieldError> errors) {
-    ObjectValue service = submitted;
-    boolean single = policy(service).equals(SINGLE);
-    for (String member : List.of("clusterIPs", "ipFamilies")) {
-      List<String> now = service.texts("spec", member);
-      List<String> before = old.texts("spec", member);
-      if (single && now.equals(before) && now.size() > 1) {
-        service = service.withAt(ListValue.of(Value.of(now.getFirst())), "spec", member);
-      } else if (!single && !now.isEmpty() && now.size() < before.size()) {
-        errors.add(
-            FieldError.invalid(
-                POLICY,
-                FieldError.quote(policy(service)),
-                "must be 'SingleStack' to release the secondary "
-                    + (member.equals("clusterIPs") ? "cluster IP" : "IP family")));
+    List<FieldError> conflicts = new ArrayList<>();
+    for (PerFamily list : LISTS) {
+      List<String> entries = service.texts("spec", list.field());
+      List<String> before = stored.texts("spec", list.field());
+      if (policy.equals(SINGLE) && entries.size() == 2 && entries.equals(before)) {
+        // Changing only the policy is enough to give up the second family.
+        service = withList(service, list.field(), entries.subList(0, 1));
+      } else {
+        policyConflict(policy, list, entries.size(), before.size()).ifPresent(conflicts::add);
       }
     }
-    return service;
+    List<String> named = namedFamilies(service);
+    int explicit = Services.families(service).size();
+    String addresses = Services.goList(Services.clusterIps(service));
+    for (int i : notConfigured(named, explicit)) {
+      conflicts.add(
+          FieldError.invalid(
+              "spec.clusterIPs[" + i + "]", addresses, named.get(i) + " is " + NOT_CONFIGURED));
+    }
+    refuseIfAny(name, conflicts);
+    refuseIfAny(name, isUnbound ? List.of() : beyondCluster(policy, named));
+
+    // The named families come first, then the cluster's, then the remaining one.
+    int possible = isUnbound ? 2 : configured.size();
+    List<String> families =
+        Stream.of(named, configured, List.of(IPV4, IPV6))
+            .flatMap(List::stream)
+            .distinct()
+            .limit(Math.max(named.size(), policy.equals(SINGLE) ? 1 : possible))
+            .toList();
+    return withList(service, "ipFamilies", families);
   }
 
-  private static void requireSingle(
-      List<String> values, String what, ObjectValue service, List<FieldError> errors) {
-    if (values.size() == 2) {
-      errors.add(
-          FieldError.invalid(
-              POLICY,
-              FieldError.quote(policy(service)),
+  /// Whether an update leaves alone a Service that prefers two families. It then keeps those that
+  /// it has, even if the cluster's have changed.
+  private static boolean isSettled(ObjectValue service, ObjectValue stored) {
+    return policy(service).equals(Optional.of(PREFER_DUAL))
+        && List.of("", PREFER_DUAL).contains(policy(stored).orElse(""))
+        && Stream.<Function<ObjectValue, Object>>of(
+                Services::type, Services::clusterIps, Services::families)
+            .allMatch(part -> part.apply(service).equals(part.apply(stored)));
+  }
+
+  private static Optional<FieldError> policyConflict(
+      String policy, PerFamily list, int size, int storedSize) {
+    if (policy.equals(SINGLE) && size == 2) {
+      return Optional.of(
+          policyError(
+              policy,
               "must be 'RequireDualStack' or 'PreferDualStack' when multiple "
-                  + what
+                  + list.plural()
                   + " are specified"));
     }
+    return !policy.equals(SINGLE) && 0 < size && size < storedSize
+        ? Optional.of(
+            policyError(
+                policy, "must be 'SingleStack' to release the secondary " + list.singular()))
+        : Optional.empty();
   }
 
-  /// Adds the families of addresses for which no family is given.
-  private ObjectValue withFamiliesOfAddresses(ObjectValue service, List<FieldError> errors) {
-    List<String> addresses = Services.clusterIps(service);
-    List<String> families = new ArrayList<>(Services.families(service));
-    int familyCount = families.size();
-    for (int i = familyCount; i < addresses.size() && !addresses.get(i).equals("None"); i++) {
-      IpFamily family = addresses.get(i).indexOf(':') >= 0 ? IpFamily.IPV6 : IpFamily.IPV4;
-      if (clusterFamilies.contains(family)) {
-        families.add(family.toString());
-      } else {
-        errors.add(
-            FieldError.invalid(
-                "spec.clusterIPs[" + i + "]",
-                Services.goList(addresses),
-                family + " is not configured on this cluster"));
-      }
-    }
-    return families.size() == familyCount ? service : withFamilies(service, families);
+  /// Returns `ipFamilies`, continued with the families of further `clusterIPs`.
+  private static List<String> namedFamilies(ObjectValue service) {
+    List<String> explicit = Services.families(service);
+    Stream<String> implied =
+        Services.clusterIps(service).stream()
+            .skip(explicit.size())
+            .takeWhile(address -> !address.equals("None"))
+            .map(address -> address.contains(":") ? IPV6 : IPV4);
+    return Stream.concat(explicit.stream(), implied).toList();
   }
 
-  /// Whether the Service is headless without a selector: it may then have families that the cluster
-  /// does not have.
-  private static boolean isHeadlessWithoutSelector(ObjectValue service) {
-    return Services.isHeadless(service)
-        && service.object("spec", "selector").filter(s -> !s.isEmpty()).isEmpty();
-  }
-
-  /// @param isSecondPossible whether a second family is possible; a Service gets it unless its
-  ///   policy is SingleStack
-  private ObjectValue withMissingFamilies(ObjectValue service, boolean isSecondPossible) {
-    List<String> specified = Services.families(service);
-    List<String> families = new ArrayList<>(specified);
-    if (families.isEmpty()) {
-      families.add(clusterFamilies.getFirst().toString());
-    }
-    if (isSecondPossible && families.size() == 1 && !policy(service).equals(SINGLE)) {
-      boolean ipv4 = families.getFirst().equals(IpFamily.IPV4.toString());
-      families.add((ipv4 ? IpFamily.IPV6 : IpFamily.IPV4).toString());
-    }
-    return families.equals(specified) ? service : withFamilies(service, families);
-  }
-
-  private List<FieldError> unavailableFamilyErrors(ObjectValue service) {
+  private List<FieldError> beyondCluster(String policy, List<String> families) {
     List<FieldError> errors = new ArrayList<>();
-    if (policy(service).equals(REQUIRE_DUAL) && clusterFamilies.size() < 2) {
+    if (policy.equals(REQUIRE_DUAL) && configured.size() < 2) {
+      errors.add(policyError(policy, "this cluster is not configured for dual-stack services"));
+    }
+    for (int i : notConfigured(families, 0)) {
       errors.add(
           FieldError.invalid(
-              POLICY,
-              FieldError.quote(REQUIRE_DUAL),
-              "this cluster is not configured for dual-stack services"));
-    }
-    List<String> families = Services.families(service);
-    for (int i = 0; i < families.size(); i++) {
-      String family = families.get(i);
-      if (clusterFamilies.stream().noneMatch(available -> available.toString().equals(family))) {
-        errors.add(
-            FieldError.invalid(
-                "spec.ipFamilies[" + i + "]",
-                FieldError.quote(family),
-                "not configured on this cluster"));
-      }
+              "spec.ipFamilies[" + i + "]", FieldError.quote(families.get(i)), NOT_CONFIGURED));
     }
     return errors;
+  }
+
+  /// Returns the indexes, from `first` on, of the families that the cluster does not have.
+  private int[] notConfigured(List<String> families, int first) {
+    return IntStream.range(first, families.size())
+        .filter(i -> !configured.contains(families.get(i)))
+        .toArray();
+  }
+
+  private static FieldError policyError(String policy, String detail) {
+    return FieldError.invalid("spec.ipFamilyPolicy", FieldError.quote(policy), detail);
   }
 
   private static void refuseIfAny(String name, List<FieldError> errors) {
@@ -176,12 +161,12 @@ final class ServiceIpFamilies {
     }
   }
 
-  private static String policy(ObjectValue service) {
-    return service.text("spec", "ipFamilyPolicy").orElse("");
+  private static Optional<String> policy(ObjectValue service) {
+    return service.text("spec", "ipFamilyPolicy");
   }
 
-  private static ObjectValue withFamilies(ObjectValue service, List<String> families) {
+  private static ObjectValue withList(ObjectValue service, String field, List<String> texts) {
     return service.withAt(
-        new ListValue(families.stream().<Value>map(Value::of).toList()), "spec", "ipFamilies");
+        new ListValue(texts.stream().<Value>map(Value::of).toList()), "spec", field);
   }
 }
