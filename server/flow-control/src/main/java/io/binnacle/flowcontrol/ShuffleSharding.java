@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.SplittableRandom;
 
 /// Assigns flows to queues by shuffle sharding: each flow gets a hand of queues, and hardly two
 /// flows get the same hand. So a busy flow that fills its queues leaves nearly every other flow an
@@ -23,20 +24,10 @@ final class ShuffleSharding {
 
   /// Returns different numbers below `queues`, chosen by the hash.
   static int[] deal(long hash, int queues, int handSize) {
-    int[] hand = new int[handSize];
-    long rest = hash;
-    for (int i = 0; i < handSize; i++) {
-      int remaining = queues - i;
-      int drawn = (int) Long.remainderUnsigned(rest, remaining);
-      rest = Long.divideUnsigned(rest, remaining);
-      // `drawn` counts only the queues that are not in the hand yet.
-      for (int j = i; j > 0; j--) {
-        if (drawn >= hand[j - 1]) {
-          drawn++;
-        }
-      }
-      hand[i] = drawn;
-    }
-    return hand;
+    return new SplittableRandom(hash)
+        .ints(0, queues)
+        .distinct()
+        .limit(Math.min(handSize, queues))
+        .toArray();
   }
 }
