@@ -2,16 +2,21 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.strategy.KindTraits.DefaultPropagation;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// Computes the finalizers `orphan` and `foregroundDeletion` of an object that is being deleted:
-/// `deletionFinalizersForGarbageCollection` upstream. Pure.
+/// Computes the finalizers `orphan` and `foregroundDeletion` of an object that is being deleted.
+/// Pure.
 public final class GarbageCollectionFinalizers {
   static final String ORPHAN = "orphan";
   static final String FOREGROUND = "foregroundDeletion";
+
+  /// The finalizer of each propagation policy that has one.
+  private static final Map<String, String> BY_POLICY =
+      Map.of("Orphan", ORPHAN, "Foreground", FOREGROUND);
 
   private GarbageCollectionFinalizers() {}
 
@@ -19,51 +24,33 @@ public final class GarbageCollectionFinalizers {
   public static Optional<List<String>> finalizers(
       ObjectValue object, DeleteOptions options, DefaultPropagation defaultPolicy) {
     List<String> before = Metadata.finalizers(object);
-    List<String> after = new ArrayList<>(before);
-    after.removeIf(f -> f.equals(ORPHAN) || f.equals(FOREGROUND));
-    if (orphansDependents(before, options, defaultPolicy)) {
-      after.add(ORPHAN);
-    }
-    if (deletesDependentsFirst(before, options, defaultPolicy)) {
-      after.add(FOREGROUND);
-    }
+    List<String> after =
+        Stream.concat(
+                before.stream().filter(finalizer -> !BY_POLICY.containsValue(finalizer)),
+                chosen(before, options, defaultPolicy).stream())
+            .toList();
     return new HashSet<>(before).equals(new HashSet<>(after))
         ? Optional.empty()
         : Optional.of(after);
   }
 
-  private static boolean orphansDependents(
+  /// The request decides. If it does not, the object's first such finalizer does, and then the
+  /// kind.
+  private static Optional<String> chosen(
       List<String> finalizers, DeleteOptions options, DefaultPropagation defaultPolicy) {
+    Optional<String> requested =
+        options
+            .orphanDependents()
+            .map(orphans -> orphans ? "Orphan" : "Background")
+            .or(options::propagationPolicy);
     if (defaultPolicy == DefaultPropagation.UNSUPPORTED) {
-      return false;
+      return Optional.empty();
     }
-    if (options.orphanDependents().isPresent()) {
-      return options.orphanDependents().get();
-    }
-    if (options.propagationPolicy().isPresent()) {
-      return options.propagationPolicy().get().equals("Orphan");
-    }
-    for (String finalizer : finalizers) {
-      if (finalizer.equals(ORPHAN) || finalizer.equals(FOREGROUND)) {
-        return finalizer.equals(ORPHAN);
-      }
-    }
-    return defaultPolicy == DefaultPropagation.ORPHAN;
-  }
-
-  private static boolean deletesDependentsFirst(
-      List<String> finalizers, DeleteOptions options, DefaultPropagation defaultPolicy) {
-    if (defaultPolicy == DefaultPropagation.UNSUPPORTED || options.orphanDependents().isPresent()) {
-      return false;
-    }
-    if (options.propagationPolicy().isPresent()) {
-      return options.propagationPolicy().get().equals("Foreground");
-    }
-    for (String finalizer : finalizers) {
-      if (finalizer.equals(ORPHAN) || finalizer.equals(FOREGROUND)) {
-        return finalizer.equals(FOREGROUND);
-      }
-    }
-    return false;
+    return requested.isPresent()
+        ? requested.map(BY_POLICY::get)
+        : finalizers.stream()
+            .filter(BY_POLICY::containsValue)
+            .findFirst()
+            .or(() -> Optional.of(ORPHAN).filter(_ -> defaultPolicy == DefaultPropagation.ORPHAN));
   }
 }

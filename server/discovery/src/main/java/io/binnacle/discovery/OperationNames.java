@@ -1,10 +1,16 @@
 package io.binnacle.discovery;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Makes the names and tags of OpenAPI operations as upstream does. Pure.
 final class OperationNames {
   private static final String KUBERNETES_SUFFIX = ".k8s.io";
+
+  /// What an identifier cannot have: a digit at its start, and all but letters, digits and `_`.
+  private static final Pattern SEPARATOR = Pattern.compile("^\\p{Nd}|[^\\p{L}\\p{Nd}_]");
 
   private OperationNames() {}
 
@@ -36,23 +42,17 @@ final class OperationNames {
     return identifier(withoutSuffix(group), /* capitalized= */ false);
   }
 
-  /// Removes the characters that operationIds cannot have, and capitalizes the character after each
-  /// (`ToValidOperationID` upstream).
+  /// Joins the words of a text in camel case.
   ///
-  /// @param capitalized whether the first character is capitalized too
+  /// @param capitalized whether the first word is capitalized too
   static String identifier(String text, boolean capitalized) {
-    StringBuilder valid = new StringBuilder(text.length());
-    boolean capital = capitalized;
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isLetter(c) || c == '_' || (i > 0 && Character.isDigit(c))) {
-        valid.append(capital ? Character.toUpperCase(c) : c);
-        capital = false;
-      } else {
-        capital = true;
-      }
-    }
-    return valid.toString();
+    List<String> words = List.of(SEPARATOR.split(text, -1));
+    return words.stream()
+        .skip(1)
+        .map(OperationNames::capitalize)
+        .collect(
+            Collectors.joining(
+                "", capitalized ? capitalize(words.getFirst()) : words.getFirst(), ""));
   }
 
   static String capitalize(String word) {

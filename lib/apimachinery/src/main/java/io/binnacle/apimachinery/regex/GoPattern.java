@@ -99,24 +99,32 @@ public final class GoPattern {
     return new PikeVm(program, text).hasMatch();
   }
 
-  /// Returns the parts of a text that match, from left to right, as `FindAllString`. An empty match
-  /// directly after another match does not count.
+  /// Returns the parts of a text that match, from left to right. An empty match directly after
+  /// another match does not count.
   ///
   /// @param limit the maximum number of parts; negative for all
   public List<String> findAll(String text, long limit) {
     List<String> found = new ArrayList<>();
     PikeVm search = new PikeVm(program, text);
-    int from = 0;
-    int previousEnd = -1;
-    while ((limit < 0 || found.size() < limit) && from <= text.length() && search.find(from)) {
-      int end = search.end();
-      boolean empty = end == from;
-      if (!empty || search.start() != previousEnd) {
-        found.add(text.substring(search.start(), end));
-      }
-      from = !empty ? end : end < text.length() ? text.offsetByCodePoints(end, 1) : end + 1;
-      previousEnd = end;
+    while (found.size() != limit && (found.isEmpty() ? search.find(0) : findNext(search, text))) {
+      found.add(text.substring(search.start(), search.end()));
     }
     return found;
+  }
+
+  /// Moves a search from one match to the next, which must end later.
+  private static boolean findNext(PikeVm search, String text) {
+    int end = search.end();
+    if (end == text.length()) {
+      return false;
+    }
+    // After an empty match, a search from the same position would find it again.
+    if (search.start() < end) {
+      boolean isFound = search.find(end);
+      if (!isFound || search.end() > end) {
+        return isFound;
+      }
+    }
+    return search.find(text.offsetByCodePoints(end, 1));
   }
 }

@@ -5,7 +5,9 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -16,6 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Authorizes changes in the status of ResourceClaims, in addition to the permission for `/status`
 /// (KEP-4817): changing the scheduler's allocation needs permission for `resourceclaims/binding` in
@@ -23,12 +28,45 @@ import java.util.function.Function;
 /// with the driver's name. Thread-safe.
 final class ResourceClaimStatusAuthorization {
   private static final String GROUP = "resource.k8s.io";
-  private static final String SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
-  private static final String WHOLE_CLUSTER = "";
-  private static final String ANY_NAME = "";
+  private static final Pattern SERVICE_ACCOUNT =
+      Pattern.compile("system:serviceaccount:[^:]*:[^:]*");
+  private static final ObjectKey WHOLE_CLUSTER = new ObjectKey("", "");
   private static final String NODE_NAME_KEY = "authentication.kubernetes.io/node-name";
 
   private final Function<ResourceAccess, Optional<String>> denialReason;
+
+  /// A permission that a change needs.
+  ///
+  /// @param field where a refusal is reported
+  /// @param change what the message says was changed
+  /// @param verbs any of them is enough
+  /// @param shownVerbs how the message prints them
+  private record Need(
+      String field,
+      String change,
+      String subresource,
+      ObjectKey object,
+      List<String> verbs,
+      String shownVerbs) {
+    ResourceAccess access(UserInfo user, String verb) {
+      return new ResourceAccess(
+          user,
+          verb,
+          GROUP,
+          "v1",
+          "resourceclaims",
+          subresource,
+          object.namespace(),
+          object.name());
+    }
+
+    FieldError error(String reason) {
+      return FieldError.forbidden(
+          field,
+          "changing %s requires resource=\"resourceclaims/%s\", verb=\"%s\" permission: %s"
+              .formatted(change, subresource, shownVerbs, reason));
+    }
+  }
 
   /// @param denialReason returns why a user is not authorized; empty when the user is authorized
   ResourceClaimStatusAuthorization(Function<ResourceAccess, Optional<String>> denialReason) {
@@ -36,111 +74,78 @@ final class ResourceClaimStatusAuthorization {
   }
 
   List<FieldError> errors(ObjectValue claim, ObjectValue old, WriteContext context) {
-    List<FieldError> errors = new ArrayList<>();
-    if (hasChanged(claim, old, "allocation") || hasChanged(claim, old, "reservedFor")) {
-      denialReason
-          .apply(access(context, context.verb(), "binding", WHOLE_CLUSTER, ANY_NAME))
-          .map(
-              reason ->
-                  FieldError.forbidden(
-                      "status.allocation",
-                      "changing status.allocation or status.reservedFor requires"
-                          + " resource=\"resourceclaims/binding\", verb=\""
-                          + context.verb()
-                          + "\" permission: "
-                          + reason))
-          .ifPresent(errors::add);
+    return needs(claim, old, context).stream()
+        .flatMap(need -> refusal(need, context.user()).stream())
+        .toList();
+  }
+
+  private static List<Need> needs(ObjectValue claim, ObjectValue old, WriteContext context) {
+    List<Need> needs = new ArrayList<>();
+    String verb = context.verb();
+    if (!Stream.of("allocation", "reservedFor")
+        .allMatch(f -> KindTraits.semanticDeepEqual(claim.at("status", f), old.at("status", f)))) {
+      needs.add(
+          new Need(
+              "status.allocation",
+              "status.allocation or status.reservedFor",
+              "binding",
+              WHOLE_CLUSTER,
+              List.of(verb),
+              verb));
     }
     if (claim.at("status", "allocation").isPresent()) {
-      checkDrivers(claim, old, context, errors);
-    }
-    return errors;
-  }
-
-  private static boolean hasChanged(ObjectValue claim, ObjectValue old, String member) {
-    return !KindTraits.semanticDeepEqual(claim.at("status", member), old.at("status", member));
-  }
-
-  private void checkDrivers(
-      ObjectValue claim, ObjectValue old, WriteContext context, List<FieldError> errors) {
-    List<String> verbs = new ArrayList<>();
-    if (runsOnAllocatedNode(context.user(), claim)) {
-      verbs.add("associated-node:" + context.verb());
-    }
-    verbs.add("arbitrary-node:" + context.verb());
-    for (String driver : changedDrivers(claim, old)) {
-      List<String> refusals = new ArrayList<>();
-      for (String verb : verbs) {
-        denialReason
-            .apply(access(context, verb, "driver", context.key().namespace(), driver))
-            .ifPresent(refusals::add);
-      }
-      if (refusals.size() == verbs.size()) {
-        errors.add(
-            FieldError.forbidden(
-                "status.devices",
-                "changing status.devices requires resource=\"resourceclaims/driver\", verb=\"["
-                    + String.join(" ", verbs)
-                    + "]\" permission: "
-                    + refusals.getFirst()));
+      List<String> verbs =
+          isOnNodeOf(claim, context.user())
+              ? List.of("associated-node:" + verb, "arbitrary-node:" + verb)
+              : List.of("arbitrary-node:" + verb);
+      String shown = "[" + String.join(" ", verbs) + "]";
+      for (String driver : driversOfDifference(claim, old)) {
+        ObjectKey key = new ObjectKey(context.key().namespace(), driver);
+        needs.add(new Need("status.devices", "status.devices", "driver", key, verbs, shown));
       }
     }
+    return needs;
   }
 
-  private static ResourceAccess access(
-      WriteContext context, String verb, String subresource, String namespace, String name) {
-    return new ResourceAccess(
-        context.user(), verb, GROUP, "v1", "resourceclaims", subresource, namespace, name);
+  private Optional<FieldError> refusal(Need need, UserInfo user) {
+    List<Optional<String>> denials =
+        need.verbs().stream().map(verb -> denialReason.apply(need.access(user, verb))).toList();
+    return denials.contains(Optional.<String>empty())
+        ? Optional.empty()
+        : denials.getFirst().map(need::error);
   }
 
-  /// The drivers whose devices were added, removed or changed.
-  private static Set<String> changedDrivers(ObjectValue claim, ObjectValue old) {
-    Map<List<String>, ObjectValue> before = new HashMap<>();
-    for (Value device : old.items("status", "devices")) {
-      if (device instanceof ObjectValue oldDevice) {
-        before.put(ResourceClaimStrategy.deviceId(oldDevice), oldDevice);
-      }
-    }
-    TreeSet<String> drivers = new TreeSet<>();
-    for (Value device : claim.items("status", "devices")) {
-      if (device instanceof ObjectValue after) {
-        Optional<ObjectValue> oldDevice =
-            Optional.ofNullable(before.remove(ResourceClaimStrategy.deviceId(after)));
-        if (!oldDevice.equals(Optional.of(after))) {
-          drivers.add(after.text("driver").orElse(""));
-        }
-      }
-    }
-    before.keySet().forEach(removed -> drivers.add(removed.getFirst()));
-    return drivers;
+  /// Returns the drivers of the entries in `status.devices` that only one of two claims has, or has
+  /// more often.
+  private static Set<String> driversOfDifference(ObjectValue one, ObjectValue other) {
+    Map<ObjectValue, Integer> surplus = new HashMap<>();
+    one.objects("status", "devices").forEach(device -> surplus.merge(device, 1, Integer::sum));
+    other.objects("status", "devices").forEach(device -> surplus.merge(device, -1, Integer::sum));
+    surplus.values().removeIf(count -> count == 0);
+    return surplus.keySet().stream()
+        .map(device -> device.text("driver").orElse(""))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /// Whether the user is a service account whose token is bound to the node that the claim is
-  /// allocated to.
-  private static boolean runsOnAllocatedNode(UserInfo user, ObjectValue claim) {
+  /// Whether the user is a service account whose token is bound to a node, and the claim's node
+  /// selector selects this node by name and says nothing else.
+  private static boolean isOnNodeOf(ObjectValue claim, UserInfo user) {
     List<String> nodes = user.extra().getOrDefault(NODE_NAME_KEY, List.of());
-    return user.name().startsWith(SERVICE_ACCOUNT_PREFIX)
-        && user.name().split(":", -1).length == 4
-        && nodes.size() == 1
-        && NameRules.dnsSubdomain(nodes.getFirst()).isEmpty()
-        && allocatedNode(claim).equals(nodes);
-  }
-
-  /// The name of the node if the node selector selects exactly one by name, else nothing.
-  private static List<String> allocatedNode(ObjectValue claim) {
-    List<Value> terms = claim.items("status", "allocation", "nodeSelector", "nodeSelectorTerms");
-    if (terms.size() != 1 || !(terms.getFirst() instanceof ObjectValue term)) {
-      return List.of();
+    if (!SERVICE_ACCOUNT.matcher(user.name()).matches()
+        || nodes.size() != 1
+        || !NameRules.dnsSubdomain(nodes.getFirst()).isEmpty()) {
+      return false;
     }
-    List<Value> fields = term.items("matchFields");
-    boolean selectsByName =
-        term.items("matchExpressions").isEmpty()
-            && fields.size() == 1
-            && fields.getFirst() instanceof ObjectValue field
-            && field.text("key").orElse("").equals("metadata.name")
-            && field.text("operator").orElse("").equals("In");
-    List<String> names =
-        selectsByName ? ((ObjectValue) fields.getFirst()).texts("values") : List.of();
-    return names.size() == 1 ? names : List.of();
+    ObjectValue byName =
+        ObjectValue.builder()
+            .put("key", "metadata.name")
+            .put("operator", "In")
+            .put("values", ListValue.of(Value.of(nodes.getFirst())))
+            .build();
+    List<Value> terms = claim.items("status", "allocation", "nodeSelector", "nodeSelectorTerms");
+    return terms.size() == 1
+        && terms.getFirst() instanceof ObjectValue term
+        && term.items("matchExpressions").isEmpty()
+        && term.items("matchFields").equals(List.of(byName));
   }
 }

@@ -20,6 +20,6 @@ class CompletionIndexesTest {
   }
 
   private static CompletionIndexes indexes(LongStream all) {
-    return new CompletionIndexes(all.mapToObj(i -> new long[] {i, i}).toList(), COUNT + 1);
+    return new CompletionIndexes(all.mapToObj(i -> new CompletionIndexes.Interval(i, i)).toList());
   }
 }

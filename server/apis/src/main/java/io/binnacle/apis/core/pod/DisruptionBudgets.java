@@ -27,8 +27,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Checks whether the PodDisruptionBudget of a pod allows an eviction, and decrements its
-/// `disruptionsAllowed`, as `pkg/registry/core/pod/storage/eviction.go` of Kubernetes 1.36 does.
-/// Thread-safe.
+/// `disruptionsAllowed`. Thread-safe.
 final class DisruptionBudgets {
   private static final GroupVersionResource BUDGETS =
       new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
@@ -67,7 +66,7 @@ final class DisruptionBudgets {
   ///
   /// @param dryRun whether to check the budget without decrementing it
   /// @throws ApiException 429 when the budget does not allow the eviction at the moment
-  Permission checkAndDecrement(ObjectValue pod, boolean dryRun, Deadline deadline) {
+  Permission permit(ObjectValue pod, boolean dryRun, Deadline deadline) {
     List<ObjectValue> matching = budgetsOf(pod, deadline);
     if (matching.isEmpty()) {
       return Permission.GRANTED;

@@ -109,7 +109,7 @@ final class EvictionOperation implements Operation {
         pod = readPod(target);
       }
     }
-    switch (budgets.checkAndDecrement(pod, options.dryRun(), target.request().deadline())) {
+    switch (budgets.permit(pod, options.dryRun(), target.request().deadline())) {
       case GRANTED -> delete(target, options);
       case WHILE_UNREADY -> {
         try {

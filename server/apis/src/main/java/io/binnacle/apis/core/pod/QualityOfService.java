@@ -6,65 +6,50 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /// Computes the QoS class of a pod: Guaranteed when the CPU and memory limits of every container
-/// equal its requests, BestEffort when no container has limits or requests, Burstable otherwise
-/// (`pkg/apis/core/helper/qos`).
+/// equal its requests, BestEffort when no container has limits or requests, Burstable otherwise.
 public final class QualityOfService {
-  private static final List<String> COUNTED_RESOURCES = List.of("cpu", "memory");
-
   private QualityOfService() {}
 
   /// The QoS class of a pod.
   public static String of(ObjectValue pod) {
-    List<Value> resourceOwners = new ArrayList<>();
-    if (pod.at("spec", "resources").isPresent()) {
-      pod.object("spec").ifPresent(resourceOwners::add);
-    } else {
-      resourceOwners.addAll(pod.items("spec", "containers"));
-      resourceOwners.addAll(pod.items("spec", "initContainers"));
-    }
-    Map<String, BigDecimal> requests = new HashMap<>();
-    Map<String, BigDecimal> limits = new HashMap<>();
-    boolean allLimited = true;
-    for (Value resourceOwner : resourceOwners) {
-      if (resourceOwner instanceof ObjectValue container) {
-        add(container, "requests", requests);
-        allLimited &= add(container, "limits", limits).containsAll(COUNTED_RESOURCES);
-      }
-    }
+    List<ObjectValue> consumers =
+        pod.at("spec", "resources").isPresent()
+            ? pod.object("spec").stream().toList()
+            : Stream.of("containers", "initContainers")
+                .flatMap(field -> pod.objects("spec", field).stream())
+                .toList();
+    String byCpu = classFor("cpu", consumers);
+    return byCpu.equals(classFor("memory", consumers)) ? byCpu : "Burstable";
+  }
+
+  /// Returns the class that the pod would have if only one resource counted. No request may exceed
+  /// its limit, so the totals are equal only if each request equals its limit.
+  private static String classFor(String resource, List<ObjectValue> consumers) {
+    List<BigDecimal> requests = positiveAmounts(consumers, "requests", resource);
+    List<BigDecimal> limits = positiveAmounts(consumers, "limits", resource);
     if (requests.isEmpty() && limits.isEmpty()) {
       return "BestEffort";
     }
-    boolean guaranteed = allLimited && requests.size() == limits.size();
-    for (Map.Entry<String, BigDecimal> request : requests.entrySet()) {
-      BigDecimal limit = limits.get(request.getKey());
-      guaranteed &= limit != null && limit.compareTo(request.getValue()) == 0;
-    }
-    return guaranteed ? "Guaranteed" : "Burstable";
+    return limits.size() == consumers.size() && total(limits).compareTo(total(requests)) == 0
+        ? "Guaranteed"
+        : "Burstable";
   }
 
-  /// Adds the amounts above zero to `sums` and returns the resources with such an amount.
-  private static Set<String> add(ObjectValue container, String kind, Map<String, BigDecimal> sums) {
-    Set<String> found = new HashSet<>();
-    for (String resource : COUNTED_RESOURCES) {
-      container
-          .at("resources", kind, resource)
-          .map(QualityOfService::amount)
-          .filter(a -> a.signum() > 0)
-          .ifPresent(
-              a -> {
-                found.add(resource);
-                sums.merge(resource, a, BigDecimal::add);
-              });
-    }
-    return found;
+  private static List<BigDecimal> positiveAmounts(
+      List<ObjectValue> consumers, String field, String resource) {
+    return consumers.stream()
+        .flatMap(consumer -> consumer.at("resources", field, resource).stream())
+        .map(QualityOfService::amount)
+        .filter(amount -> amount.signum() > 0)
+        .toList();
+  }
+
+  private static BigDecimal total(List<BigDecimal> amounts) {
+    return amounts.stream().reduce(BigDecimal::add).orElse(BigDecimal.ZERO);
   }
 
   /// Returns the amount of a quantity; zero for an invalid one, which validation refuses elsewhere.
