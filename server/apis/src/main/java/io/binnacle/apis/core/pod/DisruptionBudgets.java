@@ -180,24 +180,25 @@ final class DisruptionBudgets {
   }
 
   private static String whyNoneAllowed(ObjectValue budget, String name) {
-    for (Value value : budget.items("status", "conditions")) {
-      if (value instanceof ObjectValue condition
-          && condition.text("type").orElse("").equals("DisruptionAllowed")
-          && condition.text("status").orElse("").equals("False")
-          && condition.text("reason").orElse("").equals("SyncFailed")) {
-        return "The disruption budget "
-            + name
-            + " does not allow evicting pods currently because it failed sync: "
-            + condition.text("message").orElse("");
-      }
+    ObjectValue explanation =
+        budget.objects("status", "conditions").stream()
+            .filter(condition -> condition.hasTextAt("DisruptionAllowed", "type"))
+            .filter(condition -> condition.hasTextAt("False", "status"))
+            .findFirst()
+            .orElse(ObjectValue.empty());
+    String reason = explanation.text("reason").orElse("");
+    String message = explanation.text("message").orElse("");
+    String subject = "The disruption budget " + name;
+    String refusal = subject + " does not allow evicting pods currently";
+    if (reason.equals("SyncFailed") && !message.isEmpty()) {
+      return refusal + " because it failed sync: " + message;
     }
-    return "The disruption budget "
-        + name
-        + " needs "
-        + count(budget, "desiredHealthy")
-        + " healthy pods and has "
-        + count(budget, "currentHealthy")
-        + " currently";
+    long desired = count(budget, "desiredHealthy");
+    long healthy = count(budget, "currentHealthy");
+    if (healthy <= desired) {
+      return subject + " needs " + desired + " healthy pods and has " + healthy + " currently";
+    }
+    return message.isEmpty() ? refusal : refusal + " (" + reason + "): " + message;
   }
 
   /// Sets the condition `DisruptionAllowed` to `False`, since the eviction uses up the budget.

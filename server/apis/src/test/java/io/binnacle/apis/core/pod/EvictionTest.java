@@ -8,6 +8,8 @@ import io.binnacle.spi.value.ObjectValue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What PodDisruptionBudgets allow and forbid.
 class EvictionTest {
@@ -181,6 +183,31 @@ class EvictionTest {
         .contains("The disruption budget b needs 1 healthy pods and has 1 currently");
     assertThat(engine.send("GET " + PODS + "/p").body().text("metadata", "deletionTimestamp"))
         .isEmpty();
+  }
+
+  /// The messages are those of kube-apiserver 1.36.3.
+  @ParameterizedTest
+  @CsvSource({
+    "1, False, Why, text, needs 1 healthy pods and has 1 currently",
+    "1, False, SyncFailed, '', needs 1 healthy pods and has 1 currently",
+    "1, False, SyncFailed, text, does not allow evicting pods currently because it failed sync: text",
+    "2, False, Why, text, does not allow evicting pods currently (Why): text",
+    "2, False, Why, '', does not allow evicting pods currently",
+    "2, True, Why, text, does not allow evicting pods currently",
+  })
+  void saysWhyABudgetAllowsNoEviction(
+      int healthy, String status, String reason, String message, String why) {
+    budget(
+        "b",
+        """
+        {"observedGeneration":1,"disruptionsAllowed":0,"currentHealthy":%d,"desiredHealthy":1,
+         "expectedPods":2,"conditions":[{"type":"DisruptionAllowed","status":"%s","reason":"%s",
+         "message":"%s","lastTransitionTime":"2020-01-01T00:00:00Z"}]}
+        """
+            .formatted(healthy, status, reason, message));
+
+    assertThat(evict("").body().objects("details", "causes").getFirst().text("message"))
+        .contains("The disruption budget b " + why);
   }
 
   @Test
