@@ -87,7 +87,7 @@ final class SchemaRules {
   ///
   /// @param validation the field that holds the schema
   /// @param hasStatus whether the subresource `status` is enabled
-  /// @param unchanged whether the stored definition has the same schema
+  /// @param unchanged whether the stored CRD has the same schema
   void check(ValidatedField validation, boolean hasStatus, boolean unchanged) {
     ValidatedField schema = validation.field("openAPIV3Schema");
     if (!schema.isPresent()) {
