@@ -1,9 +1,7 @@
 package io.binnacle.controllers.scheduler;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -15,8 +13,9 @@ import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodResourceClaimStatus;
 import java.time.Clock;
 import java.util.Collections;
 import java.util.List;
@@ -45,13 +44,14 @@ record ClusterUpdates(
     Clock clock) {
 
   static boolean isPodOrNode(ObjectChange change) {
-    return change.resource().equals(Pods.RESOURCE) || change.resource().equals(Nodes.RESOURCE);
+    return change.resource().equals(Pod.TYPE.resource())
+        || change.resource().equals(Node.TYPE.resource());
   }
 
   void apply(ObjectChange change) {
-    if (change.resource().equals(Pods.RESOURCE)) {
+    if (change.resource().equals(Pod.TYPE.resource())) {
       applyPod(change);
-    } else if (change.resource().equals(Nodes.RESOURCE)) {
+    } else if (change.resource().equals(Node.TYPE.resource())) {
       applyNode(change);
     } else {
       retry(new ClusterChange.OfObject(change.resource(), change.before(), change.after()));
@@ -59,39 +59,39 @@ record ClusterUpdates(
   }
 
   private void applyNode(ObjectChange change) {
-    Optional<Node> before =
-        change.before().flatMap(node -> cluster.node(ObjectMeta.name(node))).map(NodeInfo::node);
-    Optional<Node> after = change.after().map(Node::of);
+    Optional<ParsedNode> before =
+        change.before().flatMap(node -> cluster.node(Node.of(node).name())).map(NodeInfo::node);
+    Optional<ParsedNode> after = change.after().map(Node::of).map(ParsedNode::of);
     after.ifPresentOrElse(
         cluster::put, () -> before.ifPresent(node -> cluster.removeNode(node.name())));
     retry(new ClusterChange.OfNode(before, after));
   }
 
   private void applyPod(ObjectChange change) {
-    String uid = change.after().or(change::before).map(ObjectMeta::uid).orElse("");
-    change
-        .before()
-        .map(ObjectMeta::uid)
-        .filter(replaced -> !replaced.equals(uid))
-        .ifPresent(this::removePod);
-    Optional<ObjectValue> current = change.after().filter(pod -> !needsNoNode(pod));
-    if (current.isEmpty()) {
+    Optional<Pod> before = change.before().map(Pod::of);
+    Optional<Pod> after = change.after().map(Pod::of);
+    String uid = after.or(() -> before).map(Pod::uid).orElse("");
+    before.map(Pod::uid).filter(replaced -> !replaced.equals(uid)).ifPresent(this::removePod);
+    Pod current = after.filter(pod -> !needsNoNode(pod)).orElse(null);
+    if (current == null) {
       removePod(uid);
-    } else if (Pods.node(current.get()).isEmpty()) {
+    } else if (current.spec().nodeName().isEmpty()) {
       // Very many pods may wait, and this is half of each.
       applyWaiting(
           PodInfo.of(
-              exposesPods ? current.get() : current.get().withoutAt("metadata", "managedFields")));
+              exposesPods
+                  ? current
+                  : current.withMetadata(meta -> meta.withManagedFields(List.of()))));
     } else {
-      boolean wasAssigned = change.before().filter(pod -> !Pods.node(pod).isEmpty()).isPresent();
-      PodInfo pod = PodInfo.of(current.get());
+      boolean wasAssigned = before.filter(pod -> !pod.spec().nodeName().isEmpty()).isPresent();
+      PodInfo pod = PodInfo.of(current);
       applyAssigned(exposesPods ? pod : pod.summary(), wasAssigned);
     }
   }
 
   /// Whether a pod has ended, or is being deleted before it has a node.
-  private static boolean needsNoNode(ObjectValue pod) {
-    return Pods.hasEnded(pod) || (ObjectMeta.isBeingDeleted(pod) && Pods.node(pod).isEmpty());
+  private static boolean needsNoNode(Pod pod) {
+    return Pods.hasEnded(pod) || (pod.isBeingDeleted() && pod.spec().nodeName().isEmpty());
   }
 
   private void removePod(String uid) {
@@ -158,7 +158,7 @@ record ClusterUpdates(
       cluster.nominations().put(pod, pod.nominatedNode());
     }
     if (before.isEmpty()) {
-      boolean isGated = !pod.object().objects("spec", "schedulingGates").isEmpty();
+      boolean isGated = !pod.object().spec().schedulingGates().isEmpty();
       if (!isGated) {
         queue.add(pod);
       }
@@ -185,16 +185,13 @@ record ClusterUpdates(
 
   /// The status does not count: the scheduler's own report of a failure must not cause a retry.
   private static boolean isEdited(PodInfo before, PodInfo after) {
-    return !before.object().at("spec").equals(after.object().at("spec"))
-        || !before
-            .object()
-            .at("metadata", "annotations")
-            .equals(after.object().at("metadata", "annotations"));
+    return !before.object().spec().equals(after.object().spec())
+        || !before.object().annotations().equals(after.object().annotations());
   }
 
   /// Returns the ResourceClaims that were created for a pod from templates.
-  private static List<Value> createdClaims(PodInfo pod) {
-    return pod.object().items("status", "resourceClaimStatuses");
+  private static List<PodResourceClaimStatus> createdClaims(PodInfo pod) {
+    return pod.object().status().resourceClaimStatuses();
   }
 
   /// Releases what plugins have reserved for a pod that does not get its node, and retries the pods

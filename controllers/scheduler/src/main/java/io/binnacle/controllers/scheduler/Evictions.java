@@ -1,19 +1,14 @@
 package io.binnacle.controllers.scheduler;
 
 import io.binnacle.controllers.meta.ConcurrentCalls;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
 import java.util.List;
 
 /// Evicts the victims of preemption: pods with a lower priority than one that waits.
-record Evictions(PodStatusWriter statuses, ControllerClient client) {
-  private static final int NOT_FOUND = 404;
-
+record Evictions(PodStatusWriter statuses, TypedClient client) {
   /// Another pod has the name by now.
   private static final int CONFLICT = 409;
 
@@ -32,16 +27,13 @@ record Evictions(PodStatusWriter statuses, ControllerClient client) {
     PodInfo preemptor = step.queued().pod();
     try {
       statuses.markPreempted(victim, preemptor.schedulerName(), client);
-      client.delete(
-          Pods.RESOURCE,
-          victim.key(),
-          ObjectValue.of("preconditions", ObjectValue.of("uid", Value.of(victim.uid()))));
-    } catch (ApiFailure e) {
-      if (e.status().code() == NOT_FOUND || e.status().code() == CONFLICT) {
-        return;
+      if (client.delete(victim.object())) {
+        client.untyped().recordEvent(SchedulerEvents.preempted(victim, preemptor, step.node()));
       }
-      throw e;
+    } catch (ApiFailure e) {
+      if (e.status().code() != CONFLICT) {
+        throw e;
+      }
     }
-    client.recordEvent(SchedulerEvents.preempted(victim, preemptor, step.node()));
   }
 }

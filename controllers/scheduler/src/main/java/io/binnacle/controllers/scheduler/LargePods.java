@@ -3,10 +3,8 @@ package io.binnacle.controllers.scheduler;
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,23 +34,23 @@ final class LargePods {
     this.budget = budget;
   }
 
-  static boolean isLarge(ObjectValue pod) {
-    return HeapSize.of(pod, LARGE_BYTES) > LARGE_BYTES;
+  static boolean isLarge(Pod pod) {
+    return HeapSize.of(pod.json(), LARGE_BYTES) > LARGE_BYTES;
   }
 
   /// Records the new state of a pod.
   ///
   /// @param large the pod if it exists and [#isLarge]
   /// @return the deferred pods for which there is room now
-  synchronized List<ObjectKey> update(ObjectKey key, Optional<ObjectValue> large) {
+  synchronized List<ObjectKey> update(ObjectKey key, Optional<Pod> large) {
     RequestMemory released = admitted.remove(key);
     if (released != null) {
       released.close();
     }
     Optional<Long> size =
         large
-            .filter(pod -> Pods.node(pod).isEmpty() && !ObjectMeta.isBeingDeleted(pod))
-            .map(pod -> HeapSize.of(pod, Long.MAX_VALUE));
+            .filter(pod -> pod.spec().nodeName().isEmpty() && !pod.isBeingDeleted())
+            .map(pod -> HeapSize.of(pod.json(), Long.MAX_VALUE));
     if (size.isPresent() && !tryAdmit(key, size.get())) {
       deferred.put(key, size.get());
     } else {

@@ -1,20 +1,19 @@
 package io.binnacle.controllers.scheduler;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Clock;
-import java.util.List;
+import java.time.Instant;
 import java.util.Optional;
 
 /// Writes the results of scheduling to the status of pods.
@@ -35,9 +34,9 @@ record PodStatusWriter(Clock clock) {
   /// @param reason `Unschedulable` or `SchedulerError`
   /// @param nominatedNode the nominated node; empty for none
   void markUnscheduled(
-      PodInfo pod, String reason, String message, String nominatedNode, ControllerClient client)
+      PodInfo pod, String reason, String message, String nominatedNode, TypedClient client)
       throws SpiException {
-    var condition = new Conditions.Condition(SCHEDULED, "False", reason, message);
+    var condition = Conditions.of(SCHEDULED, false, reason, message);
     Optional<PodInfo> pending = Optional.of(pod);
     for (int attempt = 0; attempt < MAX_ATTEMPTS && pending.isPresent(); attempt++) {
       if (markIfUnchanged(pending.get(), condition, nominatedNode, client)) {
@@ -45,14 +44,14 @@ record PodStatusWriter(Clock clock) {
       }
       pending =
           client
-              .fetch(Pods.RESOURCE, pod.key(), "")
-              .filter(now -> ObjectMeta.uid(now).equals(pod.uid()) && Pods.node(now).isEmpty())
+              .fetch(Pod.TYPE, pod.key())
+              .filter(now -> now.uid().equals(pod.uid()) && now.spec().nodeName().isEmpty())
               .map(PodInfo::of);
     }
   }
 
   private boolean markIfUnchanged(
-      PodInfo pod, Conditions.Condition condition, String nominatedNode, ControllerClient client)
+      PodInfo pod, Condition condition, String nominatedNode, TypedClient client)
       throws ApiFailure {
     ObjectValue change = change(pod, condition);
     if (!pod.nominatedNode().equals(nominatedNode)) {
@@ -64,7 +63,7 @@ record PodStatusWriter(Clock clock) {
   /// Writes the nominated node of a pod.
   ///
   /// @param node empty for none
-  void nominate(PodInfo pod, String node, ControllerClient client) throws ApiFailure {
+  void nominate(PodInfo pod, String node, TypedClient client) throws ApiFailure {
     if (!pod.nominatedNode().equals(node)) {
       patch(pod, ObjectValue.of(NOMINATED_NODE, nodeValue(node)), client);
     }
@@ -75,64 +74,55 @@ record PodStatusWriter(Clock clock) {
   }
 
   /// Writes that a pod is evicted for one with a higher priority.
-  void markPreempted(PodInfo victim, String schedulerName, ControllerClient client)
-      throws ApiFailure {
+  void markPreempted(PodInfo victim, String schedulerName, TypedClient client) throws ApiFailure {
     patch(
         victim,
         change(
             victim,
-            new Conditions.Condition(
+            Conditions.of(
                 "DisruptionTarget",
-                "True",
+                true,
                 "PreemptionByScheduler",
                 schedulerName + ": preempting to accommodate a higher priority pod")),
         client);
   }
 
   /// Returns the change of a status that sets a condition; empty if the pod has it already.
-  private ObjectValue change(PodInfo pod, Conditions.Condition condition) {
-    Optional<ObjectValue> before = Conditions.find(pod.object(), condition.type());
-    String transition =
+  private ObjectValue change(PodInfo pod, Condition condition) {
+    long generation = pod.object().metadata().generation();
+    Optional<Condition> before = Conditions.find(pod.object(), condition.type());
+    Optional<Instant> since =
         before
-            .filter(previous -> previous.hasTextAt(condition.status(), "status"))
-            .flatMap(previous -> previous.text("lastTransitionTime"))
-            .orElseGet(() -> Timestamps.seconds(clock.instant()));
-    ObjectValue after =
-        ObjectValue.builder()
-            .put("type", condition.type())
-            .put("observedGeneration", ObjectMeta.generation(pod.object()))
-            .put("status", condition.status())
-            .put("lastTransitionTime", transition)
-            .put("reason", condition.reason())
-            .put("message", condition.message())
-            .build();
-    boolean isSame =
-        before.isPresent()
-            && after.names().stream()
-                .allMatch(name -> after.get(name).equals(before.get().get(name)));
-    return isSame
-        ? ObjectValue.empty()
-        : ObjectValue.of("conditions", new ListValue(List.of(after)));
+            .filter(old -> old.status().equals(condition.status()))
+            .flatMap(Condition::lastTransitionTime);
+    if (since.isPresent()
+        && before.orElseThrow().observedGeneration() == generation
+        && Conditions.has(pod.object(), condition)) {
+      return ObjectValue.empty();
+    }
+    Condition after =
+        condition
+            .withObservedGeneration(generation)
+            .withLastTransitionTime(since.orElseGet(clock::instant));
+    return ObjectValue.of("conditions", ListValue.of(after.json()));
   }
 
-  private static void patch(PodInfo pod, ObjectValue status, ControllerClient client)
-      throws ApiFailure {
+  private static void patch(PodInfo pod, ObjectValue status, TypedClient client) throws ApiFailure {
     var _ = tryPatch(pod, "uid", status, client);
   }
 
   /// @param precondition the key in `metadata` whose value must be unchanged
   /// @return false if it has changed, or if the pod is gone
   private static boolean tryPatch(
-      PodInfo pod, String precondition, ObjectValue status, ControllerClient client)
-      throws ApiFailure {
+      PodInfo pod, String precondition, ObjectValue status, TypedClient client) throws ApiFailure {
     if (status.isEmpty()) {
       return true;
     }
-    Value expected = pod.object().at("metadata", precondition).orElseThrow();
+    Value expected = pod.object().json().at("metadata", precondition).orElseThrow();
     ObjectValue change =
         ObjectValue.of("metadata", ObjectValue.of(precondition, expected)).with("status", status);
     try {
-      var _ = client.patch(Pods.RESOURCE, pod.key(), "status", Patch.strategicMerge(change));
+      client.patch(pod.object(), "status", Patch.strategicMerge(change));
       return true;
     } catch (ApiFailure e) {
       if (e.status().code() == NOT_FOUND || e.status().code() == CONFLICT) {

@@ -2,28 +2,27 @@ package io.binnacle.controllers.scheduler;
 
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.devices.DynamicResources;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
-import io.binnacle.controllers.scheduler.plugins.InterPodAffinity;
 import io.binnacle.controllers.scheduler.queue.PodBackoff;
 import io.binnacle.controllers.scheduler.volumes.VolumeObjects;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Namespace;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -40,7 +39,7 @@ import java.util.random.RandomGenerator;
 ///
 /// A key only wakes a worker, which then schedules the waiting pod with the highest priority. The
 /// workers choose nodes one after the other, and write the bindings in parallel.
-final class SchedulerController implements Controller, Lifecycle {
+final class SchedulerController implements TypedController, Lifecycle {
   private static final int WORKERS = 32;
 
   /// The key for changes after which waiting pods may be schedulable.
@@ -53,7 +52,7 @@ final class SchedulerController implements Controller, Lifecycle {
       new LargePods(
           new MemoryBudget(
               Runtime.getRuntime().maxMemory() / HEAP_PER_WAITING_BYTE, Duration.ZERO));
-  private final Informer pods;
+  private final TypedInformer<Pod> pods;
   private final Map<String, Profile> profiles;
   private final List<SchedulingPlugin> plugins;
   private final PodBackoff backoff;
@@ -67,7 +66,7 @@ final class SchedulerController implements Controller, Lifecycle {
   SchedulerController(Map<String, Profile> profiles, PodBackoff backoff, PluginContext context) {
     this.profiles = Map.copyOf(profiles);
     this.plugins = profiles.values().stream().flatMap(Profile::plugins).distinct().toList();
-    this.pods = context.informer(Pods.RESOURCE);
+    this.pods = TypedInformer.of(context, Pod.TYPE);
     this.backoff = backoff;
     this.clock = context.clock();
     this.random = context.random();
@@ -108,13 +107,13 @@ final class SchedulerController implements Controller, Lifecycle {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     List<ChangeTrigger> triggers = new ArrayList<>();
-    triggers.add(new ChangeTrigger(Pods.RESOURCE, this::podChanged));
+    triggers.add(Triggers.onChange(Pod.TYPE, this::podChanged));
     Set<GroupVersionResource> others = new LinkedHashSet<>(VolumeObjects.RESOURCES);
     others.addAll(DynamicResources.RESOURCES);
-    others.add(Nodes.RESOURCE);
-    others.add(InterPodAffinity.NAMESPACES);
+    others.add(Node.TYPE.resource());
+    others.add(Namespace.TYPE.resource());
     plugins.forEach(plugin -> others.addAll(plugin.watchedResources()));
-    others.remove(Pods.RESOURCE);
+    others.remove(Pod.TYPE.resource());
     for (GroupVersionResource resource : others) {
       triggers.add(
           new ChangeTrigger(
@@ -125,22 +124,20 @@ final class SchedulerController implements Controller, Lifecycle {
     return triggers;
   }
 
-  private List<ObjectKey> podChanged(Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    ObjectKey key = ObjectMeta.key(after.or(() -> before).orElseThrow());
-    Optional<ObjectValue> large = after.filter(LargePods::isLarge);
+  private List<ObjectKey> podChanged(Optional<Pod> before, Optional<Pod> after) {
+    ObjectKey key = after.or(() -> before).orElseThrow().key();
+    Optional<Pod> large = after.filter(LargePods::isLarge);
     List<ObjectKey> resumed = largePods.update(key, large);
     // To the scheduler, a deferred pod does not exist.
-    Optional<ObjectValue> shown = after.filter(_ -> large.isEmpty() || !largePods.isDeferred(key));
+    Optional<Pod> shown = after.filter(_ -> large.isEmpty() || !largePods.isDeferred(key));
     boolean isLarge =
         after.isPresent() ? large.isPresent() : LargePods.isLarge(before.orElseThrow());
     List<ObjectKey> keys = new ArrayList<>(resumed);
-    List<ObjectKey> wakeUps = changed(new ObjectChange(Pods.RESOURCE, before, shown), isLarge);
-    keys.addAll(after.filter(pod -> Pods.node(pod).isEmpty()).isPresent() ? List.of(key) : wakeUps);
+    List<ObjectKey> wakeUps = changed(ObjectChange.ofPod(before, shown), isLarge);
+    keys.addAll(
+        after.filter(pod -> pod.spec().nodeName().isEmpty()).isPresent() ? List.of(key) : wakeUps);
     for (ObjectKey other : resumed) {
-      var _ =
-          changed(
-              new ObjectChange(Pods.RESOURCE, Optional.empty(), pods.get(other)),
-              /* isLarge= */ true);
+      var _ = changed(ObjectChange.ofPod(Optional.empty(), pods.get(other)), /* isLarge= */ true);
     }
     return keys;
   }
@@ -150,14 +147,17 @@ final class SchedulerController implements Controller, Lifecycle {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client)
+  public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
     if (largePods.isDeferred(key)) {
       pods.get(key)
           .map(PodInfo::of)
           .filter(pod -> profiles.containsKey(pod.schedulerName()))
           .ifPresent(
-              pod -> client.recordEvent(SchedulerEvents.failedScheduling(pod, LargePods.DEFERRED)));
+              pod ->
+                  client
+                      .untyped()
+                      .recordEvent(SchedulerEvents.failedScheduling(pod, LargePods.DEFERRED)));
     }
     // One worker at a time chooses a node, and its key says nothing about the pod that it gets.
     Optional<Step> step = RequestMemory.UNLIMITED.during(scheduler()::next);

@@ -11,7 +11,7 @@ final class SchedulerEvents {
 
   static ActionEvent scheduled(PodInfo pod, String node) {
     return new ActionEvent(
-        pod.objectWithType(),
+        pod.object().withTypeMeta().json(),
         Optional.empty(),
         EventType.NORMAL,
         "Scheduled",
@@ -22,7 +22,7 @@ final class SchedulerEvents {
 
   static ActionEvent failedScheduling(PodInfo pod, String message) {
     return new ActionEvent(
-        pod.objectWithType(),
+        pod.object().withTypeMeta().json(),
         Optional.empty(),
         EventType.WARNING,
         "FailedScheduling",
@@ -33,8 +33,8 @@ final class SchedulerEvents {
 
   static ActionEvent preempted(PodInfo victim, PodInfo preemptor, String node) {
     return new ActionEvent(
-        victim.objectWithType(),
-        Optional.of(preemptor.objectWithType()),
+        victim.object().withTypeMeta().json(),
+        Optional.of(preemptor.object().withTypeMeta().json()),
         EventType.NORMAL,
         "Preempted",
         "Preempting",

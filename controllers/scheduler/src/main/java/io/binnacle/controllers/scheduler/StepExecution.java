@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler;
 
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.Extenders;
@@ -9,9 +8,9 @@ import io.binnacle.controllers.scheduler.framework.PreBind.Progress;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Binding;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
 record StepExecution(PodStatusWriter statuses) {
   private static final Logger LOG = LoggerFactory.getLogger(StepExecution.class);
 
-  void run(Step step, Scheduler scheduler, ControllerClient client)
+  void run(Step step, Scheduler scheduler, TypedClient client)
       throws SpiException, InterruptedException {
     switch (step) {
       case Step.Bind bind -> bind(bind, scheduler, client);
@@ -30,7 +29,7 @@ record StepExecution(PodStatusWriter statuses) {
     }
   }
 
-  private void reportUnschedulable(Step.ReportUnschedulable step, ControllerClient client)
+  private void reportUnschedulable(Step.ReportUnschedulable step, TypedClient client)
       throws SpiException {
     PodInfo pod = step.queued().pod();
     String nominatedNode = step.endsNomination() ? "" : pod.nominatedNode();
@@ -40,8 +39,7 @@ record StepExecution(PodStatusWriter statuses) {
     }
   }
 
-  private void bind(Step.Bind step, Scheduler scheduler, ControllerClient client)
-      throws SpiException {
+  private void bind(Step.Bind step, Scheduler scheduler, TypedClient client) throws SpiException {
     PodInfo pod = step.queued().pod();
     long seenChanges = scheduler.dependencyChanges();
     Progress progress = new Progress.Failed("the scheduler failed");
@@ -63,7 +61,7 @@ record StepExecution(PodStatusWriter statuses) {
       }
     } finally {
       if (progress instanceof Progress.Done) {
-        client.recordEvent(SchedulerEvents.scheduled(pod, step.node()));
+        client.untyped().recordEvent(SchedulerEvents.scheduled(pod, step.node()));
         scheduler.finishBinding(step);
       } else if (progress instanceof Progress.Failed(String message)
           && scheduler.requeueAfterFailedBinding(step)) {
@@ -75,7 +73,7 @@ record StepExecution(PodStatusWriter statuses) {
   }
 
   /// Does the work of `PreBind` plugins.
-  private Progress runPreBind(Step.Bind step, ControllerClient client) throws SpiException {
+  private Progress runPreBind(Step.Bind step, TypedClient client) throws SpiException {
     if (!step.work().isEmpty() && !step.isResumed()) {
       announceNode(step, client);
     }
@@ -97,7 +95,7 @@ record StepExecution(PodStatusWriter statuses) {
   }
 
   /// Writes `nominatedNodeName`. It only informs other components, so binding continues without it.
-  private void announceNode(Step.Bind step, ControllerClient client) {
+  private void announceNode(Step.Bind step, TypedClient client) {
     try {
       statuses.nominate(step.queued().pod(), step.node(), client);
     } catch (ApiFailure e) {
@@ -109,10 +107,10 @@ record StepExecution(PodStatusWriter statuses) {
   }
 
   private static Progress assign(
-      PodInfo pod, String node, Extenders extenders, ControllerClient client) {
+      PodInfo pod, String node, Extenders extenders, TypedClient client) {
     try {
       if (!extenders.bind(pod, node)) {
-        var _ = client.create(Pods.RESOURCE, pod.key(), "binding", binding(pod, node));
+        client.create(pod.object(), "binding", binding(pod, node));
       }
       return new Progress.Done();
     } catch (SchedulingException e) {
@@ -122,30 +120,23 @@ record StepExecution(PodStatusWriter statuses) {
     }
   }
 
-  private static ObjectValue binding(PodInfo pod, String node) {
-    ObjectValue metadata =
-        ObjectValue.builder()
-            .put("name", pod.key().name())
-            .put("namespace", pod.namespace())
-            .put("uid", pod.uid())
-            .build();
-    return ObjectValue.builder()
-        .put("apiVersion", "v1")
-        .put("kind", "Binding")
-        .put("metadata", metadata)
-        .put("target", ObjectValue.builder().put("kind", "Node").put("name", node).build())
-        .build();
+  private static Binding binding(PodInfo pod, String node) {
+    return new Binding()
+        .withMetadata(
+            meta ->
+                meta.withName(pod.key().name()).withNamespace(pod.namespace()).withUid(pod.uid()))
+        .withTarget(target -> target.withKind("Node").withName(node));
   }
 
   /// Records why a pod has no node, as an Event and in its status.
   private void reportFailure(
-      PodInfo pod, String reason, String message, String nominatedNode, ControllerClient client)
+      PodInfo pod, String reason, String message, String nominatedNode, TypedClient client)
       throws SpiException {
-    client.recordEvent(SchedulerEvents.failedScheduling(pod, message));
+    client.untyped().recordEvent(SchedulerEvents.failedScheduling(pod, message));
     statuses.markUnscheduled(pod, reason, message, nominatedNode, client);
   }
 
-  private void preempt(Step.Preempt step, Scheduler scheduler, ControllerClient client)
+  private void preempt(Step.Preempt step, Scheduler scheduler, TypedClient client)
       throws SpiException, InterruptedException {
     boolean isComplete = false;
     try {

@@ -3,10 +3,10 @@ package io.binnacle.controllers.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ class DevicesTest {
           "0/2 nodes are available: 2 cannot allocate all claims. still not schedulable,"
               + " preemption: 0/2 nodes are available: 2 Preemption is not helpful for"
               + " scheduling.");
-      cluster.delete(Pods.RESOURCE, "first", "gracePeriodSeconds: 0");
+      cluster.delete(Pod.TYPE.resource(), "first", "gracePeriodSeconds: 0");
       cluster.delete(CLAIMS, "one", "");
       scheduling.awaitNode("second", "b");
     }
@@ -159,7 +159,7 @@ class DevicesTest {
                 ownerReferences: [{apiVersion: v1, kind: Pod, name: plain, uid: %s, controller: true}]
               spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
               """
-                  .formatted(ObjectMeta.uid(scheduling.pod("plain"))));
+                  .formatted(AnyObject.of(scheduling.pod("plain")).uid()));
       var _ = cluster.patch(CLASSES, "gpu", "", "spec: {extendedResourceName: example.com/gpu}");
       scheduling.awaitNode("plain", "b");
       String name =
@@ -201,7 +201,7 @@ class DevicesTest {
       scheduling.awaitMessage("last", message);
 
       cluster.list(SchedulingCluster.EVENTS).stream()
-          .map(ObjectMeta::name)
+          .map(object -> AnyObject.of(object).name())
           .forEach(event -> cluster.delete(SchedulingCluster.EVENTS, event, ""));
       cluster.advance(Duration.ofSeconds(310));
       scheduling.awaitEvent("last", "FailedScheduling", message);

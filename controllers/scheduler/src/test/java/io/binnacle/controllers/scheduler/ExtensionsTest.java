@@ -4,12 +4,13 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,8 +91,8 @@ class ExtensionsTest {
   }
 
   private static String message(String pod) {
-    return Conditions.find(scheduling.pod(pod), "PodScheduled")
-        .flatMap(condition -> condition.text("message"))
+    return Conditions.find(Pod.of(scheduling.pod(pod)), "PodScheduled")
+        .map(Condition::message)
         .orElse("");
   }
 
@@ -126,7 +127,7 @@ class ExtensionsTest {
     assertThat(extender.lastRequest("filter")).isEmpty();
 
     extender.respond("filter", "{'FailedNodes':{'a':'busy','b':'busy'}}");
-    var _ = cluster.patch(Pods.RESOURCE, "first", "", "metadata: {annotations: {a: b}}");
+    var _ = cluster.patch(Pod.TYPE.resource(), "first", "", "metadata: {annotations: {a: b}}");
     eventually("its own change retries it", () -> message("first").contains("2 busy"));
 
     extender.respond("filter", "{'NodeNames':['b']}");
@@ -157,7 +158,7 @@ class ExtensionsTest {
         .contains(
             TestCluster.parse(
                 "{PodName: bound, PodNamespace: default, PodUID: '%s', Node: b}"
-                    .formatted(ObjectMeta.uid(scheduling.pod("bound")))));
+                    .formatted(AnyObject.of(scheduling.pod("bound")).uid())));
   }
 
   @Test
@@ -175,20 +176,21 @@ class ExtensionsTest {
                 .lastRequest("preempt")
                 .orElseThrow()
                 .objects("NodeNameToMetaVictims", "a", "Pods"))
-        .containsExactly(ObjectValue.of("UID", Value.of(ObjectMeta.uid(scheduling.pod("low-a")))));
+        .containsExactly(
+            ObjectValue.of("UID", Value.of(AnyObject.of(scheduling.pod("low-a")).uid())));
 
     extender.respond(
         "preempt",
         "{'NodeNameToMetaVictims':{'b':{'Pods':[{'UID':'%s'},{'UID':'%s'}]}}}"
             .formatted(
-                ObjectMeta.uid(scheduling.pod("low-b1")),
-                ObjectMeta.uid(scheduling.pod("low-b2"))));
+                AnyObject.of(scheduling.pod("low-b1")).uid(),
+                AnyObject.of(scheduling.pod("low-b2")).uid()));
     cluster.advance(Duration.ofMinutes(6));
-    eventually("its victim leaves", () -> ObjectMeta.isBeingDeleted(scheduling.pod("low-b2")));
-    assertThat(ObjectMeta.isBeingDeleted(scheduling.pod("low-a"))).isFalse();
+    eventually("its victim leaves", () -> AnyObject.of(scheduling.pod("low-b2")).isBeingDeleted());
+    assertThat(AnyObject.of(scheduling.pod("low-a")).isBeingDeleted()).isFalse();
 
     extender.reset();
-    cluster.delete(Pods.RESOURCE, "low-b1", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "low-b1", "gracePeriodSeconds: 0");
     eventually("the call fails", () -> message("high").endsWith("code 500"));
     assertThat(scheduling.pod("high").text("status", "nominatedNodeName")).isEmpty();
   }
@@ -202,7 +204,7 @@ class ExtensionsTest {
     scheduling.createPod("next", "100m", OWN);
     eventually("it is rejected", () -> message("next").contains("available: 2 were taken."));
 
-    var _ = cluster.patch(Pods.RESOURCE, "solo", "", "metadata: {annotations: {shared: ok}}");
+    var _ = cluster.patch(Pod.TYPE.resource(), "solo", "", "metadata: {annotations: {shared: ok}}");
     scheduling.awaitNode("next", "b");
   }
 
@@ -220,9 +222,9 @@ class ExtensionsTest {
     scheduling.createPod("solo", "100m", "nodeName: a");
     scheduling.createPod("bystander", "100m", "nodeName: a");
     scheduling.createPod("high", "100m", OWN + "\n  priorityClassName: high");
-    eventually("the victim leaves", () -> ObjectMeta.isBeingDeleted(scheduling.pod("solo")));
-    assertThat(ObjectMeta.isBeingDeleted(scheduling.pod("bystander"))).isFalse();
-    cluster.delete(Pods.RESOURCE, "solo", "gracePeriodSeconds: 0");
+    eventually("the victim leaves", () -> AnyObject.of(scheduling.pod("solo")).isBeingDeleted());
+    assertThat(AnyObject.of(scheduling.pod("bystander")).isBeingDeleted()).isFalse();
+    cluster.delete(Pod.TYPE.resource(), "solo", "gracePeriodSeconds: 0");
     scheduling.awaitNode("high", "a");
   }
 

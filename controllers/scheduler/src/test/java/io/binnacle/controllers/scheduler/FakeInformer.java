@@ -1,9 +1,12 @@
 package io.binnacle.controllers.scheduler;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.ResourceObject;
+import io.binnacle.views.ResourceType;
+import io.binnacle.views.client.TypedInformer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +14,11 @@ import java.util.function.Function;
 
 /// An informer of fixed objects.
 public record FakeInformer(List<ObjectValue> objects) implements Informer {
+  public static <T extends ResourceObject<T>> TypedInformer<T> of(
+      ResourceType<T> type, List<ObjectValue> objects) {
+    return new TypedInformer<>(type, new FakeInformer(objects));
+  }
+
   @Override
   public boolean hasSynced() {
     return true;
@@ -18,13 +26,13 @@ public record FakeInformer(List<ObjectValue> objects) implements Informer {
 
   @Override
   public Optional<ObjectValue> get(ObjectKey key) {
-    return objects.stream().filter(object -> ObjectMeta.key(object).equals(key)).findFirst();
+    return objects.stream().filter(object -> AnyObject.of(object).key().equals(key)).findFirst();
   }
 
   @Override
   public List<ObjectValue> list(String namespace) {
     return objects.stream()
-        .filter(object -> namespace.isEmpty() || ObjectMeta.namespace(object).equals(namespace))
+        .filter(object -> namespace.isEmpty() || AnyObject.of(object).namespace().equals(namespace))
         .toList();
   }
 

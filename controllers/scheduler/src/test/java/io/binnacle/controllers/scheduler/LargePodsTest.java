@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class LargePodsTest {
 
   private void fillNamespace() {
     for (ObjectKey key : new ObjectKey[] {FIRST, SECOND, THIRD}) {
-      assertThat(pods.update(key, Optional.of(WAITING))).isEmpty();
+      assertThat(pods.update(key, Optional.of(Pod.of(WAITING)))).isEmpty();
     }
     assertThat(pods.isDeferred(SECOND)).isFalse();
     assertThat(pods.isDeferred(THIRD)).isTrue();
@@ -35,8 +36,8 @@ class LargePodsTest {
     fillNamespace();
     ObjectValue assigned = WAITING.withAt(Value.of("node"), "spec", "nodeName");
 
-    assertThat(pods.update(FIRST, Optional.of(WAITING))).isEmpty();
-    assertThat(pods.update(FIRST, Optional.of(assigned))).containsExactly(THIRD);
+    assertThat(pods.update(FIRST, Optional.of(Pod.of(WAITING)))).isEmpty();
+    assertThat(pods.update(FIRST, Optional.of(Pod.of(assigned)))).containsExactly(THIRD);
     assertThat(pods.isDeferred(THIRD)).isFalse();
   }
 
@@ -45,7 +46,7 @@ class LargePodsTest {
     fillNamespace();
     ObjectKey other = new ObjectKey("other", "pod");
 
-    assertThat(pods.update(other, Optional.of(WAITING))).isEmpty();
+    assertThat(pods.update(other, Optional.of(Pod.of(WAITING)))).isEmpty();
     assertThat(pods.isDeferred(other)).isFalse();
   }
 

@@ -4,7 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,7 +73,7 @@ class PlacementTest {
             + " were unschedulable. no new claims to deallocate, preemption: 0/2 nodes are"
             + " available: 1 No preemption victims found for incoming pod, 1 Preemption is not"
             + " helpful for scheduling.");
-    cluster.delete(Pods.RESOURCE, "web-5", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "web-5", "gracePeriodSeconds: 0");
     scheduling.awaitNode("web-6", "a");
   }
 
@@ -108,8 +108,8 @@ class PlacementTest {
             + " new claims to deallocate, preemption: 0/2 nodes are available: 2 No preemption"
             + " victims found for incoming pod.");
     String free = scheduling.nodeOf("db-1");
-    cluster.delete(Pods.RESOURCE, "db-4", "gracePeriodSeconds: 0");
-    cluster.delete(Pods.RESOURCE, "db-1", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "db-4", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "db-1", "gracePeriodSeconds: 0");
     scheduling.awaitNode("db-3", free);
   }
 
@@ -159,7 +159,7 @@ class PlacementTest {
             + " new claims to deallocate, preemption: 0/1 nodes are available: 1 No preemption"
             + " victims found for incoming pod.");
     remains("no node", () -> scheduling.nodeOf("second").isEmpty());
-    cluster.delete(Pods.RESOURCE, "first", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "first", "gracePeriodSeconds: 0");
     scheduling.awaitNode("second", "a");
   }
 }

@@ -4,14 +4,14 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -119,7 +119,7 @@ class RandomWorkloadsTest {
     int expected = workloads.values().stream().mapToInt(Workload::pods).sum();
     eventually(
         "there are no other pods; seed " + seed,
-        () -> cluster.list(Pods.RESOURCE).size() == expected);
+        () -> cluster.list(Pod.TYPE.resource()).size() == expected);
     eventually(
         "no ReplicaSet has lost its Deployment; seed " + seed,
         () ->
@@ -127,7 +127,7 @@ class RandomWorkloadsTest {
                 .allMatch(
                     set ->
                         workloads.containsKey(
-                            OwnerReference.controllerOf(set).orElseThrow().name())));
+                            AnyObject.of(set).controllerRef().orElseThrow().name())));
   }
 
   private void operate(TestCluster cluster) {
@@ -176,14 +176,14 @@ class RandomWorkloadsTest {
     }
     List<ObjectValue> pods = podsOf(cluster, workload);
     if (!pods.isEmpty()) {
-      String name = ObjectMeta.name(pods.get(random.nextInt(pods.size())));
-      cluster.delete(Pods.RESOURCE, name, "");
+      String name = AnyObject.of(pods.get(random.nextInt(pods.size()))).name();
+      cluster.delete(Pod.TYPE.resource(), name, "");
     }
   }
 
   private static List<ObjectValue> podsOf(TestCluster cluster, Workload workload) {
     return TestCluster.call(
-        () -> cluster.client().fetchAll(Pods.RESOURCE, "default", "app=" + workload.name()));
+        () -> cluster.client().fetchAll(Pod.TYPE.resource(), "default", "app=" + workload.name()));
   }
 
   private static boolean isComplete(TestCluster cluster, Workload workload) {
@@ -193,10 +193,10 @@ class RandomWorkloadsTest {
         && pods.stream()
             .allMatch(
                 pod ->
-                    !ObjectMeta.isBeingDeleted(pod)
+                    !AnyObject.of(pod).isBeingDeleted()
                         && (workload.resource().equals(JOBS)
-                            ? Pods.phase(pod).equals("Succeeded")
-                            : Pods.isReady(pod))
+                            ? Pod.of(pod).status().phase().equals("Succeeded")
+                            : Pods.isReady(Pod.of(pod)))
                         && pod.items("spec", "containers").stream()
                             .map(ObjectValue.class::cast)
                             .allMatch(main -> main.text("image").equals(Optional.of(image))));
@@ -205,7 +205,7 @@ class RandomWorkloadsTest {
   /// Nothing is written any more, but for the Leases by which servers and nodes say that they live.
   private void assertQuiet(TestCluster cluster) {
     List<GroupVersionResource> resources =
-        List.of(Pods.RESOURCE, DEPLOYMENTS, REPLICA_SETS, STATEFUL_SETS, DAEMON_SETS, JOBS);
+        List.of(Pod.TYPE.resource(), DEPLOYMENTS, REPLICA_SETS, STATEFUL_SETS, DAEMON_SETS, JOBS);
     eventually(
         "the controllers are at rest; seed " + seed,
         () -> {

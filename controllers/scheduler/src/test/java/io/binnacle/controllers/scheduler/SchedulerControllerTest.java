@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.time.Clock;
 import org.junit.jupiter.api.AfterAll;
@@ -63,7 +64,7 @@ class SchedulerControllerTest {
     assertThat(scheduled.text("action")).contains("Binding");
     assertThat(scheduled.text("eventTime")).isPresent();
     assertThat(scheduled.text("source", "component")).isEmpty();
-    assertThat(Conditions.isTrue(scheduling.pod("first"), "PodScheduled")).isTrue();
+    assertThat(Conditions.isTrue(Pod.of(scheduling.pod("first")), "PodScheduled")).isTrue();
 
     scheduling.createPod("second", "1", "");
     scheduling.awaitMessage("second", NO_CPU);
@@ -74,7 +75,7 @@ class SchedulerControllerTest {
     cluster.runPod("first");
     remains("nothing is written", () -> version("second").equals(version));
 
-    cluster.delete(Pods.RESOURCE, "first", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "first", "gracePeriodSeconds: 0");
     scheduling.awaitNode("second", "a");
   }
 
@@ -93,24 +94,25 @@ class SchedulerControllerTest {
   @Test
   void dropsTheReportOfAnAttemptThatALaterOneHasOvertaken() throws Exception {
     scheduling.createPod("early", "1", "");
-    PodInfo pending = PodInfo.of(scheduling.pod("early"));
+    PodInfo pending = PodInfo.of(Pod.of(scheduling.pod("early")));
     scheduling.createNode("late", "", "");
     scheduling.awaitNode("early", "late");
 
     new PodStatusWriter(Clock.systemUTC())
-        .markUnscheduled(pending, "Unschedulable", "outdated", "", cluster.client());
+        .markUnscheduled(
+            pending, "Unschedulable", "outdated", "", new TypedClient(cluster.client()));
 
-    assertThat(Conditions.isTrue(scheduling.pod("early"), "PodScheduled")).isTrue();
+    assertThat(Conditions.isTrue(Pod.of(scheduling.pod("early")), "PodScheduled")).isTrue();
   }
 
   @Test
   void reportsAFailureAboutAPodThatHasChangedMeanwhile() throws Exception {
     scheduling.createPod("other", "1", "schedulerName: another");
-    PodInfo before = PodInfo.of(scheduling.pod("other"));
-    var _ = cluster.patch(Pods.RESOURCE, "other", "", "metadata: {labels: {changed: a}}");
+    PodInfo before = PodInfo.of(Pod.of(scheduling.pod("other")));
+    var _ = cluster.patch(Pod.TYPE.resource(), "other", "", "metadata: {labels: {changed: a}}");
 
     new PodStatusWriter(Clock.systemUTC())
-        .markUnscheduled(before, "Unschedulable", "no room", "", cluster.client());
+        .markUnscheduled(before, "Unschedulable", "no room", "", new TypedClient(cluster.client()));
 
     scheduling.awaitMessage("other", "no room");
   }
@@ -154,7 +156,7 @@ class SchedulerControllerTest {
         "no node",
         () -> scheduling.nodeOf("foreign").isEmpty() && scheduling.nodeOf("gated").isEmpty());
 
-    var _ = cluster.patch(Pods.RESOURCE, "gated", "", "spec: {schedulingGates: []}");
+    var _ = cluster.patch(Pod.TYPE.resource(), "gated", "", "spec: {schedulingGates: []}");
     scheduling.awaitNode("gated", "a");
   }
 
@@ -173,7 +175,9 @@ class SchedulerControllerTest {
   }
 
   private static long assigned() {
-    return cluster.list(Pods.RESOURCE).stream().filter(pod -> !Pods.node(pod).isEmpty()).count();
+    return cluster.list(Pod.TYPE.resource()).stream()
+        .filter(pod -> !Pod.of(pod).spec().nodeName().isEmpty())
+        .count();
   }
 
   @Test
@@ -186,30 +190,30 @@ class SchedulerControllerTest {
         "polite",
         "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption: not"
             + " eligible due to preemptionPolicy=Never.");
-    cluster.delete(Pods.RESOURCE, "polite", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "polite", "gracePeriodSeconds: 0");
 
     scheduling.createPod("high", "1", "priorityClassName: high");
     eventually(
         "the less important pod must leave",
-        () -> ObjectMeta.isBeingDeleted(scheduling.pod("low")));
-    assertThat(Conditions.find(scheduling.pod("low"), "DisruptionTarget"))
+        () -> AnyObject.of(scheduling.pod("low")).isBeingDeleted());
+    assertThat(Conditions.find(Pod.of(scheduling.pod("low")), "DisruptionTarget"))
         .hasValueSatisfying(
             condition -> {
-              assertThat(condition.text("reason")).contains("PreemptionByScheduler");
-              assertThat(condition.text("message"))
-                  .contains("default-scheduler: preempting to accommodate a higher priority pod");
+              assertThat(condition.reason()).isEqualTo("PreemptionByScheduler");
+              assertThat(condition.message())
+                  .isEqualTo("default-scheduler: preempting to accommodate a higher priority pod");
             });
     ObjectValue high = scheduling.pod("high");
     assertThat(high.text("status", "nominatedNodeName")).contains("a");
     scheduling.awaitEvent(
-        "low", "Preempted", "Preempted by pod " + ObjectMeta.uid(high) + " on node a");
+        "low", "Preempted", "Preempted by pod " + AnyObject.of(high).uid() + " on node a");
     ObjectValue preempted = scheduling.event("low", "Preempted");
     assertThat(preempted.text("action")).contains("Preempting");
-    assertThat(preempted.text("related", "uid")).contains(ObjectMeta.uid(high));
+    assertThat(preempted.text("related", "uid")).contains(AnyObject.of(high).uid());
     scheduling.createPod("late", "1500m", "");
     scheduling.awaitMessage("late", NO_CPU);
 
-    cluster.delete(Pods.RESOURCE, "low", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "low", "gracePeriodSeconds: 0");
     scheduling.awaitNode("high", "a");
     remains("the room is not given away", () -> scheduling.nodeOf("late").isEmpty());
   }
@@ -222,10 +226,10 @@ class SchedulerControllerTest {
     scheduling.createPod("high", "1500m", "priorityClassName: high");
     eventually(
         "the less important pod must leave",
-        () -> ObjectMeta.isBeingDeleted(scheduling.pod("low")));
+        () -> AnyObject.of(scheduling.pod("low")).isBeingDeleted());
     scheduling.createPod("small", "400m", "");
     scheduling.awaitMessage("small", NO_CPU);
-    cluster.delete(Pods.RESOURCE, "high", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "high", "gracePeriodSeconds: 0");
     scheduling.awaitNode("small", "a");
   }
 
@@ -233,10 +237,10 @@ class SchedulerControllerTest {
   void givesTheRoomOfANominatedPodToOthersWhenItsNominationMoves() {
     scheduling.createNode("a", "", "");
     scheduling.createPod("high", "1500m", "priorityClassName: polite\n  nodeSelector: {disk: ssd}");
-    var _ = cluster.patch(Pods.RESOURCE, "high", "status", "status: {nominatedNodeName: a}");
+    var _ = cluster.patch(Pod.TYPE.resource(), "high", "status", "status: {nominatedNodeName: a}");
     scheduling.createPod("small", "1", "");
     scheduling.awaitMessage("small", NO_CPU);
-    var _ = cluster.patch(Pods.RESOURCE, "high", "status", "status: {nominatedNodeName: b}");
+    var _ = cluster.patch(Pod.TYPE.resource(), "high", "status", "status: {nominatedNodeName: b}");
     scheduling.awaitNode("small", "a");
   }
 
@@ -245,12 +249,13 @@ class SchedulerControllerTest {
     scheduling.createPod("leaving", "1", "");
     scheduling.awaitMessage("leaving", "no nodes available to schedule pods");
     var _ =
-        cluster.patch(Pods.RESOURCE, "leaving", "", "metadata: {finalizers: [example.com/own]}");
-    cluster.delete(Pods.RESOURCE, "leaving", "");
+        cluster.patch(
+            Pod.TYPE.resource(), "leaving", "", "metadata: {finalizers: [example.com/own]}");
+    cluster.delete(Pod.TYPE.resource(), "leaving", "");
     String version = version("leaving");
     scheduling.createNode("a", "", "");
     remains("nothing is written", () -> version("leaving").equals(version));
-    var _ = cluster.patch(Pods.RESOURCE, "leaving", "", "metadata: {finalizers: []}");
+    var _ = cluster.patch(Pod.TYPE.resource(), "leaving", "", "metadata: {finalizers: []}");
   }
 
   @Test
@@ -271,8 +276,8 @@ class SchedulerControllerTest {
     scheduling.createPod("high", "1", "priorityClassName: high");
     eventually(
         "the pod without a budget must leave",
-        () -> ObjectMeta.isBeingDeleted(scheduling.pod("free-1")));
-    assertThat(ObjectMeta.isBeingDeleted(scheduling.pod("guarded-1"))).isFalse();
+        () -> AnyObject.of(scheduling.pod("free-1")).isBeingDeleted());
+    assertThat(AnyObject.of(scheduling.pod("guarded-1")).isBeingDeleted()).isFalse();
     cluster.delete(BUDGETS, "all", "");
   }
 
@@ -285,8 +290,11 @@ class SchedulerControllerTest {
     scheduling.createPod("web-leaving", "0", "");
     var _ =
         cluster.patch(
-            Pods.RESOURCE, "web-old", "status", "status: {startTime: '2020-01-01T00:00:00Z'}");
-    cluster.delete(Pods.RESOURCE, "web-leaving", "");
+            Pod.TYPE.resource(),
+            "web-old",
+            "status",
+            "status: {startTime: '2020-01-01T00:00:00Z'}");
+    cluster.delete(Pod.TYPE.resource(), "web-leaving", "");
 
     scheduling.createPod(
         "web-high",
@@ -298,9 +306,10 @@ class SchedulerControllerTest {
             labelSelector: {matchLabels: {app: web}}}
         """);
     assertThat(scheduling.pod("web-high").text("status", "nominatedNodeName")).contains("a");
-    assertThat(ObjectMeta.isBeingDeleted(scheduling.pod("web-old"))).isFalse();
+    assertThat(AnyObject.of(scheduling.pod("web-old")).isBeingDeleted()).isFalse();
 
-    cluster.delete(Pods.RESOURCE, "web-leaving", "gracePeriodSeconds: 0");
-    eventually("the other pod leaves", () -> ObjectMeta.isBeingDeleted(scheduling.pod("web-old")));
+    cluster.delete(Pod.TYPE.resource(), "web-leaving", "gracePeriodSeconds: 0");
+    eventually(
+        "the other pod leaves", () -> AnyObject.of(scheduling.pod("web-old")).isBeingDeleted());
   }
 }

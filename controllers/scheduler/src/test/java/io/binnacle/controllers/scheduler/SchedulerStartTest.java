@@ -2,7 +2,6 @@ package io.binnacle.controllers.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.framework.Extenders;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.queue.PodBackoff;
@@ -10,6 +9,7 @@ import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +44,7 @@ class SchedulerStartTest {
       ObjectValue pod = ObjectValue.empty().withAt(Value.of("p" + i), "metadata", "uid");
       var _ =
           scheduler.addChange(
-              new ObjectChange(Pods.RESOURCE, Optional.empty(), Optional.of(pod)),
+              new ObjectChange(Pod.TYPE.resource(), Optional.empty(), Optional.of(pod)),
               /* isLarge= */ false);
     }
 

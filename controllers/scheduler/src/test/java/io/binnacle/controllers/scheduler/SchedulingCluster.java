@@ -3,11 +3,12 @@ package io.binnacle.controllers.scheduler;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,11 +24,12 @@ record SchedulingCluster(TestCluster cluster) {
 
   /// Deletes all pods, nodes and Events.
   void clear() {
-    for (GroupVersionResource resource : List.of(Pods.RESOURCE, NODES, EVENTS)) {
+    for (GroupVersionResource resource : List.of(Pod.TYPE.resource(), NODES, EVENTS)) {
       cluster
           .list(resource)
           .forEach(
-              object -> cluster.delete(resource, ObjectMeta.name(object), "gracePeriodSeconds: 0"));
+              object ->
+                  cluster.delete(resource, AnyObject.of(object).name(), "gracePeriodSeconds: 0"));
     }
   }
 
@@ -54,7 +56,7 @@ record SchedulingCluster(TestCluster cluster) {
   void createPod(String name, String cpu, String spec) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: %s, labels: {app: %s}}
             spec:
@@ -65,11 +67,11 @@ record SchedulingCluster(TestCluster cluster) {
   }
 
   ObjectValue pod(String name) {
-    return cluster.get(Pods.RESOURCE, name);
+    return cluster.get(Pod.TYPE.resource(), name);
   }
 
   String nodeOf(String pod) {
-    return Pods.node(pod(pod));
+    return Pod.of(pod(pod)).spec().nodeName();
   }
 
   void awaitNode(String pod, String node) {
@@ -86,8 +88,7 @@ record SchedulingCluster(TestCluster cluster) {
   }
 
   private Optional<String> message(String pod) {
-    return Conditions.find(pod(pod), "PodScheduled")
-        .flatMap(condition -> condition.text("message"));
+    return Conditions.find(Pod.of(pod(pod)), "PodScheduled").map(Condition::message);
   }
 
   /// Waits for an Event of a pod, and returns it in the core API's form.

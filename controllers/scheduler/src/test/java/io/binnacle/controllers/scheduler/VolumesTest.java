@@ -5,8 +5,8 @@ import static io.binnacle.controllers.scheduler.SchedulingCluster.NOT_HELPFUL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.views.AnyObject;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -82,8 +82,8 @@ class VolumesTest {
     createClaim("fresh", "created");
     scheduling.awaitNode("web", "a");
     assertThat(
-            ObjectMeta.annotation(
-                cluster.get(CLAIMS, "fresh"), "volume.kubernetes.io/selected-node"))
+            AnyObject.of(cluster.get(CLAIMS, "fresh"))
+                .annotation("volume.kubernetes.io/selected-node"))
         .contains("a");
     eventually(
         "the claim says that it is bound",
@@ -102,7 +102,7 @@ class VolumesTest {
     eventually("the pod has been promised the node", () -> nominatedNode("patient").equals("a"));
     scheduling.createPod("high", "1", "priorityClassName: high");
     scheduling.awaitNode("high", "a");
-    assertThat(ObjectMeta.isBeingDeleted(scheduling.pod("patient"))).isFalse();
+    assertThat(AnyObject.of(scheduling.pod("patient")).isBeingDeleted()).isFalse();
     // The pod is tried again after its backoff.
     scheduling.awaitMessage(
         "patient",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.extender.HttpExtender;
@@ -16,6 +16,8 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.spi.webhook.JsonClient;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.List;
 
@@ -23,8 +25,9 @@ import java.util.List;
 final class NodeParsers {
   private static final ObjectValue OBJECT =
       ObjectValue.empty().withAt(Value.of("a"), "metadata", "name");
-  private static final PodInfo POD = PodInfo.of(OBJECT);
-  private static final List<NodeInfo> NODES = List.of(NodeInfo.of(Node.of(OBJECT), List.of()));
+  private static final PodInfo POD = PodInfo.of(Pod.of(OBJECT));
+  private static final List<NodeInfo> NODES =
+      List.of(NodeInfo.of(ParsedNode.of(Node.of(OBJECT)), List.of()));
 
   private NodeParsers() {}
 

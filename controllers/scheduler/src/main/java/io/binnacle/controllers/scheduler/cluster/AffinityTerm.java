@@ -1,13 +1,15 @@
 package io.binnacle.controllers.scheduler.cluster;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.controller.Informer;
+import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Namespace;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodAffinityTerm;
+import io.binnacle.views.core.v1.WeightedPodAffinityTerm;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// A term of a pod's affinity or anti-affinity to other pods.
@@ -24,38 +26,22 @@ public record AffinityTerm(
     String topologyKey,
     int weight) {
 
-  /// Parses the requirements and the preferences of `podAffinity` or `podAntiAffinity`.
-  static List<AffinityTerm> required(ObjectValue pod, String field) {
-    return pod
-        .objects("spec", "affinity", field, "requiredDuringSchedulingIgnoredDuringExecution")
-        .stream()
-        .map(term -> of(term, pod, 0))
-        .toList();
+  static List<AffinityTerm> required(List<PodAffinityTerm> terms, Pod pod) {
+    return terms.stream().map(term -> of(term, pod, 0)).toList();
   }
 
-  static List<AffinityTerm> preferred(ObjectValue pod, String field) {
-    return pod
-        .objects("spec", "affinity", field, "preferredDuringSchedulingIgnoredDuringExecution")
-        .stream()
-        .map(
-            preference ->
-                of(
-                    preference.object("podAffinityTerm").orElse(ObjectValue.empty()),
-                    pod,
-                    FieldValues.number(preference, "weight")))
-        .toList();
+  static List<AffinityTerm> preferred(List<WeightedPodAffinityTerm> terms, Pod pod) {
+    return terms.stream().map(term -> of(term.podAffinityTerm(), pod, term.weight())).toList();
   }
 
-  private static AffinityTerm of(ObjectValue term, ObjectValue pod, int weight) {
-    List<String> namespaces = term.texts("namespaces");
-    Optional<ObjectValue> namespaceSelector = term.object("namespaceSelector");
+  private static AffinityTerm of(PodAffinityTerm term, Pod pod, int weight) {
     return new AffinityTerm(
-        namespaces.isEmpty() && namespaceSelector.isEmpty()
-            ? Set.of(ObjectMeta.namespace(pod))
-            : Set.copyOf(namespaces),
-        LabelSelector.of(namespaceSelector),
-        LabelSelector.of(term.object("labelSelector")),
-        term.text("topologyKey").orElse(""),
+        term.namespaces().isEmpty() && !term.namespaceSelector().isPresent()
+            ? Set.of(pod.namespace())
+            : Set.copyOf(term.namespaces()),
+        Selectors.of(term.namespaceSelector()),
+        Selectors.of(term.labelSelector()),
+        term.topologyKey(),
         weight);
   }
 
@@ -69,15 +55,13 @@ public record AffinityTerm(
 
   /// Returns the selector of the term, with the names of the namespaces that it selects at the
   /// moment.
-  ///
-  /// @param allNamespaces the informer of the namespaces
-  public PodSelector podSelector(Informer allNamespaces) {
+  public PodSelector podSelector(TypedInformer<Namespace> allNamespaces) {
     boolean selectsAll = namespaceSelector.selectsEverything();
     Set<String> names = new HashSet<>(namespaces);
     if (!namespaceSelector.isEmpty()) {
-      allNamespaces.list("").stream()
-          .filter(namespaceSelector::selects)
-          .map(ObjectMeta::name)
+      allNamespaces.list().stream()
+          .filter(namespace -> namespaceSelector.selects(namespace.json()))
+          .map(Namespace::name)
           .forEach(names::add);
     }
     return new PodSelector(names, selectsAll, List.of(selector));

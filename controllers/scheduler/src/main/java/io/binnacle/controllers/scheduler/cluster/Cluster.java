@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.cluster;
 
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.PodClaims;
+import io.binnacle.controllers.common.claim.PodClaims;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ public final class Cluster {
   }
 
   /// Adds a node or replaces it.
-  public void put(Node node) {
+  public void put(ParsedNode node) {
     Optional<NodeInfo> before = nodes.get(node.name());
     before.ifPresent(info -> countImages(info.node(), -1));
     countImages(node, 1);
@@ -63,7 +63,7 @@ public final class Cluster {
                         List.copyOf(podsByNode.getOrDefault(node.name(), Map.of()).values()))));
   }
 
-  private void countImages(Node node, int change) {
+  private void countImages(ParsedNode node, int change) {
     for (String image : node.images().keySet()) {
       Counters.add(nodesByImage, image, change);
     }

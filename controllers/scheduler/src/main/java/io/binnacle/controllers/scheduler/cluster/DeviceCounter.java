@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.cluster;
 
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 
 /// Counts the devices behind the extended resources that DeviceClasses provide, during one attempt
 /// to schedule a pod.
@@ -15,5 +15,5 @@ public interface DeviceCounter {
     public static final Count ZERO = new Count(0, 0);
   }
 
-  Count count(String resource, Node node);
+  Count count(String resource, ParsedNode node);
 }

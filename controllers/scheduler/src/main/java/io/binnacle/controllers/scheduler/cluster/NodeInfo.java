@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.cluster;
 
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.pod.Resources;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,9 +11,9 @@ import java.util.List;
 /// @param requested the sum of what the pods request
 /// @param nonZeroRequested the sum of their [PodInfo#nonZeroRequests]
 public record NodeInfo(
-    Node node, List<PodInfo> pods, Resources requested, Resources nonZeroRequested) {
+    ParsedNode node, List<PodInfo> pods, Resources requested, Resources nonZeroRequested) {
 
-  public static NodeInfo of(Node node, List<PodInfo> pods) {
+  public static NodeInfo of(ParsedNode node, List<PodInfo> pods) {
     Resources requested = Resources.NONE;
     Resources nonZeroRequested = Resources.NONE;
     for (PodInfo pod : pods) {
@@ -27,7 +27,7 @@ public record NodeInfo(
     return node.name();
   }
 
-  public NodeInfo with(Node updated) {
+  public NodeInfo with(ParsedNode updated) {
     return new NodeInfo(updated, pods, requested, nonZeroRequested);
   }
 

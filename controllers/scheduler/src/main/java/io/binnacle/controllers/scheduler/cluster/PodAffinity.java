@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.cluster;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Affinity;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 
 /// The affinity and anti-affinity of a pod to other pods.
@@ -16,17 +17,19 @@ public record PodAffinity(
     List<AffinityTerm> preferredAnti) {
   private static final PodAffinity NONE =
       new PodAffinity(List.of(), List.of(), List.of(), List.of());
-  private static final String AFFINITY = "podAffinity";
-  private static final String ANTI_AFFINITY = "podAntiAffinity";
 
-  static PodAffinity of(ObjectValue pod) {
-    return pod.at("spec", "affinity").isEmpty()
-        ? NONE
-        : new PodAffinity(
-            AffinityTerm.required(pod, AFFINITY),
-            AffinityTerm.required(pod, ANTI_AFFINITY),
-            AffinityTerm.preferred(pod, AFFINITY),
-            AffinityTerm.preferred(pod, ANTI_AFFINITY));
+  static PodAffinity of(Pod pod) {
+    Affinity affinity = pod.spec().affinity();
+    if (!affinity.isPresent()) {
+      return NONE;
+    }
+    var near = affinity.podAffinity();
+    var apart = affinity.podAntiAffinity();
+    return new PodAffinity(
+        AffinityTerm.required(near.requiredDuringSchedulingIgnoredDuringExecution(), pod),
+        AffinityTerm.required(apart.requiredDuringSchedulingIgnoredDuringExecution(), pod),
+        AffinityTerm.preferred(near.preferredDuringSchedulingIgnoredDuringExecution(), pod),
+        AffinityTerm.preferred(apart.preferredDuringSchedulingIgnoredDuringExecution(), pod));
   }
 
   public boolean hasPreferences() {

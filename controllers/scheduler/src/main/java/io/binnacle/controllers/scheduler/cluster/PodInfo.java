@@ -1,10 +1,6 @@
 package io.binnacle.controllers.scheduler.cluster;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.HostPort;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.HostPort;
 import io.binnacle.controllers.pod.Resources;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
@@ -12,7 +8,7 @@ import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.List;
 
@@ -24,7 +20,7 @@ import java.util.List;
 ///   container without requests
 /// @param ports the host ports that it uses
 public record PodInfo(
-    ObjectValue object,
+    Pod object,
     ObjectKey key,
     String uid,
     ObjectValue labels,
@@ -42,18 +38,18 @@ public record PodInfo(
       ResourceList.at(
           ObjectValue.builder().put(Resources.CPU, "100m").put(Resources.MEMORY, "200Mi").build());
 
-  public static PodInfo of(ObjectValue pod) {
+  public static PodInfo of(Pod pod) {
     return new PodInfo(
         pod,
-        ObjectMeta.key(pod),
-        ObjectMeta.uid(pod),
-        ObjectMeta.labels(pod),
-        FieldValues.number(pod, "spec", "priority"),
-        Pods.node(pod),
-        Resources.requestedBy(pod),
-        Resources.of(PodResources.onNode(pod).requests(NON_ZERO_DEFAULTS)),
+        pod.key(),
+        pod.uid(),
+        pod.labels().json(),
+        pod.spec().priority().orElse(0),
+        pod.spec().nodeName(),
+        Resources.requestedBy(pod.json()),
+        Resources.of(PodResources.onNode(pod.json()).requests(NON_ZERO_DEFAULTS)),
         HostPort.of(pod),
-        Toleration.of(pod),
+        Toleration.of(pod.json()),
         PodAffinity.of(pod));
   }
 
@@ -63,44 +59,27 @@ public record PodInfo(
 
   /// The name of the scheduler that must schedule the pod.
   public String schedulerName() {
-    return object.text("spec", "schedulerName").orElse("default-scheduler");
+    String name = object.spec().schedulerName();
+    return name.isEmpty() ? "default-scheduler" : name;
   }
 
   /// The node on which other pods are evicted for this one; empty if there is none.
   public String nominatedNode() {
-    return object.text("status", "nominatedNodeName").orElse("");
+    return object.status().nominatedNodeName();
   }
 
   /// When its kubelet first saw the pod; [Instant#MAX] if it has not yet.
   public Instant started() {
-    return Timestamps.parse(object.text("status", "startTime")).orElse(Instant.MAX);
-  }
-
-  /// Returns the object with `apiVersion` and `kind`.
-  public ObjectValue objectWithType() {
-    return object
-        .with("apiVersion", Value.of(Pods.KIND.apiVersion()))
-        .with("kind", Value.of(Pods.KIND.kind()));
+    return object.status().startTime().orElse(Instant.MAX);
   }
 
   public boolean isBeingDeleted() {
-    return ObjectMeta.isBeingDeleted(object);
+    return object.isBeingDeleted();
   }
 
   /// Returns the pod as it will be when it is assigned to a node.
   public PodInfo assignedTo(String nodeName) {
-    return new PodInfo(
-        object.withAt(Value.of(nodeName), "spec", "nodeName"),
-        key,
-        uid,
-        labels,
-        priority,
-        nodeName,
-        requests,
-        nonZeroRequests,
-        ports,
-        tolerations,
-        affinity);
+    return with(object.withSpec(spec -> spec.withNodeName(nodeName)), nodeName);
   }
 
   /// Returns an assigned pod with only what the built-in plugins read of pods other than the one
@@ -124,15 +103,17 @@ public record PodInfo(
   ///
   /// @param nodeName empty for none
   public PodInfo withNominatedNode(String nodeName) {
+    return with(object.withStatus(status -> status.withNominatedNodeName(nodeName)), node);
+  }
+
+  private PodInfo with(Pod changed, String nodeName) {
     return new PodInfo(
-        nodeName.isEmpty()
-            ? object.withoutAt("status", "nominatedNodeName")
-            : object.withAt(Value.of(nodeName), "status", "nominatedNodeName"),
+        changed,
         key,
         uid,
         labels,
         priority,
-        node,
+        nodeName,
         requests,
         nonZeroRequests,
         ports,

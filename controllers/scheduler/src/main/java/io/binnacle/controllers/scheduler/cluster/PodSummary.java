@@ -1,10 +1,12 @@
 package io.binnacle.controllers.scheduler.cluster;
 
-import io.binnacle.controllers.meta.Conditions;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.PodStatus;
+import io.binnacle.views.core.v1.Volume;
 import java.util.List;
 
 /// Reduces an assigned pod to the fields that the built-in plugins read of other pods, apart from
@@ -19,25 +21,22 @@ final class PodSummary {
 
   private PodSummary() {}
 
-  static ObjectValue of(ObjectValue pod) {
+  static Pod of(Pod pod) {
     ObjectValue.Builder metadata = ObjectValue.builder();
     for (String name : METADATA) {
-      pod.at("metadata", name).ifPresent(value -> metadata.put(name, value));
+      pod.metadata().json().get(name).ifPresent(value -> metadata.put(name, value));
     }
-    ObjectValue summary = ObjectValue.of("metadata", metadata.build());
-    List<Value> volumes = new ArrayList<>();
-    for (ObjectValue volume : pod.objects("spec", "volumes")) {
-      if (LOCAL_VOLUMES.stream().noneMatch(volume::has)) {
-        volumes.add(volume);
-      }
-    }
+    Pod summary = Pod.of(ObjectValue.of("metadata", metadata.build()));
+    List<Volume> volumes =
+        pod.spec().volumes().filter(volume -> LOCAL_VOLUMES.stream().noneMatch(volume.json()::has));
     if (!volumes.isEmpty()) {
-      summary = summary.withAt(new ListValue(volumes), "spec", "volumes");
+      summary = summary.withSpec(new PodSpec().withVolumes(volumes));
     }
     ObjectValue.Builder status = ObjectValue.builder();
-    pod.at("status", "startTime").ifPresent(time -> status.put("startTime", time));
+    // Copied as text, since parsing and formatting it would cost time for each change of each pod.
+    pod.status().json().get("startTime").ifPresent(time -> status.put("startTime", time));
     Conditions.find(pod, "DisruptionTarget")
-        .ifPresent(condition -> status.put("conditions", ListValue.of(condition)));
-    return summary.with("status", status.build());
+        .ifPresent(condition -> status.put("conditions", ListValue.of(condition.json())));
+    return summary.withStatus(PodStatus.of(status.build()));
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.configuration;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -48,7 +47,7 @@ final class LegacyConfigurationCheck {
   }
 
   private static boolean hasOnly(ObjectValue object, Set<String> fields) {
-    int percentage = FieldValues.number(object, PERCENTAGE);
+    int percentage = object.integer(PERCENTAGE).orElse(0L).intValue();
     return fields.containsAll(object.names()) && percentage >= 0 && percentage <= 100;
   }
 

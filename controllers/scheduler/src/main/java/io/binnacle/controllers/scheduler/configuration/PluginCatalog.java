@@ -24,9 +24,11 @@ import io.binnacle.controllers.scheduler.volumes.VolumeRestrictions;
 import io.binnacle.controllers.scheduler.volumes.VolumeZone;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Namespace;
+import io.binnacle.views.core.v1.TopologySpreadConstraint;
+import io.binnacle.views.policy.v1.PodDisruptionBudget;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +45,7 @@ final class PluginCatalog {
       Set.of("SchedulingGates", "PrioritySort", "DefaultBinder");
 
   private final WorkloadSelectors workloads;
-  private final Informer namespaces;
+  private final TypedInformer<Namespace> namespaces;
   private final VolumeObjects volumes;
 
   /// All profiles share it, since it keeps track of the volumes that are reserved for pods.
@@ -56,14 +58,12 @@ final class PluginCatalog {
 
   PluginCatalog(PluginContext context) {
     this.workloads = WorkloadSelectors.of(context);
-    this.namespaces = context.informer(InterPodAffinity.NAMESPACES);
+    this.namespaces = TypedInformer.of(context, Namespace.TYPE);
     this.volumes = VolumeObjects.of(context);
     this.volumeBinding = new VolumeBinding(volumes);
     this.devices = DynamicResources.of(context);
     this.preemption =
-        new Preemption(
-            context.informer(new GroupVersionResource("policy", "v1", "poddisruptionbudgets")),
-            context.random());
+        new Preemption(TypedInformer.of(context, PodDisruptionBudget.TYPE), context.random());
   }
 
   /// The default plugins with their weights.
@@ -111,7 +111,8 @@ final class PluginCatalog {
           case "NodeUnschedulable" -> new NodeUnschedulable();
           case "NodeName" -> new NodeName();
           case "TaintToleration" -> new TaintToleration();
-          case "NodeAffinity" -> new NodeAffinity(arguments.object("addedAffinity"));
+          case "NodeAffinity" ->
+              NodeAffinity.of(arguments.object("addedAffinity").orElse(ObjectValue.empty()));
           case "NodeDeclaredFeatures" -> new NodeDeclaredFeatures();
           case "NodePorts" -> new NodePorts();
           case "NodeResourcesFit" -> resourcesFit(arguments);
@@ -152,7 +153,9 @@ final class PluginCatalog {
         arguments.text("defaultingType").orElse("System").equals("System") && constraints.isEmpty();
     return new PodTopologySpread(
         workloads,
-        isSystemDefault ? PodTopologySpread.SYSTEM_DEFAULTS : constraints,
+        isSystemDefault
+            ? PodTopologySpread.SYSTEM_DEFAULTS
+            : constraints.stream().map(TopologySpreadConstraint::of).toList(),
         isSystemDefault);
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.configuration;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +19,7 @@ record PluginSet(Map<String, Integer> enabled, Set<String> disabled) {
   static PluginSet of(ObjectValue plugins, String field) {
     Map<String, Integer> enabled = new LinkedHashMap<>();
     for (ObjectValue plugin : plugins.objects(field, "enabled")) {
-      enabled.put(plugin.text("name").orElse(""), FieldValues.number(plugin, "weight"));
+      enabled.put(plugin.text("name").orElse(""), plugin.integer("weight").orElse(0L).intValue());
     }
     return new PluginSet(enabled, names(plugins.objects(field, "disabled")));
   }

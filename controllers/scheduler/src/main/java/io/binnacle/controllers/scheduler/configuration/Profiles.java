@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.configuration;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.scheduler.extender.HttpExtender;
 import io.binnacle.controllers.scheduler.framework.Extender;
 import io.binnacle.controllers.scheduler.framework.Extenders;
@@ -38,7 +37,8 @@ public final class Profiles {
   private Profiles(ObjectValue configuration, PluginContext context) throws SpiException {
     this.catalog = new PluginCatalog(context);
     this.installed = context.schedulerPlugins();
-    this.percentageOfNodesToScore = FieldValues.number(configuration, "percentageOfNodesToScore");
+    this.percentageOfNodesToScore =
+        configuration.integer("percentageOfNodesToScore").orElse(0L).intValue();
     List<Extender> created = new ArrayList<>();
     for (ObjectValue extender : configuration.objects("extenders")) {
       created.add(new HttpExtender(extender, context::jsonClient));

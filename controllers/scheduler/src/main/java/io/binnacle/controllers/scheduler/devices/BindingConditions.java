@@ -1,9 +1,10 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.ResourceClaims;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.claim.ResourceClaims;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.meta.v1.Condition;
+import io.binnacle.views.resource.v1.DeviceRequestAllocationResult;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,53 +16,55 @@ import java.util.Optional;
 /// @param timeout how long after the allocation a device may take
 record BindingConditions(InstantSource clock, Duration timeout) {
 
-  static boolean areRequiredBy(ObjectValue claim) {
+  static boolean areRequiredBy(ResourceClaim claim) {
     return ResourceClaims.results(claim).stream()
-        .anyMatch(result -> !result.items("bindingConditions").isEmpty());
+        .anyMatch(result -> !result.bindingConditions().isEmpty());
   }
 
-  static boolean areMet(ObjectValue claim) {
+  static boolean areMet(ResourceClaim claim) {
     return ResourceClaims.results(claim).stream()
         .allMatch(
             result ->
-                result.texts("bindingConditions").stream()
+                result.bindingConditions().stream()
                     .allMatch(type -> trueCondition(claim, result, type).isPresent()));
   }
 
   /// Returns why the devices will not become ready; empty if they are ready or still may be.
-  Optional<String> failure(ObjectValue claim) {
-    for (ObjectValue result : ResourceClaims.results(claim)) {
-      for (String type : result.texts("bindingFailureConditions")) {
-        Optional<ObjectValue> failed = trueCondition(claim, result, type);
+  Optional<String> failure(ResourceClaim claim) {
+    for (DeviceRequestAllocationResult result : ResourceClaims.results(claim)) {
+      for (String type : result.bindingFailureConditions()) {
+        Optional<Condition> failed = trueCondition(claim, result, type);
         if (failed.isPresent()) {
           return Optional.of(
               "device binding failed: claim=%s, reason=%s, message=\"%s\""
-                  .formatted(
-                      ObjectMeta.name(claim),
-                      failed.get().text("reason").orElse(""),
-                      failed.get().text("message").orElse("")));
+                  .formatted(claim.name(), failed.get().reason(), failed.get().message()));
         }
       }
     }
     return deadline(claim)
         .filter(deadline -> !deadline.isAfter(clock.instant()))
-        .map(_ -> "device binding timeout: claim=" + ObjectMeta.name(claim));
+        .map(_ -> "device binding timeout: claim=" + claim.name());
   }
 
   /// Returns when the wait for the devices ends; empty if they are ready.
-  Optional<Instant> deadline(ObjectValue claim) {
-    return Timestamps.parse(claim.text("status", "allocation", "allocationTimestamp"))
+  Optional<Instant> deadline(ResourceClaim claim) {
+    return claim
+        .status()
+        .allocation()
+        .allocationTimestamp()
         .filter(_ -> !areMet(claim))
         .map(allocated -> allocated.plus(timeout));
   }
 
-  private static Optional<ObjectValue> trueCondition(
-      ObjectValue claim, ObjectValue result, String type) {
-    return claim.objects("status", "devices").stream()
-        .filter(status -> ResourcePool.Id.ofResult(status).equals(ResourcePool.Id.ofResult(result)))
-        .filter(status -> status.text("device").equals(result.text("device")))
-        .flatMap(status -> status.objects("conditions").stream())
-        .filter(found -> found.hasTextAt(type, "type") && found.hasTextAt("True", "status"))
+  private static Optional<Condition> trueCondition(
+      ResourceClaim claim, DeviceRequestAllocationResult result, String type) {
+    return claim.status().devices().stream()
+        .filter(
+            status ->
+                status.driver().equals(result.driver()) && status.pool().equals(result.pool()))
+        .filter(status -> status.device().equals(result.device()))
+        .flatMap(status -> status.conditions().stream())
+        .filter(found -> found.type().equals(type) && found.status().equals(Conditions.TRUE))
         .findFirst();
   }
 }

@@ -1,9 +1,15 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.views.core.v1.NodeSelectorRequirement;
+import io.binnacle.views.core.v1.NodeSelectorTerm;
+import io.binnacle.views.resource.v1.AllocationResult;
+import io.binnacle.views.resource.v1.DeviceAllocationConfiguration;
+import io.binnacle.views.resource.v1.DeviceAllocationResult;
+import io.binnacle.views.resource.v1.DeviceClaimConfiguration;
+import io.binnacle.views.resource.v1.DeviceClassConfiguration;
+import io.binnacle.views.resource.v1.DeviceClassSpec;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,7 +20,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /// The devices that the allocator has chosen for a ResourceClaim.
-record ClaimAllocation(ObjectValue claim, List<ChosenDevice> choices) {
+record ClaimAllocation(ResourceClaim claim, List<ChosenDevice> choices) {
 
   /// Returns the requests or subrequests that got devices, in the order of the claim.
   private List<DeviceRequest> requests() {
@@ -29,77 +35,75 @@ record ClaimAllocation(ObjectValue claim, List<ChosenDevice> choices) {
   /// Returns the claim's `status.allocation`.
   ///
   /// @param classSpecs returns the `spec` of the DeviceClass of a request
-  ObjectValue toValue(
-      Node node, Function<DeviceRequest, ObjectValue> classSpecs, RandomGenerator random) {
-    ObjectValue.Builder devices = ObjectValue.builder();
-    putUnlessEmpty(
-        devices, "results", choices.stream().map(choice -> choice.toResult(random)).toList());
-    putUnlessEmpty(devices, "config", configurations(classSpecs));
-    ObjectValue allocation = ObjectValue.of("devices", devices.build());
-    ObjectValue term = nodeSelectorTerm(node);
-    return term.isEmpty()
+  AllocationResult toResult(
+      ParsedNode node,
+      Function<DeviceRequest, DeviceClassSpec> classSpecs,
+      RandomGenerator random) {
+    AllocationResult allocation =
+        new AllocationResult()
+            .withDevices(
+                new DeviceAllocationResult()
+                    .withResults(choices.stream().map(choice -> choice.toResult(random)).toList())
+                    .withConfig(configurations(classSpecs)));
+    NodeSelectorTerm term = nodeSelectorTerm(node);
+    return term.json().isEmpty()
         ? allocation
-        : allocation.withAt(ListValue.of(term), "nodeSelector", "nodeSelectorTerms");
+        : allocation.withNodeSelector(selector -> selector.withNodeSelectorTerms(List.of(term)));
   }
 
-  private List<ObjectValue> configurations(Function<DeviceRequest, ObjectValue> classSpecs) {
+  private List<DeviceAllocationConfiguration> configurations(
+      Function<DeviceRequest, DeviceClassSpec> classSpecs) {
     List<DeviceRequest> requests = requests();
     Map<String, List<DeviceRequest>> byClass =
         requests.stream()
             .collect(
                 Collectors.groupingBy(
                     DeviceRequest::className, LinkedHashMap::new, Collectors.toList()));
-    List<ObjectValue> configurations = new ArrayList<>();
+    List<DeviceAllocationConfiguration> configurations = new ArrayList<>();
     for (List<DeviceRequest> users : byClass.values()) {
-      Value names =
-          new ListValue(users.stream().<Value>map(user -> Value.of(user.name())).toList());
-      for (ObjectValue config : classSpecs.apply(users.getFirst()).objects("config")) {
-        configurations.add(config.with("source", Value.of("FromClass")).with("requests", names));
+      List<String> names = users.stream().map(DeviceRequest::name).toList();
+      for (DeviceClassConfiguration config : classSpecs.apply(users.getFirst()).config()) {
+        configurations.add(
+            DeviceAllocationConfiguration.of(config.json())
+                .withSource("FromClass")
+                .withRequests(names));
       }
     }
-    for (ObjectValue config : claim.objects("spec", "devices", "config")) {
+    for (DeviceClaimConfiguration config : claim.spec().devices().config()) {
       // kube-scheduler repeats an entry for each request that it lists, and drivers see that.
       int copies =
-          config.items("requests").isEmpty()
+          config.requests().isEmpty()
               ? 1
               : (int) requests.stream().filter(request -> request.uses(config)).count();
       configurations.addAll(
-          Collections.nCopies(copies, config.with("source", Value.of("FromClaim"))));
+          Collections.nCopies(
+              copies, DeviceAllocationConfiguration.of(config.json()).withSource("FromClaim")));
     }
     return configurations;
   }
 
   /// Returns the term that selects the nodes which can use all of the devices; an empty one if
   /// every node can.
-  private ObjectValue nodeSelectorTerm(Node node) {
+  private NodeSelectorTerm nodeSelectorTerm(ParsedNode node) {
     if (choices.stream().anyMatch(choice -> choice.device().bindsToNode())) {
-      ObjectValue name =
-          ObjectValue.builder()
-              .put("key", "metadata.name")
-              .put("operator", "In")
-              .put("values", ListValue.of(Value.of(node.name())))
-              .build();
-      return ObjectValue.of("matchFields", ListValue.of(name));
+      var name =
+          new NodeSelectorRequirement()
+              .withKey("metadata.name")
+              .withOperator("In")
+              .withValues(List.of(node.name()));
+      return new NodeSelectorTerm().withMatchFields(List.of(name));
     }
-    ObjectValue.Builder combined = ObjectValue.builder();
-    for (String field : List.of("matchExpressions", "matchFields")) {
-      putUnlessEmpty(
-          combined,
-          field,
-          choices.stream()
-              .map(choice -> choice.device().reach().fields())
-              .flatMap(fields -> fields.objects("nodeSelector", "nodeSelectorTerms").stream())
-              .flatMap(term -> term.objects(field).stream())
-              .distinct()
-              .toList());
-    }
-    return combined.build();
+    return new NodeSelectorTerm()
+        .withMatchExpressions(requirements(NodeSelectorTerm::matchExpressions))
+        .withMatchFields(requirements(NodeSelectorTerm::matchFields));
   }
 
-  private static void putUnlessEmpty(
-      ObjectValue.Builder object, String field, List<ObjectValue> items) {
-    if (!items.isEmpty()) {
-      object.put(field, new ListValue(List.copyOf(items)));
-    }
+  private List<NodeSelectorRequirement> requirements(
+      Function<NodeSelectorTerm, List<NodeSelectorRequirement>> field) {
+    return choices.stream()
+        .flatMap(choice -> choice.device().reach().selector().nodeSelectorTerms().stream())
+        .flatMap(term -> field.apply(term).stream())
+        .distinct()
+        .toList();
   }
 }

@@ -1,11 +1,15 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.NodeSelector;
+import io.binnacle.controllers.common.node.NodeMatcher;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Taint;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.NodeSelector;
+import io.binnacle.views.resource.v1.DeviceAttribute;
+import io.binnacle.views.resource.v1.DeviceCounterConsumption;
+import io.binnacle.views.resource.v1.DeviceTaint;
+import io.binnacle.views.resource.v1.ResourceSliceSpec;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,46 +22,39 @@ import java.util.Optional;
 record Device(
     ResourcePool.Id pool,
     String name,
-    ObjectValue spec,
+    io.binnacle.views.resource.v1.Device spec,
     Reach reach,
     Map<String, ResourceList> counters) {
 
   /// The nodes that can use a device.
-  ///
-  /// @param fields the slice or device that has `nodeName`, `allNodes` or `nodeSelector`
-  record Reach(ObjectValue fields, Optional<NodeSelector> selector) {
-    static Reach of(ObjectValue fields) {
-      return new Reach(fields, fields.object("nodeSelector").map(NodeSelector::of));
+  record Reach(boolean isAllNodes, String nodeName, NodeSelector selector, NodeMatcher matcher) {
+    /// @param spec a slice's, or a device, which has the same fields for its nodes
+    static Reach of(ResourceSliceSpec spec) {
+      return new Reach(
+          spec.allNodes().orElse(false),
+          spec.nodeName().orElse(""),
+          spec.nodeSelector(),
+          NodeMatcher.of(spec.nodeSelector()));
     }
 
-    boolean includes(Node node) {
-      return fields.flag("allNodes")
-          || fields.hasTextAt(node.name(), "nodeName")
-          || selector.filter(present -> present.selects(node)).isPresent();
+    boolean includes(ParsedNode node) {
+      return isAllNodes || nodeName.equals(node.name()) || matcher.selects(node);
     }
   }
 
-  /// @param slice the `spec` of a ResourceSlice
-  static List<Device> allOf(ResourcePool.Id pool, ObjectValue slice) {
+  static List<Device> allOf(ResourcePool.Id pool, ResourceSliceSpec slice) {
     Reach shared = Reach.of(slice);
-    return slice.objects("devices").stream()
-        .map(
-            spec ->
-                new Device(
-                    pool,
-                    spec.text("name").orElse(""),
-                    spec,
-                    slice.flag("perDeviceNodeSelection") ? Reach.of(spec) : shared,
-                    countersOf(spec)))
-        .toList();
-  }
-
-  private static Map<String, ResourceList> countersOf(ObjectValue spec) {
-    Map<String, ResourceList> counters = new HashMap<>();
-    for (ObjectValue consumption : spec.objects("consumesCounters")) {
-      counters.put(consumption.text("counterSet").orElse(""), ResourcePool.counters(consumption));
+    boolean isPerDevice = slice.perDeviceNodeSelection().orElse(false);
+    List<Device> devices = new ArrayList<>();
+    for (var spec : slice.devices()) {
+      Map<String, ResourceList> counters = new HashMap<>();
+      for (DeviceCounterConsumption consumed : spec.consumesCounters()) {
+        counters.put(consumed.counterSet(), ResourcePool.amounts(consumed.counters()));
+      }
+      Reach reach = isPerDevice ? Reach.of(ResourceSliceSpec.of(spec.json())) : shared;
+      devices.add(new Device(pool, spec.name(), spec, reach, Map.copyOf(counters)));
     }
-    return Map.copyOf(counters);
+    return devices;
   }
 
   /// Returns the name that identifies the device in the cluster.
@@ -71,32 +68,34 @@ record Device(
 
   /// Whether several requests can share the device, each consuming a part of its capacity.
   boolean isShareable() {
-    return spec.flag("allowMultipleAllocations");
+    return spec.allowMultipleAllocations().orElse(false);
   }
 
   boolean hasBindingConditions() {
-    return !spec.items("bindingConditions").isEmpty();
+    return !spec.bindingConditions().isEmpty();
   }
 
   /// Whether an allocation of the device is valid on one node only.
   boolean bindsToNode() {
-    return spec.flag("bindsToNode") || !reach.fields().text("nodeName").orElse("").isEmpty();
+    return spec.bindsToNode().orElse(false) || !reach.nodeName().isEmpty();
   }
 
   /// Returns an attribute. A driver may omit its own domain from the names of attributes.
-  Optional<Value> attribute(String qualifiedName) {
+  Optional<DeviceAttribute> attribute(String qualifiedName) {
     String domain = pool.driver() + "/";
-    return spec.at("attributes", qualifiedName)
+    return spec.attributes()
+        .find(qualifiedName)
         .or(
             () ->
                 qualifiedName.startsWith(domain)
-                    ? spec.at("attributes", qualifiedName.substring(domain.length()))
+                    ? spec.attributes().find(qualifiedName.substring(domain.length()))
                     : Optional.empty());
   }
 
   /// Returns the taints that prevent allocation.
   List<Taint> taints() {
-    return spec.objects("taints").stream()
+    return spec.taints().stream()
+        .map(DeviceTaint::json)
         .map(Taint::parse)
         .filter(
             taint ->

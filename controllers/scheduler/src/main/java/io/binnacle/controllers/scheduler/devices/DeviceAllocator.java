@@ -1,9 +1,8 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import java.util.Optional;
 final class DeviceAllocator {
   private static final int MAX_DEVICES_PER_CLAIM = 32;
 
-  private final Node node;
+  private final ParsedNode node;
   private final List<ResourcePool> pools;
   private final List<Device> devices;
   private final DeviceMatcher matcher;
@@ -34,7 +33,7 @@ final class DeviceAllocator {
 
   /// @param deadline when the search fails, since its time can grow exponentially
   DeviceAllocator(
-      Node node,
+      ParsedNode node,
       DeviceInventory inventory,
       DeviceMatcher matcher,
       InstantSource clock,
@@ -55,22 +54,20 @@ final class DeviceAllocator {
   /// Returns an allocation for each claim; empty if the node cannot satisfy all of them.
   ///
   /// @throws SchedulingException if a claim is faulty, or the time is over
-  Optional<List<ClaimAllocation>> allocate(List<ObjectValue> claims) {
+  Optional<List<ClaimAllocation>> allocate(List<ResourceClaim> claims) {
     claims.forEach(this::addDemands);
     if (!satisfy(0)) {
       return Optional.empty();
     }
     return Optional.of(
-        claims.stream()
-            .map(claim -> new ClaimAllocation(claim, chosen.of(ObjectMeta.key(claim))))
-            .toList());
+        claims.stream().map(claim -> new ClaimAllocation(claim, chosen.of(claim.key()))).toList());
   }
 
   boolean hasInvalidPools() {
     return pools.stream().anyMatch(pool -> pool.state() == ResourcePool.State.INVALID);
   }
 
-  private void addDemands(ObjectValue claim) {
+  private void addDemands(ResourceClaim claim) {
     long least = 0;
     for (List<DeviceRequest> requests : DeviceRequest.allOf(claim)) {
       List<Demand> alternatives = requests.stream().map(this::demandOf).toList();
@@ -80,7 +77,7 @@ final class DeviceAllocator {
     if (least > MAX_DEVICES_PER_CLAIM) {
       throw new SchedulingException(
           "claim %s: number of requested devices %d exceeds the claim limit of %d"
-              .formatted(ObjectMeta.key(claim), least, MAX_DEVICES_PER_CLAIM));
+              .formatted(claim.key(), least, MAX_DEVICES_PER_CLAIM));
     }
   }
 

@@ -2,7 +2,8 @@ package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.resource.v1.CapacityRequestPolicy;
+import io.binnacle.views.resource.v1.CapacityRequestPolicyRange;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
@@ -20,19 +21,19 @@ final class DeviceCapacity {
   ///
   /// @param used what other requests consume
   static Optional<ResourceList> consume(Device device, ResourceList requested, ResourceList used) {
-    ObjectValue capacities = device.spec().object("capacity").orElse(ObjectValue.empty());
-    if (!requested.names().stream().allMatch(capacities::has)) {
+    var capacities = device.spec().capacity();
+    if (!requested.names().stream().allMatch(capacities::containsKey)) {
       return Optional.empty();
     }
     Map<String, Quantity> consumed = new HashMap<>();
-    for (String name : capacities.names()) {
-      Quantity total = ResourceList.at(capacities, name).quantity("value");
-      ObjectValue policy =
-          device.spec().object("capacity", name, "requestPolicy").orElse(ObjectValue.empty());
+    for (var capacity : capacities.entrySet()) {
+      String name = capacity.getKey();
+      Quantity total = capacity.getValue().value();
+      CapacityRequestPolicy policy = capacity.getValue().requestPolicy();
       Optional<Quantity> amount =
           requested.has(name)
               ? roundUp(requested.quantity(name), policy)
-              : Optional.of(quantity(policy, "default").orElse(total));
+              : Optional.of(policy.defaultValue().orElse(total));
       if (amount.isEmpty() || amount.get().plus(used.quantity(name)).compareTo(total) > 0) {
         return Optional.empty();
       }
@@ -42,24 +43,24 @@ final class DeviceCapacity {
   }
 
   /// Returns the smallest amount that satisfies a request and that the policy allows.
-  private static Optional<Quantity> roundUp(Quantity requested, ObjectValue policy) {
-    List<String> values = policy.texts("validValues");
+  private static Optional<Quantity> roundUp(Quantity requested, CapacityRequestPolicy policy) {
+    List<Quantity> values = policy.validValues();
     if (!values.isEmpty()) {
       return values.stream()
-          .flatMap(text -> Quantity.parse(text).stream())
           .filter(value -> value.compareTo(requested) >= 0)
           .min(Comparator.naturalOrder());
     }
-    ObjectValue range = policy.object("validRange").orElse(ObjectValue.empty());
-    Quantity min = quantity(range, "min").orElse(Quantity.ZERO);
+    CapacityRequestPolicyRange range = policy.validRange();
+    Quantity min = range.min().orElse(Quantity.ZERO);
     Quantity amount =
         requested.compareTo(min) < 0
             ? min
-            : quantity(range, "step")
+            : range
+                .step()
                 .filter(step -> !step.isZero())
                 .map(step -> nextStep(requested, min.amount(), step.amount()))
                 .orElse(requested);
-    return amount.compareTo(quantity(range, "max").orElse(amount)) > 0
+    return amount.compareTo(range.max().orElse(amount)) > 0
         ? Optional.empty()
         : Optional.of(amount);
   }
@@ -67,9 +68,5 @@ final class DeviceCapacity {
   private static Quantity nextStep(Quantity requested, BigDecimal min, BigDecimal step) {
     BigDecimal steps = requested.amount().subtract(min).divide(step, 0, RoundingMode.CEILING);
     return new Quantity(min.add(step.multiply(steps)), Quantity.Format.BINARY_SI);
-  }
-
-  private static Optional<Quantity> quantity(ObjectValue object, String field) {
-    return object.text(field).flatMap(Quantity::parse);
   }
 }

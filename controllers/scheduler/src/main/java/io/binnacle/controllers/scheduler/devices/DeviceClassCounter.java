@@ -1,10 +1,9 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.resource.v1.DeviceClass;
 import java.util.List;
 
 /// Counts the devices that the DeviceClass of an extended resource selects. Not thread-safe.
@@ -13,7 +12,7 @@ record DeviceClassCounter(
     implements DeviceCounter {
 
   @Override
-  public Count count(String resource, Node node) {
+  public Count count(String resource, ParsedNode node) {
     try {
       return objects
           .classOf(resource)
@@ -26,13 +25,12 @@ record DeviceClassCounter(
     }
   }
 
-  private Count countSelected(ObjectValue deviceClass, Node node) {
-    String owner = "class " + ObjectMeta.name(deviceClass);
-    ObjectValue spec = deviceClass.object("spec").orElse(ObjectValue.empty());
+  private Count countSelected(DeviceClass deviceClass, ParsedNode node) {
+    String owner = "class " + deviceClass.name();
     List<Device> devices =
         inventory.poolsOn(node).stream()
             .flatMap(pool -> pool.devices().stream())
-            .filter(device -> selectors.select(owner, spec, device))
+            .filter(device -> selectors.select(owner, deviceClass.spec().selectors(), device))
             .toList();
     return new Count(devices.size(), devices.stream().filter(this::isAllocated).count());
   }

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.resource.v1.DeviceAttribute;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,18 +8,9 @@ import java.util.Optional;
 ///
 /// @param index the position in the claim, which tells apart constraints on different requests
 record DeviceConstraint(int index, String attribute, boolean isDistinct) {
-
-  static DeviceConstraint of(int index, ObjectValue constraint) {
-    Optional<String> distinct = constraint.text("distinctAttribute");
-    return new DeviceConstraint(
-        index,
-        distinct.or(() -> constraint.text("matchAttribute")).orElse(""),
-        distinct.isPresent());
-  }
-
   /// @param chosen the devices that the claim has so far
   boolean allows(Device device, List<ChosenDevice> chosen) {
-    Optional<Value> value = device.attribute(attribute);
+    Optional<DeviceAttribute> value = device.attribute(attribute);
     return value.isPresent()
         && chosen.stream()
             .filter(choice -> choice.request().constraints().contains(this))

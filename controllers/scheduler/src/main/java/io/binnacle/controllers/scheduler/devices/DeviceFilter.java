@@ -1,14 +1,15 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.NodeSelector;
+import io.binnacle.controllers.common.node.NodeMatcher;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.framework.Diagnosis;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.NodeSelector;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -39,8 +40,8 @@ record DeviceFilter(
     if (needs.leftover().isPresent()) {
       return Optional.of(LEFTOVER);
     }
-    Node node = info.node();
-    List<ObjectValue> claims = claimsToAllocate(node);
+    ParsedNode node = info.node();
+    List<ResourceClaim> claims = claimsToAllocate(node);
     if (!claims.isEmpty()) {
       DeviceAllocator allocator = allocator(node);
       if (run(allocator, claims).isEmpty()) {
@@ -53,24 +54,24 @@ record DeviceFilter(
   }
 
   /// Returns the new allocations on a node; empty if the node lacks devices.
-  Optional<List<ClaimAllocation>> allocate(Node node) {
+  Optional<List<ClaimAllocation>> allocate(ParsedNode node) {
     return run(allocator(node), claimsToAllocate(node));
   }
 
-  private List<ObjectValue> claimsToAllocate(Node node) {
-    List<ObjectValue> claims = new ArrayList<>(needs.unallocated());
+  private List<ResourceClaim> claimsToAllocate(ParsedNode node) {
+    List<ResourceClaim> claims = new ArrayList<>(needs.unallocated());
     needs.extendedClaimOn(node).ifPresent(extended -> claims.add(extended.claim()));
     return claims;
   }
 
-  private DeviceAllocator allocator(Node node) {
+  private DeviceAllocator allocator(ParsedNode node) {
     InstantSource clock = binding.clock();
     Instant deadline = timeout.isPositive() ? clock.instant().plus(timeout) : Instant.MAX;
     return new DeviceAllocator(node, inventory, matcher, clock, deadline);
   }
 
   private static Optional<List<ClaimAllocation>> run(
-      DeviceAllocator allocator, List<ObjectValue> claims) {
+      DeviceAllocator allocator, List<ResourceClaim> claims) {
     try {
       return allocator.allocate(claims);
     } catch (SchedulingException e) {
@@ -79,17 +80,15 @@ record DeviceFilter(
     }
   }
 
-  private boolean isAvailable(ObjectValue claim, Node node) {
+  private boolean isAvailable(ResourceClaim claim, ParsedNode node) {
+    NodeSelector selector = claim.status().allocation().nodeSelector();
     return binding.failure(claim).isEmpty()
-        && claim
-            .object("status", "allocation", "nodeSelector")
-            .map(selector -> NodeSelector.of(selector).selects(node))
-            .orElse(true);
+        && (!selector.isPresent() || NodeMatcher.of(selector).selects(node));
   }
 
   /// Returns a claim that no other pod uses and whose allocation has excluded a node.
-  Optional<ObjectValue> claimToDeallocate(Diagnosis diagnosis, Cluster cluster) {
-    List<Node> excluded =
+  Optional<ResourceClaim> claimToDeallocate(Diagnosis diagnosis, Cluster cluster) {
+    List<ParsedNode> excluded =
         diagnosis.rejectionsByNode().entrySet().stream()
             .filter(rejection -> rejection.getValue().equals(NOT_AVAILABLE))
             .flatMap(rejection -> cluster.node(rejection.getKey()).stream())
@@ -98,8 +97,8 @@ record DeviceFilter(
     return needs.allocated().stream()
         .filter(
             claim ->
-                claim.objects("status", "reservedFor").stream()
-                    .allMatch(consumer -> consumer.hasTextAt(needs.pod().uid(), "uid")))
+                claim.status().reservedFor().stream()
+                    .allMatch(consumer -> consumer.uid().equals(needs.pod().uid())))
         .filter(claim -> excluded.stream().anyMatch(node -> !isAvailable(claim, node)))
         .findFirst();
   }

@@ -1,16 +1,16 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.ResourceClaims;
+import io.binnacle.controllers.common.claim.ResourceClaims;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.resource.v1.DeviceClass;
+import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.ResourceSlice;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The ResourceClaims, ResourceSlices and DeviceClasses, indexed so that the cost of checking a
@@ -18,35 +18,43 @@ import java.util.stream.Stream;
 ///
 /// @param slicesByNode has the slices that several nodes can use under an empty name
 /// @param extendedClaimsByPod the claims for extended resources, by the uids of their pods
-@SuppressWarnings("UnnecessaryLambda") // An informer identifies an index by its function instance.
 record DeviceInformers(
-    Informer claims,
-    Informer classes,
-    Informer.Index slicesByNode,
-    Informer.Index slicesByPool,
-    Informer.Index claimsByPool,
-    Informer.Index extendedClaimsByPod,
-    Informer.Index classesByResource) {
-  private static final Function<ObjectValue, List<String>> NODE =
-      slice -> List.of(slice.text("spec", "nodeName").orElse(""));
-  private static final Function<ObjectValue, List<String>> POOL =
-      slice -> List.of(ResourcePool.Id.ofSlice(slice).toString());
-  private static final Function<ObjectValue, List<String>> ALLOCATED_POOLS =
-      claim ->
-          ResourceClaims.results(claim).stream()
-              .map(result -> ResourcePool.Id.ofResult(result).toString())
-              .distinct()
-              .toList();
-  private static final Function<ObjectValue, List<String>> POD =
-      claim -> ExtendedResourceClaim.podUidOf(claim).stream().toList();
-  private static final Function<ObjectValue, List<String>> RESOURCES =
-      deviceClass ->
-          Stream.concat(
-                  Stream.of("deviceclass.resource.kubernetes.io/" + ObjectMeta.name(deviceClass)),
-                  deviceClass.text("spec", "extendedResourceName").stream())
-              .toList();
+    TypedInformer<ResourceClaim> claims,
+    TypedInformer<DeviceClass> classes,
+    TypedInformer.Index<ResourceSlice> slicesByNode,
+    TypedInformer.Index<ResourceSlice> slicesByPool,
+    TypedInformer.Index<ResourceClaim> claimsByPool,
+    TypedInformer.Index<ResourceClaim> extendedClaimsByPod,
+    TypedInformer.Index<DeviceClass> classesByResource) {
+  private static final Indexer<ResourceSlice> NODE =
+      new Indexer<>(ResourceSlice.TYPE, slice -> List.of(slice.spec().nodeName().orElse("")));
+  private static final Indexer<ResourceSlice> POOL =
+      new Indexer<>(
+          ResourceSlice.TYPE, slice -> List.of(ResourcePool.Id.ofSlice(slice).toString()));
+  private static final Indexer<ResourceClaim> ALLOCATED_POOLS =
+      new Indexer<>(
+          ResourceClaim.TYPE,
+          claim ->
+              ResourceClaims.results(claim).stream()
+                  .map(result -> ResourcePool.Id.ofResult(result).toString())
+                  .distinct()
+                  .toList());
+  private static final Indexer<ResourceClaim> POD =
+      new Indexer<>(
+          ResourceClaim.TYPE, claim -> ExtendedResourceClaim.podUidOf(claim).stream().toList());
+  private static final Indexer<DeviceClass> RESOURCES =
+      new Indexer<>(
+          DeviceClass.TYPE,
+          deviceClass ->
+              Stream.concat(
+                      Stream.of("deviceclass.resource.kubernetes.io/" + deviceClass.name()),
+                      deviceClass.spec().extendedResourceName().stream())
+                  .toList());
 
-  static DeviceInformers of(Informer claims, Informer slices, Informer classes) {
+  static DeviceInformers of(
+      TypedInformer<ResourceClaim> claims,
+      TypedInformer<ResourceSlice> slices,
+      TypedInformer<DeviceClass> classes) {
     return new DeviceInformers(
         claims,
         classes,
@@ -57,8 +65,8 @@ record DeviceInformers(
         classes.index(RESOURCES));
   }
 
-  Optional<ObjectValue> deviceClass(String name) {
-    return classes.get(new ObjectKey("", name));
+  Optional<DeviceClass> deviceClass(String name) {
+    return classes.get("", name);
   }
 
   /// Returns the name of the DeviceClass that provides an extended resource. Of several, the newest
@@ -67,16 +75,17 @@ record DeviceInformers(
     return classesByResource.get(resource).stream()
         .min(
             Comparator.comparing(
-                    (ObjectValue found) -> ObjectMeta.created(found).orElse(Instant.EPOCH))
+                    (DeviceClass found) ->
+                        found.metadata().creationTimestamp().orElse(Instant.EPOCH))
                 .reversed()
-                .thenComparing(ObjectMeta::name))
-        .map(ObjectMeta::name);
+                .thenComparing(DeviceClass::name))
+        .map(DeviceClass::name);
   }
 
   /// Returns the claim that an earlier attempt created for the extended resources of a pod.
-  Optional<ObjectValue> extendedClaimOf(PodInfo pod) {
+  Optional<ResourceClaim> extendedClaimOf(PodInfo pod) {
     return extendedClaimsByPod.get(pod.uid()).stream()
-        .filter(claim -> ObjectMeta.namespace(claim).equals(pod.namespace()))
+        .filter(claim -> claim.namespace().equals(pod.namespace()))
         .findFirst();
   }
 }

@@ -1,8 +1,10 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.ResourceClaims;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.claim.ResourceClaims;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.views.resource.v1.AllocationResult;
+import io.binnacle.views.resource.v1.DeviceRequestAllocationResult;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,17 +24,17 @@ final class DeviceInventory {
           .thenComparing(pool -> pool.id().name());
 
   private final DeviceInformers objects;
-  private final Map<ResourcePool.Id, List<ObjectValue>> pending;
+  private final Map<ResourcePool.Id, List<DeviceRequestAllocationResult>> pending;
   private final List<ResourcePool.Id> sharedPools;
   private final Map<ResourcePool.Id, ResourcePool> pools = new HashMap<>();
   private final Map<ResourcePool.Id, PoolUsage> usages = new HashMap<>();
 
   /// @param pending the allocations that are being written
-  DeviceInventory(DeviceInformers objects, Collection<ObjectValue> pending) {
+  DeviceInventory(DeviceInformers objects, Collection<AllocationResult> pending) {
     this.objects = objects;
     this.pending =
         pending.stream()
-            .flatMap(allocation -> allocation.objects("devices", "results").stream())
+            .flatMap(allocation -> allocation.devices().results().stream())
             .collect(Collectors.groupingBy(ResourcePool.Id::ofResult));
     this.sharedPools = poolIds("").distinct().toList();
   }
@@ -42,7 +44,7 @@ final class DeviceInventory {
   }
 
   /// Returns the pools of a node, each with only the devices that the node can use.
-  List<ResourcePool> poolsOn(Node node) {
+  List<ResourcePool> poolsOn(ParsedNode node) {
     return Stream.concat(poolIds(node.name()), sharedPools.stream())
         .distinct()
         .flatMap(id -> pool(id).on(node).stream())
@@ -60,8 +62,9 @@ final class DeviceInventory {
   }
 
   private PoolUsage readUsage(ResourcePool.Id id) {
-    List<ObjectValue> results = new ArrayList<>(pending.getOrDefault(id, List.of()));
-    for (ObjectValue claim : objects.claimsByPool().get(id.toString())) {
+    List<DeviceRequestAllocationResult> results =
+        new ArrayList<>(pending.getOrDefault(id, List.of()));
+    for (ResourceClaim claim : objects.claimsByPool().get(id.toString())) {
       results.addAll(ResourceClaims.results(claim));
     }
     return PoolUsage.of(pool(id), results);

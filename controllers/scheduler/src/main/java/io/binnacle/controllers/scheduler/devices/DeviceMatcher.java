@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.resource.v1.DeviceClassSpec;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -27,17 +27,17 @@ final class DeviceMatcher {
         new Match(
             request.claim(), request.name(), request.className(), device.pool(), device.name()),
         _ ->
-            selectors.select("class " + request.className(), classSpec(request), device)
-                && selectors.select("claim " + request.claim(), request.spec(), device));
+            selectors.select("class " + request.className(), classSpec(request).selectors(), device)
+                && selectors.select(
+                    "claim " + request.claim(), request.spec().selectors(), device));
   }
 
   /// Returns the `spec` of the DeviceClass of a request.
-  ObjectValue classSpec(DeviceRequest request) {
+  DeviceClassSpec classSpec(DeviceRequest request) {
     return objects
         .deviceClass(request.className())
         .orElseThrow(
             () -> request.failure("could not retrieve device class " + request.className()))
-        .object("spec")
-        .orElse(ObjectValue.empty());
+        .spec();
   }
 }

@@ -1,13 +1,17 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.resource.v1.DeviceClaimConfiguration;
+import io.binnacle.views.resource.v1.DeviceSubRequest;
+import io.binnacle.views.resource.v1.DeviceToleration;
+import io.binnacle.views.resource.v1.ExactDeviceRequest;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// One way to satisfy a request of a ResourceClaim: its `exactly`, or an entry of its
 /// `firstAvailable`.
@@ -22,77 +26,77 @@ record DeviceRequest(
     String parent,
     String name,
     int preference,
-    ObjectValue spec,
+    ExactDeviceRequest spec,
     List<DeviceConstraint> constraints) {
   private static final int MAX_SUBREQUESTS = 8;
 
   /// Returns the alternatives for each request of a claim, the preferred one first.
-  static List<List<DeviceRequest>> allOf(ObjectValue claim) {
-    return claim.objects("spec", "devices", "requests").stream()
-        .map(request -> alternatives(claim, request))
-        .toList();
-  }
-
-  private static List<DeviceRequest> alternatives(ObjectValue claim, ObjectValue request) {
-    String parent = request.text("name").orElse("");
-    List<DeviceRequest> alternatives = new ArrayList<>();
-    request
-        .object("exactly")
-        .ifPresent(spec -> alternatives.add(of(claim, parent, parent, 0, spec)));
-    for (ObjectValue spec : request.objects("firstAvailable")) {
-      String name = parent + "/" + spec.text("name").orElse("");
-      alternatives.add(of(claim, parent, name, MAX_SUBREQUESTS - alternatives.size(), spec));
+  static List<List<DeviceRequest>> allOf(ResourceClaim claim) {
+    List<List<DeviceRequest>> all = new ArrayList<>();
+    for (var request : claim.spec().devices().requests()) {
+      String parent = request.name();
+      List<DeviceRequest> alternatives = new ArrayList<>();
+      if (request.exactly().isPresent()) {
+        alternatives.add(of(claim, parent, parent, 0, request.exactly()));
+      }
+      for (DeviceSubRequest entry : request.firstAvailable()) {
+        int preference = MAX_SUBREQUESTS - alternatives.size();
+        ExactDeviceRequest spec = ExactDeviceRequest.of(entry.json());
+        alternatives.add(of(claim, parent, parent + "/" + entry.name(), preference, spec));
+      }
+      all.add(List.copyOf(alternatives));
     }
-    return List.copyOf(alternatives);
+    return all;
   }
 
   private static DeviceRequest of(
-      ObjectValue claim, String parent, String name, int preference, ObjectValue spec) {
+      ResourceClaim claim, String parent, String name, int preference, ExactDeviceRequest spec) {
     List<DeviceConstraint> constraints = new ArrayList<>();
-    List<ObjectValue> all = claim.objects("spec", "devices", "constraints");
+    var all = claim.spec().devices().constraints();
     for (int i = 0; i < all.size(); i++) {
-      if (appliesTo(all.get(i), parent, name)) {
-        constraints.add(DeviceConstraint.of(i, all.get(i)));
+      var constraint = all.get(i);
+      if (appliesTo(constraint.requests(), parent, name)) {
+        Optional<String> distinct = constraint.distinctAttribute();
+        String attribute = distinct.or(constraint::matchAttribute).orElse("");
+        constraints.add(new DeviceConstraint(i, attribute, distinct.isPresent()));
       }
     }
-    return new DeviceRequest(
-        ObjectMeta.key(claim), parent, name, preference, spec, List.copyOf(constraints));
+    return new DeviceRequest(claim.key(), parent, name, preference, spec, List.copyOf(constraints));
   }
 
-  private static boolean appliesTo(ObjectValue entry, String parent, String name) {
-    List<String> requests = entry.texts("requests");
+  private static boolean appliesTo(List<String> requests, String parent, String name) {
     return requests.isEmpty() || requests.contains(parent) || requests.contains(name);
   }
 
   /// Whether an entry of the claim's `config` applies to this request.
-  boolean uses(ObjectValue config) {
-    return appliesTo(config, parent, name);
+  boolean uses(DeviceClaimConfiguration config) {
+    return appliesTo(config.requests(), parent, name);
   }
 
   String className() {
-    return spec.text("deviceClassName").orElse("");
+    return spec.deviceClassName();
   }
 
   boolean wantsAll() {
-    return spec.hasTextAt("All", "allocationMode");
+    return spec.allocationMode().equals("All");
   }
 
   /// Returns the number of devices, unless the request [#wantsAll].
   long count() {
-    return spec.integer("count").orElse(1L);
+    return spec.count() == 0 ? 1 : spec.count();
   }
 
   boolean hasAdminAccess() {
-    return spec.flag("adminAccess");
+    return spec.adminAccess().orElse(false);
   }
 
   ResourceList capacity() {
-    return ResourceList.at(spec, "capacity", "requests");
+    return ResourceList.of(spec.capacity().requests());
   }
 
   boolean tolerates(Device device) {
     List<Toleration> tolerations =
-        spec.objects("tolerations").stream().map(Toleration::parse).toList();
+        spec.tolerations().stream().map(DeviceToleration::json).map(Toleration::parse).toList();
     return Toleration.matching(device.taints(), tolerations).isPresent();
   }
 

@@ -3,7 +3,6 @@ package io.binnacle.controllers.scheduler.devices;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.DeviceSelector;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -31,14 +30,14 @@ final class DeviceSelectorEvaluator {
   ///
   /// @param owner names the object in errors, such as `class gpu`
   /// @throws SchedulingException if a selector cannot be compiled or evaluated
-  boolean select(String owner, ObjectValue object, Device device) {
-    List<ObjectValue> selectors = object.objects("selectors");
+  boolean select(
+      String owner, List<io.binnacle.views.resource.v1.DeviceSelector> selectors, Device device) {
     for (int i = 0; i < selectors.size(); i++) {
       String stage = "compile";
       try {
-        DeviceSelector selector = compile(selectors.get(i).text("cel", "expression").orElse(""));
+        DeviceSelector selector = compile(selectors.get(i).cel().expression());
         stage = "runtime";
-        if (!selector.selects(device.pool().driver(), device.spec())) {
+        if (!selector.selects(device.pool().driver(), device.spec().json())) {
           return false;
         }
       } catch (SpiException e) {

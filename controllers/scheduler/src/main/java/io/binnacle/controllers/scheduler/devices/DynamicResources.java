@@ -1,12 +1,9 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.apimachinery.time.GoDuration;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.ResourceClaims;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.PodClaims;
-import io.binnacle.controllers.pod.PodResourceClaim;
+import io.binnacle.controllers.common.claim.PodDeviceClaim;
+import io.binnacle.controllers.common.claim.ResourceClaims;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -24,9 +21,15 @@ import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ContainerExtendedResourceRequest;
+import io.binnacle.views.resource.v1.AllocationResult;
+import io.binnacle.views.resource.v1.DeviceClass;
+import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.ResourceSlice;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,12 +40,12 @@ import java.util.random.RandomGenerator;
 /// Keeps pods on nodes that have the devices for their ResourceClaims and extended resources, and
 /// allocates these devices. Not thread-safe, as all plugins.
 public final class DynamicResources implements SchedulingPlugin, PostFilter {
-  static final GroupVersionResource CLAIMS = resource("resourceclaims");
-  private static final GroupVersionResource SLICES = resource("resourceslices");
-  private static final GroupVersionResource CLASSES = resource("deviceclasses");
-
   /// The resources whose changes can make pods schedulable that wait for devices.
-  public static final List<GroupVersionResource> RESOURCES = List.of(CLAIMS, SLICES, CLASSES);
+  public static final List<GroupVersionResource> RESOURCES =
+      List.of(
+          ResourceClaim.TYPE.resource(),
+          ResourceSlice.TYPE.resource(),
+          DeviceClass.TYPE.resource());
 
   private static final Duration FILTER_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration BINDING_TIMEOUT = Duration.ofMinutes(10);
@@ -58,7 +61,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   private record Shared(
       DeviceInformers objects,
       DeviceSelectorEvaluator selectors,
-      Map<String, ObjectValue> pending,
+      Map<String, AllocationResult> pending,
       Clock clock,
       RandomGenerator random) {}
 
@@ -74,7 +77,9 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     Shared shared =
         new Shared(
             DeviceInformers.of(
-                context.informer(CLAIMS), context.informer(SLICES), context.informer(CLASSES)),
+                TypedInformer.of(context, ResourceClaim.TYPE),
+                TypedInformer.of(context, ResourceSlice.TYPE),
+                TypedInformer.of(context, DeviceClass.TYPE)),
             new DeviceSelectorEvaluator(context::deviceSelector),
             new HashMap<>(),
             context.clock(),
@@ -91,10 +96,6 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
 
   private static Optional<Duration> duration(ObjectValue arguments, String name) {
     return arguments.text(name).flatMap(GoDuration::parseNonNegative);
-  }
-
-  private static GroupVersionResource resource(String name) {
-    return new GroupVersionResource("resource.k8s.io", "v1", name);
   }
 
   @Override
@@ -142,15 +143,14 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   }
 
   /// Returns why a pod can use a claim on no node.
-  private Optional<String> obstacle(ObjectValue claim, PodInfo pod) {
+  private Optional<String> obstacle(ResourceClaim claim, PodInfo pod) {
     if (ResourceClaims.isAllocated(claim)) {
       boolean isFull =
           ResourceClaims.isFull(claim) && !ResourceClaims.isReservedFor(claim, pod.object());
       return isFull ? Optional.of("resourceclaim in use") : Optional.empty();
     }
-    if (shared.pending().containsKey(ObjectMeta.uid(claim))) {
-      return Optional.of(
-          "resource claim " + ObjectMeta.key(claim) + " is in the process of being allocated");
+    if (shared.pending().containsKey(claim.uid())) {
+      return Optional.of("resource claim " + claim.key() + " is in the process of being allocated");
     }
     return DeviceRequest.allOf(claim).stream()
         .flatMap(List::stream)
@@ -186,22 +186,22 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
       return Optional.empty();
     }
     DeviceFilter filter = filter(needs);
-    Value now = Value.of(Timestamps.seconds(shared.clock().instant()));
+    Instant now = shared.clock().instant();
     List<ResourceClaimPreBind.Claim> claims = new ArrayList<>();
-    for (ObjectValue claim : needs.allocated()) {
+    for (ResourceClaim claim : needs.allocated()) {
       claims.add(new ResourceClaimPreBind.Claim(claim, Optional.empty(), List.of()));
     }
-    Map<String, ObjectValue> pending = new HashMap<>();
+    Map<String, AllocationResult> pending = new HashMap<>();
     for (ClaimAllocation found :
         filter.allocate(node.node()).orElseThrow(DynamicResources::outdated)) {
-      ObjectValue allocation =
+      AllocationResult allocation =
           found
-              .toValue(node.node(), filter.matcher()::classSpec, shared.random())
-              .with("allocationTimestamp", now);
+              .toResult(node.node(), filter.matcher()::classSpec, shared.random())
+              .withAllocationTimestamp(now);
       boolean exists = needs.claims().contains(found.claim());
-      List<Value> mappings =
+      List<ContainerExtendedResourceRequest> mappings =
           exists ? List.of() : needs.extendedClaimOn(node.node()).orElseThrow().mappings();
-      pending.put(exists ? ObjectMeta.uid(found.claim()) : pod.uid(), allocation);
+      pending.put(exists ? found.claim().uid() : pod.uid(), allocation);
       claims.add(new ResourceClaimPreBind.Claim(found.claim(), Optional.of(allocation), mappings));
     }
     if (claims.isEmpty()) {
@@ -230,13 +230,13 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   }
 
   private static Result free(DeviceFilter filter, Decision.Unschedulable failure, Cluster cluster) {
-    Optional<ObjectValue> misplaced = filter.claimToDeallocate(failure.diagnosis(), cluster);
+    Optional<ResourceClaim> misplaced = filter.claimToDeallocate(failure.diagnosis(), cluster);
     if (misplaced.isPresent()) {
       return new Result.Frees(
           "deallocation of ResourceClaim completed",
           client -> new ResourceClaimWriter(client).deallocate(misplaced.get()));
     }
-    Optional<ObjectValue> leftover = filter.needs().leftover();
+    Optional<ResourceClaim> leftover = filter.needs().leftover();
     if (leftover.isPresent()) {
       return new Result.Frees(
           "deletion of ResourceClaim completed",
@@ -248,25 +248,30 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
-      case ClusterChange.OfNode(var before, var after) ->
-          after.isPresent()
-              && (!before.map(Node::labels).equals(after.map(Node::labels))
-                  || !before.map(Node::allocatable).equals(after.map(Node::allocatable)));
+      case ClusterChange.OfNode changed ->
+          changed.after().isPresent()
+              && (changed.changesLabels()
+                  || !changed
+                      .before()
+                      .map(ParsedNode::allocatable)
+                      .equals(changed.after().map(ParsedNode::allocatable)));
       case ClusterChange.OfPod changed -> changed.isOf(pod);
       case ClusterChange.OfObject(var resource, var before, var after) ->
-          resource.equals(CLAIMS) ? mayHelp(pod, before, after) : RESOURCES.contains(resource);
+          resource.equals(ResourceClaim.TYPE.resource())
+              ? mayHelp(pod, before.map(ResourceClaim::of), after.map(ResourceClaim::of))
+              : RESOURCES.contains(resource);
     };
   }
 
   /// Whether the change of a claim frees devices, or concerns a claim of the pod.
   private static boolean mayHelp(
-      PodInfo pod, Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    ObjectValue claim = after.or(() -> before).orElseThrow();
+      PodInfo pod, Optional<ResourceClaim> before, Optional<ResourceClaim> after) {
+    ResourceClaim claim = after.or(() -> before).orElseThrow();
     boolean freesDevices =
         before.filter(ResourceClaims::isAllocated).isPresent()
             && !before.map(ResourceClaims::results).equals(after.map(ResourceClaims::results));
     return freesDevices
-        || PodResourceClaim.keysOf(pod.object()).contains(ObjectMeta.key(claim))
-        || (after.isEmpty() && PodClaims.wasCreatedFor(pod.object(), claim));
+        || PodDeviceClaim.keysOf(pod.object()).contains(claim.key())
+        || (after.isEmpty() && claim.isControlledBy(pod.object()));
   }
 }

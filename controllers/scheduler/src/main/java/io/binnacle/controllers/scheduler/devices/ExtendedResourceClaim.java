@@ -1,12 +1,13 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.pod.ResourceList;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerExtendedResourceRequest;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.OwnerReference;
+import io.binnacle.views.resource.v1.ExactDeviceRequest;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 ///
 /// @param claim the claim, under a placeholder name until it is created
 /// @param mappings the `requestMappings` for the pod's status: which container uses which request
-record ExtendedResourceClaim(ObjectValue claim, List<Value> mappings) {
+record ExtendedResourceClaim(ResourceClaim claim, List<ContainerExtendedResourceRequest> mappings) {
   private static final String ANNOTATION = "resource.kubernetes.io/extended-resource-claim";
 
   /// What one container needs of one resource.
@@ -33,57 +34,60 @@ record ExtendedResourceClaim(ObjectValue claim, List<Value> mappings) {
       int index, String container, boolean isLongLived, String request, long count) {}
 
   /// Returns the uid of the pod for whose extended resources a claim was created.
-  static Optional<String> podUidOf(ObjectValue claim) {
-    return ObjectMeta.annotation(claim, ANNOTATION)
+  static Optional<String> podUidOf(ResourceClaim claim) {
+    return claim
+        .annotation(ANNOTATION)
         .filter("true"::equals)
-        .flatMap(_ -> OwnerReference.controllerOf(claim))
+        .flatMap(_ -> claim.controllerRef())
         .map(OwnerReference::uid);
   }
 
   /// @param classes the names of DeviceClasses, by the resources that they provide
-  static ExtendedResourceClaim of(ObjectValue pod, Map<String, String> classes) {
-    SortedMap<String, Value> requests = new TreeMap<>();
-    List<Value> mappings = new ArrayList<>();
+  static ExtendedResourceClaim of(Pod pod, Map<String, String> classes) {
+    SortedMap<String, ExactDeviceRequest> requests = new TreeMap<>();
+    List<ContainerExtendedResourceRequest> mappings = new ArrayList<>();
     for (Map.Entry<String, String> entry : new TreeMap<>(classes).entrySet()) {
       plan(needs(pod, entry.getKey()), entry.getKey(), mappings)
-          .forEach((name, count) -> requests.put(name, request(name, entry.getValue(), count)));
+          .forEach((name, count) -> requests.put(name, exactly(entry.getValue(), count)));
     }
-    ObjectValue metadata =
-        ObjectValue.builder()
-            .put("name", "<extended-resources>")
-            .put("namespace", ObjectMeta.namespace(pod))
-            .put("generateName", ObjectMeta.name(pod) + "-extended-resources-")
-            .put("annotations", ObjectValue.of(ANNOTATION, Value.of("true")))
-            .put(
-                "ownerReferences",
-                ListValue.of(OwnerReference.nonBlockingController(Pods.KIND, pod)))
-            .build();
-    ObjectValue claim =
-        ObjectValue.builder()
-            .put("apiVersion", DynamicResources.CLAIMS.apiVersion())
-            .put("kind", "ResourceClaim")
-            .put("metadata", metadata)
-            .build()
-            .withAt(new ListValue(List.copyOf(requests.values())), "spec", "devices", "requests");
+    var named =
+        requests.entrySet().stream()
+            .map(
+                request ->
+                    new io.binnacle.views.resource.v1.DeviceRequest()
+                        .withName(request.getKey())
+                        .withExactly(request.getValue()))
+            .toList();
+    OwnerReference owner = pod.asControllerRef().withBlockOwnerDeletion(Optional.empty());
+    ResourceClaim claim =
+        new ResourceClaim()
+            .withName("<extended-resources>")
+            .withNamespace(pod.namespace())
+            .withAnnotation(ANNOTATION, "true")
+            .withMetadata(
+                meta ->
+                    meta.withGenerateName(pod.name() + "-extended-resources-")
+                        .withOwnerReferences(List.of(owner)))
+            .withSpec(spec -> spec.withDevices(devices -> devices.withRequests(named)));
     return new ExtendedResourceClaim(claim, List.copyOf(mappings));
   }
 
-  private static List<Need> needs(ObjectValue pod, String resource) {
-    List<ObjectValue> containers = new ArrayList<>(pod.objects("spec", "initContainers"));
+  private static List<Need> needs(Pod pod, String resource) {
+    List<Container> containers = new ArrayList<>(pod.spec().initContainers());
     int initContainers = containers.size();
-    containers.addAll(pod.objects("spec", "containers"));
+    containers.addAll(pod.spec().containers());
     List<Need> needs = new ArrayList<>();
     for (int i = 0; i < containers.size(); i++) {
-      ObjectValue container = containers.get(i);
-      ResourceList requested = ResourceList.at(container, "resources", "requests");
+      Container container = containers.get(i);
+      ResourceList requested = ResourceList.of(container.resources().requests());
       long count = requested.quantity(resource).amount().longValue();
       if (count > 0) {
         int position = requested.byName().headMap(resource).size();
         needs.add(
             new Need(
                 i,
-                container.text("name").orElse(""),
-                i >= initContainers || container.hasTextAt("Always", "restartPolicy"),
+                container.name(),
+                i >= initContainers || Pods.isSidecar(container),
                 "container-" + i + "-request-" + position,
                 count));
       }
@@ -95,7 +99,8 @@ record ExtendedResourceClaim(ObjectValue claim, List<Value> mappings) {
   ///
   /// An init container borrows the devices of containers that start after it. Init containers that
   /// need more share one further request, since they run one at a time.
-  private static Map<String, Long> plan(List<Need> needs, String resource, List<Value> mappings) {
+  private static Map<String, Long> plan(
+      List<Need> needs, String resource, List<ContainerExtendedResourceRequest> mappings) {
     Map<String, Long> counts = new HashMap<>();
     List<Need> longLived = needs.stream().filter(Need::isLongLived).toList();
     List<Need> shortLived = needs.stream().filter(need -> !need.isLongLived()).toList();
@@ -133,21 +138,18 @@ record ExtendedResourceClaim(ObjectValue claim, List<Value> mappings) {
             .sum();
   }
 
-  private static Value mapping(Need need, String resource, String request) {
-    return ObjectValue.builder()
-        .put("containerName", need.container())
-        .put("resourceName", resource)
-        .put("requestName", request)
-        .build();
+  private static ContainerExtendedResourceRequest mapping(
+      Need need, String resource, String request) {
+    return new ContainerExtendedResourceRequest()
+        .withContainerName(need.container())
+        .withResourceName(resource)
+        .withRequestName(request);
   }
 
-  private static Value request(String name, String className, long count) {
-    ObjectValue exactly =
-        ObjectValue.builder()
-            .put("deviceClassName", className)
-            .put("allocationMode", "ExactCount")
-            .put("count", count)
-            .build();
-    return ObjectValue.builder().put("name", name).put("exactly", exactly).build();
+  private static ExactDeviceRequest exactly(String className, long count) {
+    return new ExactDeviceRequest()
+        .withDeviceClassName(className)
+        .withAllocationMode("ExactCount")
+        .withCount(count);
   }
 }

@@ -1,13 +1,11 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.ResourceClaims;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.PodClaims;
-import io.binnacle.controllers.pod.PodResourceClaim;
+import io.binnacle.controllers.common.claim.PodDeviceClaim;
+import io.binnacle.controllers.common.claim.ResourceClaims;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,29 +19,27 @@ import java.util.Optional;
 /// @param leftover the claim for these resources from an attempt that did not bind the pod
 record PodDevices(
     PodInfo pod,
-    List<ObjectValue> claims,
+    List<ResourceClaim> claims,
     Map<String, String> extendedResources,
-    Optional<ObjectValue> leftover) {
+    Optional<ResourceClaim> leftover) {
 
   /// @return empty until all claims exist, and while one is being deleted or is another pod's
   static Optional<PodDevices> of(PodInfo pod, DeviceInformers objects) {
-    Map<String, ObjectValue> claims = new LinkedHashMap<>();
-    for (PodResourceClaim entry : PodResourceClaim.of(pod.object())) {
+    Map<String, ResourceClaim> claims = new LinkedHashMap<>();
+    for (PodDeviceClaim entry : PodDeviceClaim.of(pod.object())) {
       if (entry.isUnneeded()) {
         continue;
       }
-      Optional<ObjectValue> claim =
+      Optional<ResourceClaim> claim =
           entry
               .claim()
               .flatMap(name -> objects.claims().get(new ObjectKey(pod.namespace(), name)))
-              .filter(found -> !ObjectMeta.isBeingDeleted(found))
-              .filter(
-                  found ->
-                      entry.template().isEmpty() || PodClaims.wasCreatedFor(pod.object(), found));
+              .filter(found -> !found.isBeingDeleted())
+              .filter(found -> entry.template().isEmpty() || found.isControlledBy(pod.object()));
       if (claim.isEmpty()) {
         return Optional.empty();
       }
-      claims.put(ObjectMeta.name(claim.get()), claim.get());
+      claims.put(claim.get().name(), claim.get());
     }
     Map<String, String> extended = new HashMap<>();
     for (Map.Entry<String, Long> request : pod.requests().others().entrySet()) {
@@ -63,23 +59,23 @@ record PodDevices(
     return claims.isEmpty() && extendedResources.isEmpty();
   }
 
-  List<ObjectValue> allocated() {
+  List<ResourceClaim> allocated() {
     return claims.stream().filter(ResourceClaims::isAllocated).toList();
   }
 
-  List<ObjectValue> unallocated() {
+  List<ResourceClaim> unallocated() {
     return claims.stream().filter(claim -> !ResourceClaims.isAllocated(claim)).toList();
   }
 
   /// Whether nodes can differ in which entries of `firstAvailable` they satisfy.
   boolean hasAlternatives() {
     return unallocated().stream()
-        .flatMap(claim -> claim.objects("spec", "devices", "requests").stream())
-        .anyMatch(request -> !request.items("firstAvailable").isEmpty());
+        .flatMap(claim -> claim.spec().devices().requests().stream())
+        .anyMatch(request -> !request.firstAvailable().isEmpty());
   }
 
   /// Returns the claim for the extended resources that no device plugin advertises on a node.
-  Optional<ExtendedResourceClaim> extendedClaimOn(Node node) {
+  Optional<ExtendedResourceClaim> extendedClaimOn(ParsedNode node) {
     Map<String, String> classes = new HashMap<>(extendedResources);
     classes.keySet().removeIf(resource -> node.allocatable().get(resource) > 0);
     return classes.isEmpty()

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.kinds.pod.ResourceList;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.resource.v1.DeviceRequestAllocationResult;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,20 +21,21 @@ record PoolUsage(
 
   /// @param results the results of allocations, of any pools. A result may be listed twice: as
   ///   pending, and in its claim.
-  static PoolUsage of(ResourcePool pool, List<ObjectValue> results) {
+  static PoolUsage of(ResourcePool pool, List<DeviceRequestAllocationResult> results) {
     Set<String> exclusive = new HashSet<>();
     Map<String, ResourceList> shared = new HashMap<>();
     Set<List<String>> shares = new HashSet<>();
-    for (ObjectValue result : results) {
-      if (result.flag("adminAccess") || !ResourcePool.Id.ofResult(result).equals(pool.id())) {
+    for (DeviceRequestAllocationResult result : results) {
+      if (result.adminAccess().orElse(false)
+          || !ResourcePool.Id.ofResult(result).equals(pool.id())) {
         continue;
       }
-      String device = result.text("device").orElse("");
-      Optional<String> share = result.text("shareID");
+      String device = result.device();
+      Optional<String> share = result.shareID();
       if (share.isEmpty()) {
         exclusive.add(device);
       } else if (shares.add(List.of(device, share.get()))) {
-        shared.merge(device, ResourceList.at(result, "consumedCapacity"), ResourceList::plus);
+        shared.merge(device, ResourceList.of(result.consumedCapacity()), ResourceList::plus);
       }
     }
     Map<String, ResourceList> free = new HashMap<>(pool.counterSets());

@@ -1,21 +1,23 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.ResourceClaims;
-import io.binnacle.controllers.pod.PodResourceClaim;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.claim.PodDeviceClaim;
+import io.binnacle.controllers.common.claim.ResourceClaims;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.WrittenVersions;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ContainerExtendedResourceRequest;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodExtendedResourceClaimStatus;
+import io.binnacle.views.core.v1.PodStatus;
+import io.binnacle.views.resource.v1.AllocationResult;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,33 +30,35 @@ final class ResourceClaimPreBind implements PreBind {
   private final PodInfo pod;
   private final String node;
   private final List<Claim> claims;
-  private final Informer informer;
+  private final TypedInformer<ResourceClaim> informer;
   private final BindingConditions binding;
   private final Runnable release;
   private final WrittenVersions written = new WrittenVersions();
 
   /// The claims that are reserved for the pod, as they were saved.
-  private final List<ObjectValue> reserved = new ArrayList<>();
+  private final List<ResourceClaim> reserved = new ArrayList<>();
 
   /// The claim that was created for extended resources.
-  private Optional<ObjectValue> created = Optional.empty();
+  private Optional<ResourceClaim> created = Optional.empty();
 
   /// The claims as [#run] last saw them.
-  private List<Optional<ObjectValue>> seen = List.of();
+  private List<Optional<ResourceClaim>> seen = List.of();
 
   /// A claim of the pod.
   ///
   /// @param allocation its new `allocation`; empty if it has one already
   /// @param mappings the `requestMappings` of a claim for extended resources, which must be created
   ///   first; empty for other claims
-  record Claim(ObjectValue object, Optional<ObjectValue> allocation, List<Value> mappings) {}
+  record Claim(
+      ResourceClaim object,
+      Optional<AllocationResult> allocation,
+      List<ContainerExtendedResourceRequest> mappings) {}
 
-  /// @param informer the informer of the claims
   ResourceClaimPreBind(
       PodInfo pod,
       String node,
       List<Claim> claims,
-      Informer informer,
+      TypedInformer<ResourceClaim> informer,
       BindingConditions binding,
       Runnable release) {
     this.pod = pod;
@@ -71,14 +75,14 @@ final class ResourceClaimPreBind implements PreBind {
   }
 
   @Override
-  public Progress run(ControllerClient client) throws SpiException {
+  public Progress run(TypedClient client) throws SpiException {
     if (reserved.isEmpty()) {
       for (Claim claim : claims) {
         write(claim, client);
       }
       if (reserved.stream().anyMatch(BindingConditions::areRequiredBy)) {
         client.recordEvent(
-            pod.objectWithType(),
+            pod.object(),
             EventType.NORMAL,
             "BindingConditionsPending",
             "waiting for binding conditions for device on node " + node);
@@ -87,7 +91,7 @@ final class ResourceClaimPreBind implements PreBind {
     seen = current();
     Progress progress = new Progress.Done();
     for (int i = 0; i < reserved.size(); i++) {
-      Progress next = progressOf(ObjectMeta.key(reserved.get(i)), seen.get(i), client);
+      Progress next = progressOf(reserved.get(i).key(), seen.get(i), client);
       if (next instanceof Progress.Failed) {
         return next;
       }
@@ -98,30 +102,30 @@ final class ResourceClaimPreBind implements PreBind {
     return progress;
   }
 
-  private void write(Claim claim, ControllerClient client) throws SpiException {
+  private void write(Claim claim, TypedClient client) throws SpiException {
     ResourceClaimWriter writer = new ResourceClaimWriter(client);
     boolean isNew = !claim.mappings().isEmpty();
-    ObjectValue object = isNew ? writer.create(claim.object()) : claim.object();
+    ResourceClaim object = isNew ? writer.create(claim.object()) : claim.object();
     if (isNew) {
       created = Optional.of(object);
     }
-    ObjectValue saved = writer.reserve(object, claim.allocation(), pod);
+    ResourceClaim saved = writer.reserve(object, claim.allocation(), pod);
     reserved.add(saved);
     written.add(saved);
     if (isNew) {
       created = Optional.of(saved);
-      ObjectValue status =
-          ObjectValue.builder()
-              .put("resourceClaimName", ObjectMeta.name(saved))
-              .put("requestMappings", new ListValue(claim.mappings()))
-              .build();
-      Pods.patchStatus(pod.object(), ObjectValue.of("extendedResourceClaimStatus", status), client);
+      var status =
+          new PodExtendedResourceClaimStatus()
+              .withResourceClaimName(saved.name())
+              .withRequestMappings(claim.mappings());
+      Pods.patchStatus(
+          pod.object(), new PodStatus().withExtendedResourceClaimStatus(status), client);
     }
   }
 
-  private Progress progressOf(ObjectKey key, Optional<ObjectValue> claim, ControllerClient client)
+  private Progress progressOf(ObjectKey key, Optional<ResourceClaim> claim, TypedClient client)
       throws ApiFailure {
-    if (claim.isEmpty() && client.fetch(DynamicResources.CLAIMS, key, "").isEmpty()) {
+    if (claim.isEmpty() && client.fetch(ResourceClaim.TYPE, key).isEmpty()) {
       return new Progress.Failed("claim " + key + " got deleted in the meantime");
     }
     // Until the informer has the allocation, its devices would seem to be free.
@@ -138,8 +142,8 @@ final class ResourceClaimPreBind implements PreBind {
             BindingConditions.areMet(claim.get()) ? new Progress.Done() : new Progress.Waiting());
   }
 
-  private List<Optional<ObjectValue>> current() {
-    return reserved.stream().map(claim -> informer.get(ObjectMeta.key(claim))).toList();
+  private List<Optional<ResourceClaim>> current() {
+    return reserved.stream().map(claim -> informer.get(claim.key())).toList();
   }
 
   @Override
@@ -156,14 +160,14 @@ final class ResourceClaimPreBind implements PreBind {
   }
 
   @Override
-  public void undo(ControllerClient client) throws ApiFailure {
+  public void undo(TypedClient client) throws ApiFailure {
     // A binding with an unknown outcome may have succeeded. And if the pod is gone, the
     // ResourceClaim controller frees the devices only if it finds the reservation.
     boolean isWaiting =
         client
-            .fetch(Pods.RESOURCE, pod.key(), "")
-            .filter(found -> ObjectMeta.uid(found).equals(pod.uid()))
-            .filter(found -> Pods.node(found).isEmpty() && !PodResourceClaim.isDone(found))
+            .fetch(Pod.TYPE, pod.key())
+            .filter(found -> found.uid().equals(pod.uid()))
+            .filter(found -> found.spec().nodeName().isEmpty() && !PodDeviceClaim.isDone(found))
             .isPresent();
     if (!isWaiting) {
       return;
@@ -172,7 +176,7 @@ final class ResourceClaimPreBind implements PreBind {
     if (created.isPresent()) {
       writer.delete(created.get());
     }
-    for (ObjectValue claim : reserved) {
+    for (ResourceClaim claim : reserved) {
       if (!created.equals(Optional.of(claim))) {
         writer.unreserve(claim, pod);
       }

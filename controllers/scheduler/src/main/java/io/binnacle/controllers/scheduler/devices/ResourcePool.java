@@ -1,9 +1,13 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.resource.v1.Counter;
+import io.binnacle.views.resource.v1.CounterSet;
+import io.binnacle.views.resource.v1.DeviceRequestAllocationResult;
+import io.binnacle.views.resource.v1.ResourceSlice;
+import io.binnacle.views.resource.v1.ResourceSliceSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +26,12 @@ record ResourcePool(
 
   /// What identifies a pool in the cluster.
   record Id(String driver, String name) {
-    static Id ofSlice(ObjectValue slice) {
-      return new Id(
-          slice.text("spec", "driver").orElse(""), slice.text("spec", "pool", "name").orElse(""));
+    static Id ofSlice(ResourceSlice slice) {
+      return new Id(slice.spec().driver(), slice.spec().pool().name());
     }
 
-    /// @param result a result of an allocation
-    static Id ofResult(ObjectValue result) {
-      return new Id(result.text("driver").orElse(""), result.text("pool").orElse(""));
+    static Id ofResult(DeviceRequestAllocationResult result) {
+      return new Id(result.driver(), result.pool());
     }
 
     @Override
@@ -48,22 +50,19 @@ record ResourcePool(
   }
 
   /// @param slices all ResourceSlices of the pool, sorted by name
-  static ResourcePool of(Id id, List<ObjectValue> slices) {
+  static ResourcePool of(Id id, List<ResourceSlice> slices) {
     long generation = slices.stream().mapToLong(ResourcePool::generation).max().orElse(0);
-    List<ObjectValue> specs =
+    List<ResourceSliceSpec> specs =
         slices.stream()
             .filter(slice -> generation(slice) == generation)
-            .flatMap(slice -> slice.object("spec").stream())
+            .map(ResourceSlice::spec)
             .toList();
     List<Device> devices = specs.stream().flatMap(spec -> Device.allOf(id, spec).stream()).toList();
-    List<ObjectValue> sets =
-        specs.stream().flatMap(spec -> spec.objects("sharedCounters").stream()).toList();
+    List<CounterSet> sets = specs.stream().flatMap(spec -> spec.sharedCounters().stream()).toList();
     Map<String, ResourceList> counterSets = new HashMap<>();
-    sets.forEach(set -> counterSets.put(set.text("name").orElse(""), counters(set)));
+    sets.forEach(set -> counterSets.put(set.name(), amounts(set.counters())));
     boolean isComplete =
-        specs.stream()
-            .allMatch(
-                spec -> spec.integer("pool", "resourceSliceCount").orElse(1L) == specs.size());
+        specs.stream().allMatch(spec -> spec.pool().resourceSliceCount() == specs.size());
     boolean isValid =
         counterSets.size() == sets.size()
             && devices.stream().map(Device::name).distinct().count() == devices.size()
@@ -77,8 +76,8 @@ record ResourcePool(
         specs.stream().map(Device.Reach::of).toList());
   }
 
-  private static long generation(ObjectValue slice) {
-    return slice.integer("spec", "pool", "generation").orElse(0L);
+  private static long generation(ResourceSlice slice) {
+    return slice.spec().pool().generation();
   }
 
   private static boolean hasCountersOf(Device device, Map<String, ResourceList> counterSets) {
@@ -92,18 +91,15 @@ record ResourcePool(
   }
 
   /// Parses the `counters` of a counter set or of a device's consumption.
-  static ResourceList counters(ObjectValue owner) {
-    ObjectValue counters = owner.object("counters").orElse(ObjectValue.empty());
+  static ResourceList amounts(Map<String, Counter> counters) {
     Map<String, Quantity> values = new HashMap<>();
-    for (String name : counters.names()) {
-      values.put(name, ResourceList.at(counters, name).quantity("value"));
-    }
+    counters.forEach((name, counter) -> values.put(name, counter.value()));
     return ResourceList.of(values);
   }
 
   /// Returns the pool with only the devices that a node can use; empty if the pool is for other
   /// nodes. A pool without devices matters too, since its other slices may not be written yet.
-  Optional<ResourcePool> on(Node node) {
+  Optional<ResourcePool> on(ParsedNode node) {
     List<Device> reachable =
         devices.stream().filter(device -> device.reach().includes(node)).toList();
     return reachable.isEmpty() && reaches.stream().noneMatch(reach -> reach.includes(node))

@@ -24,7 +24,7 @@ record ExtenderRequests(boolean isNodeCacheCapable) {
     } else {
       objects =
           ObjectValue.of("metadata", ObjectValue.empty())
-              .with("items", list(nodes, node -> node.node().object()));
+              .with("items", list(nodes, node -> node.node().object().json()));
     }
     return ObjectValue.builder()
         .put("Pod", objectOf(pod))
@@ -67,7 +67,7 @@ record ExtenderRequests(boolean isNodeCacheCapable) {
   }
 
   private static ObjectValue objectOf(PodInfo pod) {
-    return pod.object().withoutAt("metadata", "managedFields");
+    return pod.object().json().withoutAt("metadata", "managedFields");
   }
 
   private static <T> ListValue list(List<T> items, Function<T, Value> toValue) {

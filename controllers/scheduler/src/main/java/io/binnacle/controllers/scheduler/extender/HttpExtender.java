@@ -12,6 +12,8 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.webhook.ClientTlsSettings;
 import io.binnacle.spi.webhook.JsonClient;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.PodSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -91,13 +93,11 @@ public final class HttpExtender implements Extender {
   }
 
   private boolean usesManagedResource(PodInfo pod) {
-    return Stream.of("containers", "initContainers")
-        .flatMap(field -> pod.object().objects("spec", field).stream())
-        .flatMap(
-            container ->
-                Stream.of("requests", "limits")
-                    .flatMap(field -> container.object("resources", field).stream()))
-        .anyMatch(resources -> managedResources.stream().anyMatch(resources::has));
+    PodSpec spec = pod.object().spec();
+    return Stream.concat(spec.containers().stream(), spec.initContainers().stream())
+        .map(Container::resources)
+        .flatMap(resources -> Stream.of(resources.requests(), resources.limits()))
+        .anyMatch(amounts -> managedResources.stream().anyMatch(amounts::containsKey));
   }
 
   @Override

@@ -1,9 +1,10 @@
 package io.binnacle.controllers.scheduler.framework;
 
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,22 +18,29 @@ public sealed interface ClusterChange {
         && before.map(ClusterChange::properties).equals(after.map(ClusterChange::properties));
   }
 
-  private static List<Object> properties(Node node) {
-    ObjectValue object = node.object();
+  private static List<Object> properties(ParsedNode node) {
+    Node object = node.object();
     return List.of(
-        node.labels(),
+        node.labels().json(),
         node.isUnschedulable(),
-        object.items("spec", "taints"),
-        object.at("metadata", "annotations"),
-        object.at("status", "allocatable"),
-        object.items("status", "declaredFeatures"),
-        object.objects("status", "conditions").stream()
-            .map(condition -> List.of(condition.text("type"), condition.text("status")))
+        object.spec().taints().json(),
+        object.annotations().json(),
+        object.status().allocatable().json(),
+        object.status().declaredFeatures(),
+        object.status().conditions().stream()
+            .map(condition -> List.of(condition.type(), condition.status()))
             .collect(Collectors.toSet()));
   }
 
   /// A node was added, changed or removed.
-  record OfNode(Optional<Node> before, Optional<Node> after) implements ClusterChange {}
+  record OfNode(Optional<ParsedNode> before, Optional<ParsedNode> after) implements ClusterChange {
+    /// Whether the node was added or removed, or has other labels now.
+    public boolean changesLabels() {
+      return !before
+          .map(node -> node.labels().json())
+          .equals(after.map(node -> node.labels().json()));
+    }
+  }
 
   /// The pods on the nodes changed: one was assigned, changed, ended or was removed. Or the waiting
   /// pod itself changed.

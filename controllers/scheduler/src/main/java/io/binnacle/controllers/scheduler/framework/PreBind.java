@@ -1,8 +1,8 @@
 package io.binnacle.controllers.scheduler.framework;
 
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.views.client.TypedClient;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ public interface PreBind {
   String plugin();
 
   /// Does what can be done now. May block.
-  Progress run(ControllerClient client) throws SpiException;
+  Progress run(TypedClient client) throws SpiException;
 
   /// Whether an object that the progress depends on has changed since the last call of [#run]. Must
   /// not block.
@@ -38,7 +38,7 @@ public interface PreBind {
   }
 
   /// Reverts what [#run] has written, because the pod could not be bound. May block.
-  default void undo(ControllerClient client) throws ApiFailure {}
+  default void undo(TypedClient client) throws ApiFailure {}
 
   /// Releases what was reserved for the pod. Called in the end, whether the pod was bound or not.
   /// Must not block.

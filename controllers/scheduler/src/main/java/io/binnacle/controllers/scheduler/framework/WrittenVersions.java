@@ -1,8 +1,7 @@
 package io.binnacle.controllers.scheduler.framework;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.ApiObject;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -12,16 +11,17 @@ public final class WrittenVersions {
   private final Map<ObjectKey, Long> versions = new HashMap<>();
 
   /// @param written the object as the server returned it
-  public void add(ObjectValue written) {
-    versions.put(ObjectMeta.key(written), version(written));
+  public void add(ApiObject<?> written) {
+    versions.put(written.key(), version(written));
   }
 
   /// Whether an object is older than what was written.
-  public boolean isOutdated(ObjectValue received) {
-    return version(received) < versions.getOrDefault(ObjectMeta.key(received), 0L);
+  public boolean isOutdated(ApiObject<?> received) {
+    return version(received) < versions.getOrDefault(received.key(), 0L);
   }
 
-  private static long version(ObjectValue object) {
-    return object.text("metadata", "resourceVersion").map(Long::parseLong).orElse(0L);
+  private static long version(ApiObject<?> object) {
+    String version = object.metadata().resourceVersion();
+    return version.isEmpty() ? 0 : Long.parseLong(version);
   }
 }

@@ -24,13 +24,14 @@ record FilterAdapter(Filter filter, PluginCalls calls) implements NodeFilter {
   public NodeFilter withPod(PodInfo other, NodeInfo node) {
     return calls.call(
         "running AddPod on PreFilter plugin %s",
-        () -> new FilterAdapter(filter.addPod(other.object(), new NodeView(node)), calls));
+        () -> new FilterAdapter(filter.addPod(other.object().json(), new NodeView(node)), calls));
   }
 
   @Override
   public NodeFilter withoutPod(PodInfo other, NodeInfo node) {
     return calls.call(
         "running RemovePod on PreFilter plugin %s",
-        () -> new FilterAdapter(filter.removePod(other.object(), new NodeView(node)), calls));
+        () ->
+            new FilterAdapter(filter.removePod(other.object().json(), new NodeView(node)), calls));
   }
 }

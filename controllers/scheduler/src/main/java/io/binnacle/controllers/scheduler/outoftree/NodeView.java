@@ -30,12 +30,12 @@ record NodeView(NodeInfo info) implements io.binnacle.spi.scheduler.NodeInfo {
 
   @Override
   public ObjectValue node() {
-    return info.node().object();
+    return info.node().object().json();
   }
 
   @Override
   public List<ObjectValue> pods() {
-    return view(info.pods().size(), index -> info.pods().get(index).object());
+    return view(info.pods().size(), index -> info.pods().get(index).object().json());
   }
 
   @Override

@@ -1,8 +1,5 @@
 package io.binnacle.controllers.scheduler.outoftree;
 
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -20,6 +17,8 @@ import io.binnacle.spi.scheduler.SchedulerPlugin;
 import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
 import io.binnacle.spi.scheduler.ScorePlugin;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -61,7 +60,7 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin, AtomicBoolean
         "running PreFilter plugin %s",
         () ->
             filters
-                .preFilter(pod.object(), NodeView.of(cluster.size(), cluster::at))
+                .preFilter(pod.object().json(), NodeView.of(cluster.size(), cluster::at))
                 .map(filter -> PreFilterResult.filter(new FilterAdapter(filter, calls)))
                 .orElseGet(PreFilterResult::skip));
   }
@@ -76,7 +75,7 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin, AtomicBoolean
         "running PreScore plugin %s",
         () ->
             scores
-                .preScore(pod.object(), NodeView.of(nodes.size(), nodes::get))
+                .preScore(pod.object().json(), NodeView.of(nodes.size(), nodes::get))
                 .map(scorer -> new ScorerAdapter(scorer, calls)));
   }
 
@@ -89,7 +88,7 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin, AtomicBoolean
       return new PluginCalls(name, pod, hasFailed)
           .call(
               "running the queueing hint of plugin %s",
-              () -> filters.mayBeSchedulableAfter(pod.object(), eventOf(change)));
+              () -> filters.mayBeSchedulableAfter(pod.object().json(), eventOf(change)));
     } catch (SchedulingException _) {
       return true;
     }
@@ -98,9 +97,15 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin, AtomicBoolean
   private static ClusterEvent eventOf(ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
-          new ClusterEvent(Nodes.RESOURCE, before.map(Node::object), after.map(Node::object));
+          new ClusterEvent(
+              Node.TYPE.resource(),
+              before.map(node -> node.object().json()),
+              after.map(node -> node.object().json()));
       case ClusterChange.OfPod(var before, var after) ->
-          new ClusterEvent(Pods.RESOURCE, before.map(PodInfo::object), after.map(PodInfo::object));
+          new ClusterEvent(
+              Pod.TYPE.resource(),
+              before.map(pod -> pod.object().json()),
+              after.map(pod -> pod.object().json()));
       case ClusterChange.OfObject(var resource, var before, var after) ->
           new ClusterEvent(resource, before, after);
     };

@@ -5,7 +5,8 @@ import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,21 +29,18 @@ public final class ImageLocality implements SchedulingPlugin {
   @Override
   public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
     List<String> images = new ArrayList<>();
-    addImages(pod.object(), "initContainers", images);
-    addImages(pod.object(), "containers", images);
+    PodSpec spec = pod.object().spec();
+    spec.initContainers().forEach(container -> images.add(withTag(container.image())));
+    spec.containers().forEach(container -> images.add(withTag(container.image())));
     int containers = images.size();
-    for (ObjectValue volume : pod.object().objects("spec", "volumes")) {
-      volume.text("image", "reference").map(ImageLocality::withTag).ifPresent(images::add);
+    for (Volume volume : spec.volumes()) {
+      if (!volume.image().reference().isEmpty()) {
+        images.add(withTag(volume.image().reference()));
+      }
     }
     return images.stream().allMatch(image -> cluster.nodesWithImage(image) == 0)
         ? Optional.empty()
         : Optional.of(node -> score(images, containers, node, cluster));
-  }
-
-  private static void addImages(ObjectValue pod, String field, List<String> images) {
-    for (ObjectValue container : pod.objects("spec", field)) {
-      images.add(withTag(container.text("image").orElse("")));
-    }
   }
 
   private static String withTag(String image) {

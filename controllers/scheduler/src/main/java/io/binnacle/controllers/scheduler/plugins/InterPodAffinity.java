@@ -1,7 +1,5 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.cluster.AffinityTerm;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.ExistingAffinityTerms;
@@ -13,10 +11,9 @@ import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.plugins.TopologyCounts.Domain;
-import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Namespace;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,17 +21,13 @@ import java.util.Optional;
 
 /// Places pods by their affinity and anti-affinity to other pods.
 ///
-/// @param namespaces the informer of the namespaces
 /// @param requirementWeight the weight of another pod's required affinity to the waiting pod
 ///   (`hardPodAffinityWeight`)
 /// @param ignoresExistingPods whether a pod without preferred terms of its own is scored without
 ///   the terms of other pods (`ignorePreferredTermsOfExistingPods`)
 public record InterPodAffinity(
-    Informer namespaces, int requirementWeight, boolean ignoresExistingPods)
+    TypedInformer<Namespace> namespaces, int requirementWeight, boolean ignoresExistingPods)
     implements SchedulingPlugin {
-  /// The resource whose labels `namespaceSelector` selects.
-  public static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
-
   @Override
   public String name() {
     return "InterPodAffinity";
@@ -42,8 +35,8 @@ public record InterPodAffinity(
 
   private ObjectValue namespaceLabels(PodInfo pod) {
     return namespaces
-        .get(new ObjectKey("", pod.namespace()))
-        .map(ObjectMeta::labels)
+        .get("", pod.namespace())
+        .map(namespace -> namespace.labels().json())
         .orElse(ObjectValue.empty());
   }
 
@@ -59,7 +52,7 @@ public record InterPodAffinity(
       return PreFilterResult.skip();
     }
     ObjectValue labels = namespaceLabels(pod);
-    Map<Domain, Integer> existing = existingAntiAffinityCounts(pod, labels, cluster);
+    Map<Domain, Integer> existing = objectors(pod, labels, cluster);
     if (required.isEmpty() && anti.isEmpty() && existing.isEmpty()) {
       return PreFilterResult.skip();
     }
@@ -92,7 +85,7 @@ public record InterPodAffinity(
   }
 
   /// Counts the pods by domain whose required anti-affinity excludes the waiting pod.
-  private static Map<Domain, Integer> existingAntiAffinityCounts(
+  private static Map<Domain, Integer> objectors(
       PodInfo pod, ObjectValue namespaceLabels, Cluster cluster) {
     Map<Domain, Integer> existing = new HashMap<>();
     for (ExistingAffinityTerms.Match match :
@@ -143,12 +136,14 @@ public record InterPodAffinity(
     return switch (change) {
       // Any label can be the topology key of another pod's anti-affinity, and a node that leaves
       // a domain takes its pods with it.
-      case ClusterChange.OfNode(var before, var after) ->
-          !before.map(Node::labels).equals(after.map(Node::labels));
+      case ClusterChange.OfNode changed -> changed.changesLabels();
       case ClusterChange.OfPod changed -> mayBeSchedulableAfter(pod, changed);
       case ClusterChange.OfObject(var resource, var before, var after) ->
-          resource.equals(NAMESPACES)
-              && !before.map(ObjectMeta::labels).equals(after.map(ObjectMeta::labels));
+          resource.equals(Namespace.TYPE.resource())
+              && !before
+                  .map(Namespace::of)
+                  .map(Namespace::labels)
+                  .equals(after.map(Namespace::of).map(Namespace::labels));
     };
   }
 

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.AffinityTerm;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -15,18 +15,17 @@ import java.util.Optional;
 ///
 /// @param affinitySelectors select the pods of its required affinity, by its terms
 /// @param antiAffinitySelectors select the pods of its required anti-affinity, by its terms
-/// @param affinityCounts the numbers of pods that match all terms of its required affinity
-/// @param antiAffinityCounts the numbers of pods that match its required anti-affinity
-/// @param existingAntiAffinityCounts the numbers of pods whose required anti-affinity matches this
-///   pod
+/// @param wanted the numbers of pods that match all terms of its required affinity
+/// @param avoided the numbers of pods that match its required anti-affinity
+/// @param objectors the numbers of pods whose required anti-affinity matches this pod
 record InterPodAffinityFilter(
     PodInfo pod,
     ObjectValue namespaceLabels,
     List<PodSelector> affinitySelectors,
     List<PodSelector> antiAffinitySelectors,
-    TopologyCounts affinityCounts,
-    TopologyCounts antiAffinityCounts,
-    TopologyCounts existingAntiAffinityCounts)
+    TopologyCounts wanted,
+    TopologyCounts avoided,
+    TopologyCounts objectors)
     implements NodeFilter {
   private static final Optional<Rejection> AFFINITY =
       Optional.of(Rejection.unresolvable("node(s) didn't match pod affinity rules"));
@@ -37,37 +36,36 @@ record InterPodAffinityFilter(
 
   @Override
   public Optional<Rejection> check(NodeInfo info) {
-    Node node = info.node();
-    if (!satisfiesAffinity(node)) {
+    ParsedNode node = info.node();
+    if (!isNearWanted(node)) {
       return AFFINITY;
     }
     for (AffinityTerm term : pod.affinity().requiredAnti()) {
-      if (antiAffinityCounts.has(node, term.topologyKey())) {
+      if (avoided.has(node, term.topologyKey())) {
         return ANTI_AFFINITY;
       }
     }
-    return violatesExistingAntiAffinity(node) ? EXISTING_ANTI_AFFINITY : Optional.empty();
+    return isNearObjector(node) ? EXISTING_ANTI_AFFINITY : Optional.empty();
   }
 
-  private boolean satisfiesAffinity(Node node) {
+  private boolean isNearWanted(ParsedNode node) {
     boolean hasMatchingPods = true;
     for (AffinityTerm term : pod.affinity().required()) {
-      if (!node.labels().has(term.topologyKey())) {
+      if (!node.labels().containsKey(term.topologyKey())) {
         return false;
       }
-      hasMatchingPods &= affinityCounts.has(node, term.topologyKey());
+      hasMatchingPods &= wanted.has(node, term.topologyKey());
     }
     // The first of several pods with affinity to each other may run in any domain.
-    return hasMatchingPods || (affinityCounts.isEmpty() && selectsAll(affinitySelectors, pod));
+    return hasMatchingPods || (wanted.isEmpty() && selectsAll(affinitySelectors, pod));
   }
 
-  private boolean violatesExistingAntiAffinity(Node node) {
-    if (existingAntiAffinityCounts.counts().isEmpty()
-        && existingAntiAffinityCounts.changes().isEmpty()) {
+  private boolean isNearObjector(ParsedNode node) {
+    if (objectors.counts().isEmpty() && objectors.changes().isEmpty()) {
       return false;
     }
-    for (String label : node.labels().names()) {
-      if (existingAntiAffinityCounts.has(node, label)) {
+    for (String label : node.labels().json().names()) {
+      if (objectors.has(node, label)) {
         return true;
       }
     }
@@ -88,26 +86,24 @@ record InterPodAffinityFilter(
     return changed(other, node.node(), -1);
   }
 
-  private NodeFilter changed(PodInfo other, Node node, int change) {
-    TopologyCounts newExistingAntiAffinityCounts = existingAntiAffinityCounts;
+  private NodeFilter changed(PodInfo other, ParsedNode node, int change) {
+    TopologyCounts newObjectors = objectors;
     for (AffinityTerm term : other.affinity().requiredAnti()) {
       if (term.matches(pod, namespaceLabels)) {
-        newExistingAntiAffinityCounts =
-            newExistingAntiAffinityCounts.plus(node, term.topologyKey(), change);
+        newObjectors = newObjectors.plus(node, term.topologyKey(), change);
       }
     }
-    TopologyCounts newAffinityCounts = affinityCounts;
+    TopologyCounts newWanted = wanted;
     if (selectsAll(affinitySelectors, other)) {
       for (AffinityTerm term : pod.affinity().required()) {
-        newAffinityCounts = newAffinityCounts.plus(node, term.topologyKey(), change);
+        newWanted = newWanted.plus(node, term.topologyKey(), change);
       }
     }
-    TopologyCounts newAntiAffinityCounts = antiAffinityCounts;
+    TopologyCounts newAvoided = avoided;
     for (int i = 0; i < antiAffinitySelectors.size(); i++) {
       if (antiAffinitySelectors.get(i).selects(other)) {
-        newAntiAffinityCounts =
-            newAntiAffinityCounts.plus(
-                node, pod.affinity().requiredAnti().get(i).topologyKey(), change);
+        newAvoided =
+            newAvoided.plus(node, pod.affinity().requiredAnti().get(i).topologyKey(), change);
       }
     }
     return new InterPodAffinityFilter(
@@ -115,8 +111,8 @@ record InterPodAffinityFilter(
         namespaceLabels,
         affinitySelectors,
         antiAffinitySelectors,
-        newAffinityCounts,
-        newAntiAffinityCounts,
-        newExistingAntiAffinityCounts);
+        newWanted,
+        newAvoided,
+        newObjectors);
   }
 }

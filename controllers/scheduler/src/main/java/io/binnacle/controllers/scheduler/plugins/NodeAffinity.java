@@ -1,9 +1,8 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.NodeSelector;
-import io.binnacle.controllers.pod.RequiredNodes;
+import io.binnacle.controllers.common.node.NodeMatcher;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -13,6 +12,7 @@ import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PreferredSchedulingTerm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,15 +21,23 @@ import java.util.function.Predicate;
 
 /// Keeps pods on the nodes that their `nodeSelector` and node affinity select.
 ///
-/// @param added a `v1.NodeAffinity` that all pods have in addition
-public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlugin {
-  private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-  private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+/// @param enforced selects the nodes that any pod may use
+/// @param preferred the preferences that all pods have in addition to their own
+public record NodeAffinity(Optional<NodeMatcher> enforced, List<PreferredSchedulingTerm> preferred)
+    implements SchedulingPlugin {
   private static final Optional<Rejection> ENFORCED =
       Optional.of(Rejection.unresolvable("node(s) didn't match scheduler-enforced node affinity"));
   private static final Optional<Rejection> MISMATCH =
       Optional.of(Rejection.unresolvable("node(s) didn't match Pod's node affinity/selector"));
   private static final Rejection CONFLICT = Rejection.unresolvable("pod affinity terms conflict");
+
+  /// @param addedAffinity a `v1.NodeAffinity` that all pods have in addition
+  public static NodeAffinity of(ObjectValue addedAffinity) {
+    var added = io.binnacle.views.core.v1.NodeAffinity.of(addedAffinity);
+    return new NodeAffinity(
+        added.requiredDuringSchedulingIgnoredDuringExecution().toOptional().map(NodeMatcher::of),
+        added.preferredDuringSchedulingIgnoredDuringExecution());
+  }
 
   @Override
   public String name() {
@@ -38,12 +46,11 @@ public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlu
 
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
-    RequiredNodes required = RequiredNodes.of(pod.object());
-    Optional<NodeSelector> enforced = enforced();
+    RequiredNodes required = RequiredNodes.of(pod.object().spec());
     if (required.isUnrestricted() && enforced.isEmpty()) {
       return PreFilterResult.skip();
     }
-    Optional<Set<String>> names = required.affinity().flatMap(NodeSelector::nodeNames);
+    Optional<Set<String>> names = required.affinity().flatMap(NodeMatcher::nodeNames);
     return names.filter(Set::isEmpty).isPresent()
         ? new PreFilterResult.Rejected(CONFLICT)
         : new PreFilterResult.Filter(
@@ -56,25 +63,21 @@ public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlu
             names);
   }
 
-  private Optional<NodeSelector> enforced() {
-    return added.flatMap(affinity -> affinity.object(REQUIRED)).map(NodeSelector::of);
-  }
-
   /// A term with the score of the nodes that it selects.
-  private record Preference(NodeSelector.Term term, long weight) {}
+  private record Preference(NodeMatcher.Term term, long weight) {}
 
   @Override
   public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
-    List<ObjectValue> terms = new ArrayList<>();
-    added.ifPresent(affinity -> terms.addAll(affinity.objects(PREFERRED)));
-    terms.addAll(pod.object().objects("spec", "affinity", "nodeAffinity", PREFERRED));
+    List<PreferredSchedulingTerm> terms = new ArrayList<>(preferred);
+    terms.addAll(
+        pod.object()
+            .spec()
+            .affinity()
+            .nodeAffinity()
+            .preferredDuringSchedulingIgnoredDuringExecution());
     List<Preference> preferences =
         terms.stream()
-            .map(
-                term ->
-                    new Preference(
-                        NodeSelector.Term.of(term.object("preference").orElse(ObjectValue.empty())),
-                        FieldValues.number(term, "weight")))
+            .map(term -> new Preference(NodeMatcher.Term.of(term.preference()), term.weight()))
             .toList();
     return preferences.isEmpty() ? Optional.empty() : Optional.of(new Preferences(preferences));
   }
@@ -102,9 +105,8 @@ public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlu
     if (!(change instanceof ClusterChange.OfNode(var before, var after))) {
       return false;
     }
-    RequiredNodes required = RequiredNodes.of(pod.object());
-    Optional<NodeSelector> enforced = enforced();
-    Predicate<Node> matches =
+    RequiredNodes required = RequiredNodes.of(pod.object().spec());
+    Predicate<ParsedNode> matches =
         node ->
             required.includes(node)
                 && enforced.map(selector -> selector.selects(node)).orElse(true);

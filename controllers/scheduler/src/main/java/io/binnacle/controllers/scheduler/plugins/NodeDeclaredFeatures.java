@@ -1,14 +1,14 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.PodSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,33 +26,32 @@ public final class NodeDeclaredFeatures implements SchedulingPlugin {
 
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
-    List<String> required = requiredBy(pod.object());
+    List<String> required = requiredBy(pod.object().spec());
     return required.isEmpty()
         ? PreFilterResult.skip()
         : PreFilterResult.filter(
             node -> declaredBy(node.node()).containsAll(required) ? Optional.empty() : MISSING);
   }
 
-  private static List<String> requiredBy(ObjectValue pod) {
+  private static List<String> requiredBy(PodSpec spec) {
     List<String> features = new ArrayList<>();
-    if (restartsAll(pod, "containers") || restartsAll(pod, "initContainers")) {
+    if (restartsAll(spec.containers()) || restartsAll(spec.initContainers())) {
       features.add("RestartAllContainersOnContainerExits");
     }
-    if (pod.flag("spec", "hostNetwork")
-        && pod.at("spec", "hostUsers").equals(Optional.of(Value.of(false)))) {
+    if (spec.hostNetwork() && !spec.hostUsers().orElse(true)) {
       features.add("UserNamespacesHostNetworkSupport");
     }
     return features;
   }
 
-  private static boolean restartsAll(ObjectValue pod, String containers) {
-    return pod.objects("spec", containers).stream()
-        .flatMap(container -> container.objects("restartPolicyRules").stream())
-        .anyMatch(rule -> rule.hasTextAt("RestartAllContainers", "action"));
+  private static boolean restartsAll(List<Container> containers) {
+    return containers.stream()
+        .flatMap(container -> container.restartPolicyRules().stream())
+        .anyMatch(rule -> rule.action().equals("RestartAllContainers"));
   }
 
-  private static List<String> declaredBy(Node node) {
-    return node.object().texts("status", "declaredFeatures");
+  private static List<String> declaredBy(ParsedNode node) {
+    return node.object().status().declaredFeatures();
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
@@ -132,18 +132,18 @@ public record NodeResourcesFit(
     };
   }
 
-  private boolean fitsEmpty(PodInfo pod, Node node) {
+  private boolean fitsEmpty(PodInfo pod, ParsedNode node) {
     return check(checkedRequests(pod), NodeInfo.of(node, List.of())).isEmpty();
   }
 
   /// Whether a node has more than before of a resource that is requested.
-  private static boolean hasMore(Resources requests, Node before, Node after) {
+  private static boolean hasMore(Resources requests, ParsedNode before, ParsedNode after) {
     return after.maxPods() > before.maxPods()
         || isAnyLess(requests, before.allocatable(), after.allocatable());
   }
 
   /// Whether a node stops advertising a requested resource, so that a DeviceClass now provides it.
-  private boolean movesToDeviceClass(Resources requests, Node before, Node after) {
+  private boolean movesToDeviceClass(Resources requests, ParsedNode before, ParsedNode after) {
     return requests.others().keySet().stream()
         .filter(name -> before.allocatable().get(name) > 0 && after.allocatable().get(name) == 0)
         .anyMatch(hasDeviceClass);

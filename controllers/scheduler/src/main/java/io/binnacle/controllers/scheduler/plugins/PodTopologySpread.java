@@ -1,8 +1,8 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.RequiredNodes;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -10,7 +10,7 @@ import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.TopologySpreadConstraint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,23 +20,22 @@ import java.util.Optional;
 /// Spreads the pods of an application over nodes and zones.
 ///
 /// @param workloads selects the pods of a workload for the default constraints
-/// @param defaults the constraints for pods that have none, in the form of
-///   `topologySpreadConstraints`
+/// @param defaults the constraints for pods that have none
 /// @param isSystemDefault whether `defaults` are the system defaults, which also count nodes
 ///   without all topology labels
 public record PodTopologySpread(
-    WorkloadSelectors workloads, List<ObjectValue> defaults, boolean isSystemDefault)
+    WorkloadSelectors workloads, List<TopologySpreadConstraint> defaults, boolean isSystemDefault)
     implements SchedulingPlugin {
   /// The system defaults of upstream, which prefer to spread pods over nodes and zones.
-  public static final List<ObjectValue> SYSTEM_DEFAULTS =
-      List.of(preference(Node.HOSTNAME_LABEL, 3), preference("topology.kubernetes.io/zone", 5));
+  public static final List<TopologySpreadConstraint> SYSTEM_DEFAULTS =
+      List.of(
+          preference(ParsedNode.HOSTNAME_LABEL, 3), preference("topology.kubernetes.io/zone", 5));
 
-  private static ObjectValue preference(String topologyKey, int maxSkew) {
-    return ObjectValue.builder()
-        .put("maxSkew", maxSkew)
-        .put("topologyKey", topologyKey)
-        .put("whenUnsatisfiable", SpreadConstraint.SOFT)
-        .build();
+  private static TopologySpreadConstraint preference(String topologyKey, int maxSkew) {
+    return new TopologySpreadConstraint()
+        .withMaxSkew(maxSkew)
+        .withTopologyKey(topologyKey)
+        .withWhenUnsatisfiable(SpreadConstraint.SOFT);
   }
 
   @Override
@@ -45,7 +44,7 @@ public record PodTopologySpread(
   }
 
   private static boolean hasConstraints(PodInfo pod) {
-    return !pod.object().objects("spec", "topologySpreadConstraints").isEmpty();
+    return !pod.object().spec().topologySpreadConstraints().isEmpty();
   }
 
   private List<SpreadConstraint> constraints(PodInfo pod, String action) {
@@ -68,7 +67,7 @@ public record PodTopologySpread(
     if (constraints.isEmpty()) {
       return PreFilterResult.skip();
     }
-    RequiredNodes required = RequiredNodes.of(pod.object());
+    RequiredNodes required = RequiredNodes.of(pod.object().spec());
     List<SpreadDomains> domains = new ArrayList<>();
     for (SpreadConstraint constraint : constraints) {
       Map<String, Integer> byNode = constraint.podsByNode(cluster);
@@ -127,11 +126,11 @@ public record PodTopologySpread(
 
   /// Returns the domains of a node; an empty list if it is in none.
   private static List<Domain> domains(
-      Optional<Node> node, PodInfo pod, List<SpreadConstraint> constraints) {
+      Optional<ParsedNode> node, PodInfo pod, List<SpreadConstraint> constraints) {
     if (node.isEmpty() || !SpreadConstraint.hasAllLabels(node.get(), constraints)) {
       return List.of();
     }
-    RequiredNodes required = RequiredNodes.of(pod.object());
+    RequiredNodes required = RequiredNodes.of(pod.object().spec());
     return constraints.stream()
         .map(
             constraint ->

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.RequiredNodes;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
@@ -54,7 +54,7 @@ record PodTopologySpreadFilter(
 
   /// As in kube-scheduler, this includes a terminating pod, which the counts leave out. Preemption
   /// can therefore wait for such a pod before it evicts another.
-  private NodeFilter changed(PodInfo other, Node node, int change) {
+  private NodeFilter changed(PodInfo other, ParsedNode node, int change) {
     if (!SpreadConstraint.hasAllLabels(node, constraints)) {
       return this;
     }

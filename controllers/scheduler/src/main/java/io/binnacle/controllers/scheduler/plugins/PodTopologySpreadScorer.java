@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.RequiredNodes;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -39,11 +39,11 @@ record PodTopologySpreadScorer(List<Part> parts, boolean hasAllLabels) implement
             .filter(
                 info -> !hasAllLabels || SpreadConstraint.hasAllLabels(info.node(), constraints))
             .toList();
-    RequiredNodes required = RequiredNodes.of(pod.object());
+    RequiredNodes required = RequiredNodes.of(pod.object().spec());
     List<Part> parts = new ArrayList<>();
     for (SpreadConstraint constraint : constraints) {
       Map<String, Integer> byNode = constraint.podsByNode(cluster);
-      if (constraint.topologyKey().equals(Node.HOSTNAME_LABEL)) {
+      if (constraint.topologyKey().equals(ParsedNode.HOSTNAME_LABEL)) {
         parts.add(new Part(constraint, byNode, Math.log(counted.size() + 2.0)));
         continue;
       }
@@ -77,7 +77,7 @@ record PodTopologySpreadScorer(List<Part> parts, boolean hasAllLabels) implement
     for (Part part : parts) {
       Optional<String> domain = node.node().label(part.constraint().topologyKey());
       if (domain.isPresent()) {
-        boolean isByNode = part.constraint().topologyKey().equals(Node.HOSTNAME_LABEL);
+        boolean isByNode = part.constraint().topologyKey().equals(ParsedNode.HOSTNAME_LABEL);
         int count = part.counts().getOrDefault(isByNode ? node.name() : domain.get(), 0);
         score += count * part.weight() + part.constraint().maxSkew() - 1;
       } else if (hasAllLabels) {

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -55,7 +54,7 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
                 resource ->
                     Weighted.of(
                         resource.text("name").orElse(""),
-                        Math.max(1, FieldValues.number(resource, "weight"))))
+                        Math.max(1, resource.integer("weight").orElse(0L).intValue())))
             .toList();
     List<Point> shape =
         switch (strategy.text("type").orElse("LeastAllocated")) {
@@ -65,8 +64,8 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
                   .map(
                       point ->
                           new Point(
-                              FieldValues.number(point, "utilization"),
-                              FieldValues.number(point, "score")
+                              point.integer("utilization").orElse(0L).intValue(),
+                              point.integer("score").orElse(0L).intValue()
                                   * (NodeScorer.MAX_SCORE / MAX_CONFIGURED_SCORE)))
                   .toList();
           default -> line(NodeScorer.MAX_SCORE, 0);

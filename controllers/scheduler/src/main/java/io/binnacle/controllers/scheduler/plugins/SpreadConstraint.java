@@ -1,13 +1,14 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.RequiredNodes;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.PodSelector;
+import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.TopologySpreadConstraint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,21 +35,22 @@ record SpreadConstraint(
 
   /// Returns those constraints of a pod that have a certain `whenUnsatisfiable`.
   static List<SpreadConstraint> of(PodInfo pod, String action) {
-    return of(pod.object().objects("spec", "topologySpreadConstraints"), pod, action);
+    return of(pod.object().spec().topologySpreadConstraints(), pod, action);
   }
 
-  static List<SpreadConstraint> of(List<ObjectValue> constraints, PodInfo pod, String action) {
+  static List<SpreadConstraint> of(
+      List<TopologySpreadConstraint> constraints, PodInfo pod, String action) {
     return constraints.stream()
-        .filter(constraint -> constraint.hasTextAt(action, "whenUnsatisfiable"))
+        .filter(constraint -> constraint.whenUnsatisfiable().equals(action))
         .map(constraint -> of(constraint, pod))
         .toList();
   }
 
-  private static SpreadConstraint of(ObjectValue constraint, PodInfo pod) {
+  private static SpreadConstraint of(TopologySpreadConstraint constraint, PodInfo pod) {
     List<LabelSelector> selectors = new ArrayList<>();
-    selectors.add(LabelSelector.of(constraint.object("labelSelector")));
+    selectors.add(Selectors.of(constraint.labelSelector()));
     ObjectValue.Builder sameLabels = ObjectValue.builder();
-    for (String key : constraint.texts("matchLabelKeys")) {
+    for (String key : constraint.matchLabelKeys()) {
       pod.labels().get(key).ifPresent(value -> sameLabels.put(key, value));
     }
     ObjectValue same = sameLabels.build();
@@ -56,12 +58,12 @@ record SpreadConstraint(
       selectors.add(LabelSelector.ofLabels(same));
     }
     return new SpreadConstraint(
-        FieldValues.number(constraint, "maxSkew"),
-        constraint.text("topologyKey").orElse(""),
+        constraint.maxSkew(),
+        constraint.topologyKey(),
         new PodSelector(Set.of(pod.namespace()), /* hasAllNamespaces= */ false, selectors),
-        constraint.integer("minDomains").orElse(1L).intValue(),
-        constraint.text("nodeAffinityPolicy").orElse("Honor").equals("Honor"),
-        constraint.text("nodeTaintsPolicy").orElse("Ignore").equals("Honor"));
+        constraint.minDomains().orElse(1),
+        constraint.nodeAffinityPolicy().orElse("Honor").equals("Honor"),
+        constraint.nodeTaintsPolicy().orElse("Ignore").equals("Honor"));
   }
 
   /// Returns the constraint with other selectors.
@@ -76,14 +78,14 @@ record SpreadConstraint(
   }
 
   /// Whether the pods of a node count when a certain pod is scheduled.
-  boolean includes(Node node, PodInfo pod, RequiredNodes required) {
+  boolean includes(ParsedNode node, PodInfo pod, RequiredNodes required) {
     return (!honorsAffinity || required.includes(node))
         && (!honorsTaints || TaintToleration.isTolerated(pod, node));
   }
 
-  static boolean hasAllLabels(Node node, List<SpreadConstraint> constraints) {
+  static boolean hasAllLabels(ParsedNode node, List<SpreadConstraint> constraints) {
     for (SpreadConstraint constraint : constraints) {
-      if (!node.labels().has(constraint.topologyKey)) {
+      if (!node.labels().containsKey(constraint.topologyKey)) {
         return false;
       }
     }

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -30,7 +30,7 @@ public final class TaintToleration implements SchedulingPlugin {
         node -> isTolerated(pod, node.node()) ? Optional.empty() : UNTOLERATED);
   }
 
-  static boolean isTolerated(PodInfo pod, Node node) {
+  static boolean isTolerated(PodInfo pod, ParsedNode node) {
     for (Taint taint : node.taints()) {
       if (isHard(taint) && !pod.tolerates(taint)) {
         return false;

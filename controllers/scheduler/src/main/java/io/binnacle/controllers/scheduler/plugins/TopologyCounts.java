@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ record TopologyCounts(Map<Domain, Integer> counts, Map<Domain, Integer> changes)
   /// The nodes that have the same value of a label.
   record Domain(String key, String value) {
     /// Returns the domain of a node; empty if the node does not have the label.
-    static Optional<Domain> of(Node node, String key) {
+    static Optional<Domain> of(ParsedNode node, String key) {
       return node.label(key).map(value -> new Domain(key, value));
     }
   }
@@ -37,7 +37,7 @@ record TopologyCounts(Map<Domain, Integer> counts, Map<Domain, Integer> changes)
                 .ifPresent(domain -> counts.merge(domain, count, Integer::sum)));
   }
 
-  TopologyCounts plus(Node node, String key, int change) {
+  TopologyCounts plus(ParsedNode node, String key, int change) {
     Optional<Domain> domain = Domain.of(node, key);
     if (domain.isEmpty()) {
       return this;
@@ -52,7 +52,7 @@ record TopologyCounts(Map<Domain, Integer> counts, Map<Domain, Integer> changes)
   }
 
   /// Whether the domain of a node has any pods.
-  boolean has(Node node, String key) {
+  boolean has(ParsedNode node, String key) {
     return Domain.of(node, key).filter(domain -> get(domain) > 0).isPresent();
   }
 

@@ -1,14 +1,18 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
-import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apps.v1.ReplicaSet;
+import io.binnacle.views.apps.v1.StatefulSet;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ReplicationController;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.meta.v1.OwnerReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,31 +23,32 @@ import java.util.function.Function;
 /// same application.
 ///
 /// @param services the Services by one of the labels that they select
-/// @param controllers the informers of the controllers by their kinds
-public record WorkloadSelectors(Informer.Index services, Map<String, Informer> controllers) {
+/// @param controllers return the selector of a controller, by `apiVersion/kind`
+public record WorkloadSelectors(
+    TypedInformer.Index<Service> services,
+    Map<String, Function<ObjectKey, Optional<LabelSelector>>> controllers) {
   /// The namespace of a Service and the first label that it selects.
-  private static final Function<ObjectValue, List<String>> FIRST_LABEL =
-      WorkloadSelectors::firstLabel;
+  private static final Indexer<Service> FIRST_LABEL =
+      new Indexer<>(Service.TYPE, WorkloadSelectors::firstLabel);
 
   public static WorkloadSelectors of(PluginContext context) {
+    var legacy = TypedInformer.of(context, ReplicationController.TYPE);
+    var replicaSets = TypedInformer.of(context, ReplicaSet.TYPE);
+    var statefulSets = TypedInformer.of(context, StatefulSet.TYPE);
     return new WorkloadSelectors(
-        context.informer(GroupVersionResource.core("services")).index(FIRST_LABEL),
+        TypedInformer.of(context, Service.TYPE).index(FIRST_LABEL),
         Map.of(
             "v1/ReplicationController",
-            context.informer(GroupVersionResource.core("replicationcontrollers")),
+                key -> legacy.get(key).map(found -> Selectors.ofLabels(found.spec().selector())),
             "apps/v1/ReplicaSet",
-            context.informer(new GroupVersionResource("apps", "v1", "replicasets")),
+                key -> replicaSets.get(key).map(found -> Selectors.of(found.spec().selector())),
             "apps/v1/StatefulSet",
-            context.informer(new GroupVersionResource("apps", "v1", "statefulsets"))));
+                key -> statefulSets.get(key).map(found -> Selectors.of(found.spec().selector()))));
   }
 
-  private static List<String> firstLabel(ObjectValue service) {
-    return service
-        .object("spec", "selector")
-        .filter(selector -> !selector.isEmpty())
-        .map(selector -> labelKey(ObjectMeta.namespace(service), selector, 0))
-        .stream()
-        .toList();
+  private static List<String> firstLabel(Service service) {
+    ObjectValue selector = service.spec().selector().json();
+    return selector.isEmpty() ? List.of() : List.of(labelKey(service.namespace(), selector, 0));
   }
 
   private static String labelKey(String namespace, ObjectValue labels, int position) {
@@ -54,15 +59,15 @@ public record WorkloadSelectors(Informer.Index services, Map<String, Informer> c
   List<LabelSelector> of(PodInfo pod) {
     List<LabelSelector> selectors = new ArrayList<>();
     for (int i = 0; i < pod.labels().size(); i++) {
-      for (ObjectValue service : services.get(labelKey(pod.namespace(), pod.labels(), i))) {
-        LabelSelector selector =
-            LabelSelector.ofLabels(service.object("spec", "selector").orElse(ObjectValue.empty()));
+      for (Service service : services.get(labelKey(pod.namespace(), pod.labels(), i))) {
+        LabelSelector selector = Selectors.ofLabels(service.spec().selector());
         if (selector.matches(pod.labels())) {
           selectors.add(selector);
         }
       }
     }
-    OwnerReference.controllerOf(pod.object())
+    pod.object()
+        .controllerRef()
         .flatMap(owner -> selectorOf(owner, pod.namespace()))
         .filter(selector -> !selector.isEmpty())
         .ifPresent(selectors::add);
@@ -70,18 +75,8 @@ public record WorkloadSelectors(Informer.Index services, Map<String, Informer> c
   }
 
   private Optional<LabelSelector> selectorOf(OwnerReference owner, String namespace) {
-    Informer informer = controllers.get(owner.kind().apiVersion() + "/" + owner.kind().kind());
-    if (informer == null) {
-      return Optional.empty();
-    }
-    boolean hasPlainLabels = owner.kind().kind().equals("ReplicationController");
-    return informer
-        .get(new ObjectKey(namespace, owner.name()))
-        .flatMap(controller -> controller.object("spec", "selector"))
-        .map(
-            selector ->
-                hasPlainLabels
-                    ? LabelSelector.ofLabels(selector)
-                    : LabelSelector.of(Optional.of(selector)));
+    return controllers
+        .getOrDefault(owner.apiVersion() + "/" + owner.kind(), _ -> Optional.empty())
+        .apply(new ObjectKey(namespace, owner.name()));
   }
 }

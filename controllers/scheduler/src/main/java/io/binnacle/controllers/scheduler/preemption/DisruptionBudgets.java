@@ -1,10 +1,9 @@
 package io.binnacle.controllers.scheduler.preemption;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.kinds.meta.Selectors;
+import io.binnacle.views.policy.v1.PodDisruptionBudget;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,25 +12,24 @@ import java.util.Set;
 final class DisruptionBudgets {
   private final List<Budget> budgets;
 
-  private record Budget(ObjectValue object, LabelSelector selector, int allowed) {
+  private record Budget(PodDisruptionBudget object, LabelSelector selector, int allowed) {
     boolean protects(PodInfo pod) {
-      return ObjectMeta.namespace(object).equals(pod.namespace())
+      return object.namespace().equals(pod.namespace())
           && !selector.isEmpty()
           && selector.matches(pod.labels())
-          && object.at("status", "disruptedPods", pod.key().name()).isEmpty();
+          && !object.status().disruptedPods().containsKey(pod.key().name());
     }
   }
 
-  /// @param budgets the objects
-  DisruptionBudgets(List<ObjectValue> budgets) {
+  DisruptionBudgets(List<PodDisruptionBudget> budgets) {
     this.budgets =
         budgets.stream()
             .map(
                 budget ->
                     new Budget(
                         budget,
-                        LabelSelector.of(budget.object("spec", "selector")),
-                        FieldValues.number(budget, "status", "disruptionsAllowed")))
+                        Selectors.of(budget.spec().selector()),
+                        budget.status().disruptionsAllowed()))
             .toList();
   }
 

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.preemption;
 
-import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -11,7 +10,9 @@ import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.Trial;
 import io.binnacle.controllers.scheduler.framework.Victims;
 import io.binnacle.controllers.scheduler.preemption.VictimSelection.Selection;
-import io.binnacle.spi.controller.Informer;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,9 +22,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Finds the nodes on which a pod can run after the eviction of pods with a lower priority.
-///
-/// @param budgets the informer of the PodDisruptionBudgets
-public record Preemption(Informer budgets, RandomGenerator random) implements PostFilter {
+public record Preemption(TypedInformer<PodDisruptionBudget> budgets, RandomGenerator random)
+    implements PostFilter {
   private static final String PREFIX = "preemption: ";
 
   /// The number of candidates after which the search ends, in percent of the nodes, but at least
@@ -50,8 +50,7 @@ public record Preemption(Informer budgets, RandomGenerator random) implements Po
         nodes.add(node);
       }
     }
-    VictimSelection selection =
-        new VictimSelection(cluster, new DisruptionBudgets(budgets.list("")));
+    VictimSelection selection = new VictimSelection(cluster, new DisruptionBudgets(budgets.list()));
     int maxCandidates = Math.max(nodes.size() * CANDIDATES_PERCENTAGE / 100, MIN_CANDIDATES);
     int start = nodes.isEmpty() ? 0 : random.nextInt(nodes.size());
     List<Victims> candidates = new ArrayList<>();
@@ -76,7 +75,7 @@ public record Preemption(Informer budgets, RandomGenerator random) implements Po
 
   /// Returns why no pods may be evicted for this one.
   private static Optional<String> ineligibility(PodInfo pod, Diagnosis diagnosis, Cluster cluster) {
-    if (pod.object().hasTextAt("Never", "spec", "preemptionPolicy")) {
+    if (pod.object().spec().preemptionPolicy().orElse("").equals("Never")) {
       return Optional.of("not eligible due to preemptionPolicy=Never.");
     }
     boolean isUnresolvable =
@@ -98,7 +97,7 @@ public record Preemption(Informer budgets, RandomGenerator random) implements Po
         && other.isBeingDeleted()
         && Conditions.isTrue(other.object(), "DisruptionTarget")
         && Conditions.find(other.object(), "DisruptionTarget")
-            .filter(condition -> condition.hasTextAt("PreemptionByScheduler", "reason"))
+            .filter(condition -> condition.reason().equals("PreemptionByScheduler"))
             .isPresent();
   }
 

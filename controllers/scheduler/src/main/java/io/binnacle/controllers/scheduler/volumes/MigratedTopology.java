@@ -1,13 +1,13 @@
 package io.binnacle.controllers.scheduler.volumes;
 
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.meta.MigratedPlugin;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.NodeSelector;
+import io.binnacle.views.core.v1.NodeSelectorRequirement;
+import io.binnacle.views.core.v1.NodeSelectorTerm;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.storage.v1.CSINode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +21,6 @@ final class MigratedTopology {
   private static final String REGION = "topology.kubernetes.io/region";
   private static final String BETA_ZONE = "failure-domain.beta.kubernetes.io/zone";
   private static final String BETA_REGION = "failure-domain.beta.kubernetes.io/region";
-  private static final String EXPRESSIONS = "matchExpressions";
-  private static final String[] TERMS = {"spec", "nodeAffinity", "required", "nodeSelectorTerms"};
 
   /// The zone labels of the CSI drivers, by the names of the plugins.
   private static final Map<String, String> DRIVER_ZONES =
@@ -34,30 +32,32 @@ final class MigratedTopology {
   private MigratedTopology() {}
 
   /// Returns a volume with the node affinity that applies on a node.
-  static PersistentVolume translate(PersistentVolume volume, Node node, Informer csiNodes) {
-    return MigratedPlugin.of(volume.object())
+  static PersistentVolume translate(
+      PersistentVolume volume, ParsedNode node, TypedInformer<CSINode> csiNodes) {
+    return MigratedPlugin.of(volume.json())
         .map(MigratedPlugin::name)
         .filter(plugin -> isMigrated(plugin, node, csiNodes))
         .map(DRIVER_ZONES::get)
-        .map(driverZone -> new PersistentVolume(withZoneLabel(volume.object(), driverZone)))
+        .map(driverZone -> withZoneLabel(volume, driverZone))
         .orElse(volume);
   }
 
-  private static boolean isMigrated(String plugin, Node node, Informer csiNodes) {
+  private static boolean isMigrated(
+      String plugin, ParsedNode node, TypedInformer<CSINode> csiNodes) {
     return csiNodes
-        .get(new ObjectKey("", node.name()))
-        .flatMap(csiNode -> ObjectMeta.annotation(csiNode, MIGRATED_PLUGINS))
+        .get("", node.name())
+        .flatMap(csiNode -> csiNode.annotation(MIGRATED_PLUGINS))
         .filter(plugins -> List.of(plugins.split(",", -1)).contains(plugin))
         .isPresent();
   }
 
-  private static ObjectValue withZoneLabel(ObjectValue volume, String driverZone) {
-    List<ObjectValue> terms = volume.objects(TERMS);
+  private static PersistentVolume withZoneLabel(PersistentVolume volume, String driverZone) {
+    List<NodeSelectorTerm> terms = volume.spec().nodeAffinity().required().nodeSelectorTerms();
     Optional<String> selected =
         Stream.of(ZONE, BETA_ZONE).filter(label -> selectsBy(terms, label)).findFirst();
     Optional<String> zone =
         selected.or(
-            () -> Stream.of(ZONE, BETA_ZONE).filter(ObjectMeta.labels(volume)::has).findFirst());
+            () -> Stream.of(ZONE, BETA_ZONE).filter(volume.labels()::containsKey).findFirst());
     if (zone.isEmpty()) {
       return volume;
     }
@@ -65,48 +65,44 @@ final class MigratedTopology {
         zone.get().equals(ZONE)
             ? Map.of(ZONE, driverZone)
             : Map.of(BETA_ZONE, driverZone, BETA_REGION, REGION);
-    List<ObjectValue> added = selected.isPresent() ? List.of() : requirementOf(volume, zone.get());
+    List<NodeSelectorRequirement> added =
+        selected.isPresent() ? List.of() : requirementOf(volume, zone.get());
     if (terms.isEmpty() && added.isEmpty()) {
       return volume;
     }
-    Stream<ObjectValue> all = terms.isEmpty() ? Stream.of(ObjectValue.empty()) : terms.stream();
-    return volume.withAt(
-        new ListValue(all.<Value>map(term -> rewrite(term, added, renamed)).toList()), TERMS);
+    List<NodeSelectorTerm> all = terms.isEmpty() ? List.of(new NodeSelectorTerm()) : terms;
+    NodeSelector required =
+        new NodeSelector()
+            .withNodeSelectorTerms(
+                all.stream().map(term -> rewrite(term, added, renamed)).toList());
+    return volume.withSpec(
+        spec -> spec.withNodeAffinity(affinity -> affinity.withRequired(required)));
   }
 
-  private static boolean selectsBy(List<ObjectValue> terms, String label) {
+  private static boolean selectsBy(List<NodeSelectorTerm> terms, String label) {
     return terms.stream()
-        .flatMap(term -> term.objects(EXPRESSIONS).stream())
-        .anyMatch(expression -> expression.hasTextAt(label, "key"));
+        .flatMap(term -> term.matchExpressions().stream())
+        .anyMatch(expression -> expression.key().equals(label));
   }
 
   /// Returns the requirement for the zones that a label of a volume lists; none if it lists none.
-  private static List<ObjectValue> requirementOf(ObjectValue volume, String label) {
-    List<Value> zones =
-        Stream.of(ObjectMeta.labels(volume).text(label).orElse("").split("__", -1))
+  private static List<NodeSelectorRequirement> requirementOf(
+      PersistentVolume volume, String label) {
+    List<String> zones =
+        Stream.of(volume.label(label).orElse("").split("__", -1))
             .filter(zone -> !zone.isEmpty())
-            .<Value>map(Value::of)
             .toList();
     return zones.isEmpty()
         ? List.of()
         : List.of(
-            ObjectValue.builder()
-                .put("key", label)
-                .put("operator", "In")
-                .put("values", new ListValue(zones))
-                .build());
+            new NodeSelectorRequirement().withKey(label).withOperator("In").withValues(zones));
   }
 
-  private static ObjectValue rewrite(
-      ObjectValue term, List<ObjectValue> added, Map<String, String> renamed) {
-    List<Value> expressions =
-        Stream.concat(term.objects(EXPRESSIONS).stream(), added.stream())
-            .<Value>map(
-                expression -> {
-                  String key = expression.text("key").orElse("");
-                  return expression.with("key", Value.of(renamed.getOrDefault(key, key)));
-                })
-            .toList();
-    return term.with(EXPRESSIONS, new ListValue(expressions));
+  private static NodeSelectorTerm rewrite(
+      NodeSelectorTerm term, List<NodeSelectorRequirement> added, Map<String, String> renamed) {
+    return term.withMatchExpressions(
+        Stream.concat(term.matchExpressions().stream(), added.stream())
+            .map(one -> one.withKey(renamed.getOrDefault(one.key(), one.key())))
+            .toList());
   }
 }

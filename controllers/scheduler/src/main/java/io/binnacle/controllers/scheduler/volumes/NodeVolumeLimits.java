@@ -1,8 +1,7 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.CsiVolume;
+import io.binnacle.controllers.common.claim.CsiVolume;
 import io.binnacle.controllers.meta.MigratedPlugin;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -10,8 +9,13 @@ import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.PersistentVolumeSpec;
+import io.binnacle.views.storage.v1.CSINode;
+import io.binnacle.views.storage.v1.CSINodeDriver;
+import io.binnacle.views.storage.v1.StorageClass;
+import io.binnacle.views.storage.v1.VolumeAttachment;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,22 +54,25 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
   }
 
   private static List<CsiVolume> inlineVolumes(PodInfo pod) {
-    return pod.object().objects("spec", "volumes").stream()
-        .filter(volume -> MigratedPlugin.ofSource(volume).isPresent())
-        .flatMap(volume -> csiVolume(ObjectValue.of("spec", volume)).stream())
+    return pod.object().spec().volumes().stream()
+        .filter(volume -> MigratedPlugin.ofSource(volume.json()).isPresent())
+        .flatMap(
+            volume ->
+                csiVolume(new PersistentVolume().withSpec(PersistentVolumeSpec.of(volume.json())))
+                    .stream())
         .toList();
   }
 
   /// Returns the volume of a claim, also if it is not created yet.
-  private Optional<CsiVolume> volumeOf(ObjectValue claim) {
-    Optional<ObjectValue> volume = objects.volumeOf(claim);
+  private Optional<CsiVolume> volumeOf(PersistentVolumeClaim claim) {
+    Optional<PersistentVolume> volume = objects.volumeOf(claim);
     return volume.isPresent()
         ? volume.flatMap(NodeVolumeLimits::csiVolume)
         : objects
             .classOf(claim)
-            .flatMap(storageClass -> storageClass.text("provisioner"))
+            .map(StorageClass::provisioner)
             .map(NodeVolumeLimits::driverOf)
-            .map(driver -> new CsiVolume(driver, ObjectMeta.key(claim).toString()));
+            .map(driver -> new CsiVolume(driver, claim.key().toString()));
   }
 
   private static String driverOf(String provisioner) {
@@ -75,8 +82,8 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
         .orElse(provisioner);
   }
 
-  private static Optional<CsiVolume> csiVolume(ObjectValue volume) {
-    return MigratedPlugin.of(volume).map(NodeVolumeLimits::isCounted).orElse(true)
+  private static Optional<CsiVolume> csiVolume(PersistentVolume volume) {
+    return MigratedPlugin.of(volume.json()).map(NodeVolumeLimits::isCounted).orElse(true)
         ? CsiVolume.of(volume)
         : Optional.empty();
   }
@@ -89,8 +96,9 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
     Map<String, Long> limits = new HashMap<>();
     objects
         .csiNodes()
-        .get(new ObjectKey("", node.name()))
-        .ifPresent(csiNode -> addLimits(csiNode, limits));
+        .get("", node.name())
+        .map(csiNode -> csiNode.spec().drivers())
+        .ifPresent(drivers -> drivers.forEach(driver -> addLimit(driver, limits)));
     if (needed.stream().noneMatch(volume -> limits.containsKey(volume.driver()))) {
       return Optional.empty();
     }
@@ -98,10 +106,12 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
     node.pods().forEach(pod -> used.addAll(volumes(pod)));
     Set<CsiVolume> attached = new HashSet<>(needed);
     attached.addAll(used);
-    for (ObjectValue attachment : objects.attachments().get(node.name())) {
+    for (VolumeAttachment attachment : objects.attachments().get(node.name())) {
       attachment
-          .text("spec", "source", "persistentVolumeName")
-          .flatMap(name -> objects.volumes().get(new ObjectKey("", name)))
+          .spec()
+          .source()
+          .persistentVolumeName()
+          .flatMap(name -> objects.volumes().get("", name))
           .flatMap(NodeVolumeLimits::csiVolume)
           .ifPresent(attached::add);
     }
@@ -118,12 +128,8 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
     return isTooMuch ? TOO_MANY : Optional.empty();
   }
 
-  private static void addLimits(ObjectValue csiNode, Map<String, Long> limits) {
-    for (ObjectValue driver : csiNode.objects("spec", "drivers")) {
-      driver
-          .integer("allocatable", "count")
-          .ifPresent(count -> limits.put(driver.text("name").orElse(""), count));
-    }
+  private static void addLimit(CSINodeDriver driver, Map<String, Long> limits) {
+    driver.allocatable().count().ifPresent(count -> limits.put(driver.name(), (long) count));
   }
 
   private static boolean mayHaveVolumes(PodInfo pod) {
@@ -138,9 +144,9 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
           changed.isRemoval()
               && changed.before().filter(NodeVolumeLimits::mayHaveVolumes).isPresent();
       case ClusterChange.OfObject(var resource, var _, var after) ->
-          resource.equals(VolumeObjects.CSI_NODES)
-              || resource.equals(VolumeObjects.CLAIMS)
-              || (resource.equals(VolumeObjects.ATTACHMENTS) && after.isEmpty());
+          resource.equals(CSINode.TYPE.resource())
+              || resource.equals(PersistentVolumeClaim.TYPE.resource())
+              || (resource.equals(VolumeAttachment.TYPE.resource()) && after.isEmpty());
     };
   }
 }

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.PodClaims;
+import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +16,10 @@ record PvcReference(ObjectKey key, boolean isEphemeral) {
 
   static List<PvcReference> of(PodInfo pod) {
     List<PvcReference> references = new ArrayList<>();
-    for (ObjectValue volume : pod.object().objects("spec", "volumes")) {
+    for (Volume volume : pod.object().spec().volumes()) {
       PodClaims.claimName(pod.object(), volume)
           .map(name -> new ObjectKey(pod.namespace(), name))
-          .ifPresent(key -> references.add(new PvcReference(key, volume.has("ephemeral"))));
+          .ifPresent(key -> references.add(new PvcReference(key, volume.ephemeral().isPresent())));
     }
     return references;
   }
@@ -31,7 +31,7 @@ record PvcReference(ObjectKey key, boolean isEphemeral) {
   /// Returns why the pod cannot use its claim.
   ///
   /// @param claim empty if it does not exist
-  Optional<String> rejectionReason(Optional<ObjectValue> claim, PodInfo pod) {
+  Optional<String> rejectionReason(Optional<PersistentVolumeClaim> claim, PodInfo pod) {
     String quoted = "\"" + key.name() + "\"";
     if (claim.isEmpty()) {
       return Optional.of(
@@ -40,15 +40,15 @@ record PvcReference(ObjectKey key, boolean isEphemeral) {
                   + quoted
               : "persistentvolumeclaim " + quoted + " not found");
     }
-    if (claim.get().hasTextAt("Lost", "status", "phase")) {
+    if (claim.get().status().phase().equals("Lost")) {
       return Optional.of(
           "persistentvolumeclaim %s bound to non-existent persistentvolume \"%s\""
-              .formatted(quoted, claim.get().text("spec", "volumeName").orElse("")));
+              .formatted(quoted, claim.get().spec().volumeName()));
     }
-    if (ObjectMeta.isBeingDeleted(claim.get())) {
+    if (claim.get().isBeingDeleted()) {
       return Optional.of("persistentvolumeclaim " + quoted + " is being deleted");
     }
-    return isEphemeral && !PodClaims.wasCreatedFor(pod.object(), claim.get())
+    return isEphemeral && !claim.get().isControlledBy(pod.object())
         ? Optional.of(
             "PVC %s was not created for pod %s (pod is not owner)".formatted(key, pod.key()))
         : Optional.empty();

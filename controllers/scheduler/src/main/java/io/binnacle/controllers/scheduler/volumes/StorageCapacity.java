@@ -1,10 +1,12 @@
 package io.binnacle.controllers.scheduler.volumes;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.storage.v1.CSIStorageCapacity;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +16,10 @@ record StorageCapacity(LabelSelector nodes, Quantity limit) {
 
   /// Returns the capacities by the names of the StorageClasses of claims. There is no entry for
   /// classes whose drivers report no capacity.
-  static Map<String, List<StorageCapacity>> of(List<ObjectValue> claims, VolumeObjects objects) {
+  static Map<String, List<StorageCapacity>> of(
+      List<PersistentVolumeClaim> claims, VolumeObjects objects) {
     Map<String, List<StorageCapacity>> capacities = new HashMap<>();
-    for (ObjectValue claim : claims) {
+    for (PersistentVolumeClaim claim : claims) {
       String className = VolumeObjects.className(claim);
       if (!capacities.containsKey(className) && isReported(claim, objects)) {
         capacities.put(className, ofClass(className, objects));
@@ -25,33 +28,30 @@ record StorageCapacity(LabelSelector nodes, Quantity limit) {
     return capacities;
   }
 
-  private static boolean isReported(ObjectValue claim, VolumeObjects objects) {
+  private static boolean isReported(PersistentVolumeClaim claim, VolumeObjects objects) {
     return objects
         .classOf(claim)
-        .flatMap(storageClass -> storageClass.text("provisioner"))
-        .flatMap(provisioner -> objects.csiDrivers().get(new ObjectKey("", provisioner)))
-        .filter(driver -> driver.flag("spec", "storageCapacity"))
+        .map(StorageClass::provisioner)
+        .flatMap(provisioner -> objects.csiDrivers().get("", provisioner))
+        .filter(driver -> driver.spec().storageCapacity().orElse(false))
         .isPresent();
   }
 
   private static List<StorageCapacity> ofClass(String className, VolumeObjects objects) {
-    return objects.capacities().list("").stream()
-        .filter(capacity -> capacity.hasTextAt(className, "storageClassName"))
-        .filter(capacity -> capacity.has("nodeTopology"))
+    return objects.capacities().list().stream()
+        .filter(capacity -> capacity.storageClassName().equals(className))
+        .filter(capacity -> capacity.nodeTopology().isPresent())
         .map(
             capacity ->
-                new StorageCapacity(
-                    LabelSelector.of(capacity.object("nodeTopology")), limitOf(capacity)))
+                new StorageCapacity(Selectors.of(capacity.nodeTopology()), limitOf(capacity)))
         .toList();
   }
 
-  private static Quantity limitOf(ObjectValue capacity) {
-    return capacity.has("maximumVolumeSize")
-        ? PersistentVolume.size(capacity, "maximumVolumeSize")
-        : PersistentVolume.size(capacity, "capacity");
+  private static Quantity limitOf(CSIStorageCapacity capacity) {
+    return capacity.maximumVolumeSize().or(capacity::capacity).orElse(Quantity.ZERO);
   }
 
-  boolean suffices(Quantity size, Node node) {
-    return limit.compareTo(size) >= 0 && nodes.matches(node.labels());
+  boolean suffices(Quantity size, ParsedNode node) {
+    return limit.compareTo(size) >= 0 && nodes.matches(node.labels().json());
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -10,8 +9,10 @@ import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.ApiObject;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.storage.v1.VolumeAttachment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,10 +29,10 @@ public final class VolumeBinding implements SchedulingPlugin {
 
   /// The volumes that are being bound to claims of pods with a node, in their new state, by their
   /// names.
-  private final Map<String, ObjectValue> reservedVolumes = new HashMap<>();
+  private final Map<String, PersistentVolume> reservedVolumes = new HashMap<>();
 
   /// The claims for which volumes are being provisioned, in their new state.
-  private final Map<ObjectKey, ObjectValue> reservedClaims = new HashMap<>();
+  private final Map<ObjectKey, PersistentVolumeClaim> reservedClaims = new HashMap<>();
 
   public VolumeBinding(VolumeObjects objects) {
     this.objects = objects;
@@ -48,9 +49,9 @@ public final class VolumeBinding implements SchedulingPlugin {
     if (references.isEmpty()) {
       return PreFilterResult.skip();
     }
-    List<ObjectValue> claims = new ArrayList<>();
+    List<PersistentVolumeClaim> claims = new ArrayList<>();
     for (PvcReference reference : references) {
-      Optional<ObjectValue> claim = claim(reference.key());
+      Optional<PersistentVolumeClaim> claim = claim(reference.key());
       Optional<String> rejectionReason = reference.rejectionReason(claim, pod);
       if (rejectionReason.isPresent()) {
         return rejected(rejectionReason.get());
@@ -68,7 +69,7 @@ public final class VolumeBinding implements SchedulingPlugin {
     return new PreFilterResult.Rejected(Rejection.unresolvable(reason));
   }
 
-  private Optional<ObjectValue> claim(ObjectKey key) {
+  private Optional<PersistentVolumeClaim> claim(ObjectKey key) {
     return objects
         .claims()
         .get(key)
@@ -76,47 +77,45 @@ public final class VolumeBinding implements SchedulingPlugin {
   }
 
   /// Returns the reserved state of an object, unless the object has changed since.
-  private static ObjectValue newest(ObjectValue current, ObjectValue reserved) {
-    String[] version = {"metadata", "resourceVersion"};
-    return current.text(version).equals(reserved.text(version)) ? reserved : current;
+  private static <T extends ApiObject<T>> T newest(T current, T reserved) {
+    return current.metadata().resourceVersion().equals(reserved.metadata().resourceVersion())
+        ? reserved
+        : current;
   }
 
   /// Whether a claim and its volume are bound to each other.
-  static boolean isBound(ObjectValue claim) {
-    return claim.text("spec", "volumeName").isPresent()
-        && ObjectMeta.annotation(claim, BIND_COMPLETED).isPresent();
+  static boolean isBound(PersistentVolumeClaim claim) {
+    return !claim.spec().volumeName().isEmpty() && claim.annotation(BIND_COMPLETED).isPresent();
   }
 
   /// Whether a claim has no volume because it waits for its first consumer.
-  private boolean waitsForFirstConsumer(ObjectValue claim) {
-    return claim.text("spec", "volumeName").isEmpty() && objects.waitsForConsumer(claim);
+  private boolean waitsForFirstConsumer(PersistentVolumeClaim claim) {
+    return claim.spec().volumeName().isEmpty() && objects.waitsForConsumer(claim);
   }
 
-  private VolumeBindingFilter filterOf(List<ObjectValue> claims) {
+  private VolumeBindingFilter filterOf(List<PersistentVolumeClaim> claims) {
     List<PersistentVolume> bound = new ArrayList<>();
     boolean boundToMissingVolume = false;
-    List<ObjectValue> unbound = new ArrayList<>();
-    for (ObjectValue claim : claims) {
+    List<PersistentVolumeClaim> unbound = new ArrayList<>();
+    for (PersistentVolumeClaim claim : claims) {
       if (isBound(claim)) {
-        Optional<ObjectValue> volume = objects.volumeOf(claim);
-        volume.map(PersistentVolume::new).ifPresent(bound::add);
+        Optional<PersistentVolume> volume = objects.volumeOf(claim);
+        volume.ifPresent(bound::add);
         boundToMissingVolume |= volume.isEmpty();
       } else {
         unbound.add(claim);
       }
     }
-    unbound.sort(Comparator.comparing(PersistentVolume::requestedSize));
+    unbound.sort(Comparator.comparing(VolumeMatching::requestedSize));
     List<PersistentVolume> available =
         unbound.isEmpty()
             ? List.of()
-            : objects.volumes().list("").stream()
-                .map(
+            : objects.volumes().list().stream()
+                .map(volume -> newest(volume, reservedVolumes.getOrDefault(volume.name(), volume)))
+                .filter(
                     volume ->
-                        new PersistentVolume(
-                            newest(
-                                volume,
-                                reservedVolumes.getOrDefault(ObjectMeta.name(volume), volume))))
-                .filter(volume -> unbound.stream().anyMatch(volume::isCandidateFor))
+                        unbound.stream()
+                            .anyMatch(claim -> VolumeMatching.isCandidate(volume, claim)))
                 .toList();
     return new VolumeBindingFilter(
         objects,
@@ -135,45 +134,41 @@ public final class VolumeBinding implements SchedulingPlugin {
       return Optional.empty();
     }
     VolumePlan plan = filter.plan(node.node());
-    List<ObjectValue> volumes = new ArrayList<>();
+    List<PersistentVolume> volumes = new ArrayList<>();
     for (VolumePlan.Binding binding : plan.bindings()) {
-      ObjectValue volume = binding.volume().boundTo(binding.claim());
-      reservedVolumes.put(ObjectMeta.name(volume), volume);
+      PersistentVolume volume = VolumeMatching.bind(binding.volume(), binding.claim());
+      reservedVolumes.put(volume.name(), volume);
       volumes.add(volume);
     }
-    List<ObjectValue> claims = new ArrayList<>();
-    for (ObjectValue provision : plan.provisions()) {
-      ObjectValue claim =
-          provision.withAt(
-              Value.of(node.name()), "metadata", "annotations", VolumeBindingFilter.SELECTED_NODE);
-      reservedClaims.put(ObjectMeta.key(claim), claim);
+    List<PersistentVolumeClaim> claims = new ArrayList<>();
+    for (PersistentVolumeClaim provision : plan.provisions()) {
+      PersistentVolumeClaim claim =
+          provision.withAnnotation(VolumeBindingFilter.SELECTED_NODE, node.name());
+      reservedClaims.put(claim.key(), claim);
       claims.add(claim);
     }
-    List<ObjectKey> all = filter.unbound().stream().map(ObjectMeta::key).toList();
+    List<ObjectKey> all = filter.unbound().stream().map(PersistentVolumeClaim::key).toList();
     return Optional.of(
         new VolumePreBind(
             objects, node.node(), volumes, claims, all, () -> release(volumes, claims)));
   }
 
-  private void release(List<ObjectValue> volumes, List<ObjectValue> claims) {
-    volumes.forEach(volume -> reservedVolumes.remove(ObjectMeta.name(volume), volume));
-    claims.forEach(claim -> reservedClaims.remove(ObjectMeta.key(claim), claim));
+  private void release(List<PersistentVolume> volumes, List<PersistentVolumeClaim> claims) {
+    volumes.forEach(volume -> reservedVolumes.remove(volume.name(), volume));
+    claims.forEach(claim -> reservedClaims.remove(claim.key(), claim));
   }
 
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
-      case ClusterChange.OfNode(var before, var after) ->
-          after
-              .filter(node -> !before.map(old -> old.labels()).equals(Optional.of(node.labels())))
-              .isPresent();
+      case ClusterChange.OfNode changed -> changed.after().isPresent() && changed.changesLabels();
       case ClusterChange.OfPod _ -> false;
       case ClusterChange.OfObject(var resource, var _, var after) ->
           after.isPresent()
               && VolumeObjects.RESOURCES.contains(resource)
-              && !resource.equals(VolumeObjects.ATTACHMENTS)
-              && (!resource.equals(VolumeObjects.CLAIMS)
-                  || PvcReference.isUsedBy(pod, ObjectMeta.key(after.get())));
+              && !resource.equals(VolumeAttachment.TYPE.resource())
+              && (!resource.equals(PersistentVolumeClaim.TYPE.resource())
+                  || PvcReference.isUsedBy(pod, PersistentVolumeClaim.of(after.get()).key()));
     };
   }
 }

@@ -1,13 +1,16 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.volumes.VolumePlan.Binding;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.TopologySelectorLabelRequirement;
+import io.binnacle.views.core.v1.TopologySelectorTerm;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +31,7 @@ record VolumeBindingFilter(
     VolumeObjects objects,
     List<PersistentVolume> bound,
     boolean boundToMissingVolume,
-    List<ObjectValue> unbound,
+    List<PersistentVolumeClaim> unbound,
     List<PersistentVolume> available,
     Map<String, List<StorageCapacity>> capacities)
     implements NodeFilter {
@@ -45,7 +48,7 @@ record VolumeBindingFilter(
         : Optional.of(new Rejection(reasons, /* isUnresolvable= */ true));
   }
 
-  VolumePlan plan(Node node) {
+  VolumePlan plan(ParsedNode node) {
     VolumePlan plan = planUnbound(node);
     if (boundToMissingVolume) {
       return plan.rejectedFor(
@@ -56,19 +59,19 @@ record VolumeBindingFilter(
         : plan.rejectedFor("node(s) didn't match PersistentVolume's node affinity");
   }
 
-  private VolumePlan planUnbound(Node node) {
+  private VolumePlan planUnbound(ParsedNode node) {
     List<Binding> bindings = new ArrayList<>();
-    List<ObjectValue> provisions = new ArrayList<>();
+    List<PersistentVolumeClaim> provisions = new ArrayList<>();
     Set<String> taken = new HashSet<>();
-    for (ObjectValue claim : unbound) {
-      Optional<String> selected = ObjectMeta.annotation(claim, SELECTED_NODE);
+    for (PersistentVolumeClaim claim : unbound) {
+      Optional<String> selected = claim.annotation(SELECTED_NODE);
       if (selected.filter(name -> !name.equals(node.name())).isPresent()) {
         return VolumePlan.impossible(NO_VOLUME);
       }
       Optional<PersistentVolume> volume =
           selected.isPresent()
               ? Optional.empty()
-              : PersistentVolume.match(claim, available, node, taken);
+              : VolumeMatching.match(claim, available, node, taken);
       if (volume.isPresent()) {
         taken.add(volume.get().name());
         bindings.add(new Binding(volume.get(), claim));
@@ -84,9 +87,9 @@ record VolumeBindingFilter(
   }
 
   /// Returns why no volume can be provisioned for a claim; empty if one can.
-  private Optional<String> rejectionReason(ObjectValue claim, Node node) {
-    Optional<ObjectValue> storageClass = objects.classOf(claim);
-    String provisioner = storageClass.flatMap(object -> object.text("provisioner")).orElse("");
+  private Optional<String> rejectionReason(PersistentVolumeClaim claim, ParsedNode node) {
+    Optional<StorageClass> storageClass = objects.classOf(claim);
+    String provisioner = storageClass.map(StorageClass::provisioner).orElse("");
     if (provisioner.isEmpty()
         || provisioner.equals(NO_PROVISIONER)
         || !isAllowed(storageClass.orElseThrow(), node)) {
@@ -98,30 +101,24 @@ record VolumeBindingFilter(
   }
 
   /// Whether the StorageClass creates volumes that can be used on a node.
-  private static boolean isAllowed(ObjectValue storageClass, Node node) {
-    List<ObjectValue> topologies = storageClass.objects("allowedTopologies");
-    return topologies.isEmpty()
-        || topologies.stream()
-            .map(term -> term.objects("matchLabelExpressions"))
-            .filter(expressions -> !expressions.isEmpty())
-            .anyMatch(
-                expressions ->
-                    expressions.stream()
-                        .allMatch(
-                            expression ->
-                                node.labels()
-                                    .text(expression.text("key").orElse(""))
-                                    .filter(expression.texts("values")::contains)
-                                    .isPresent()));
+  private static boolean isAllowed(StorageClass storageClass, ParsedNode node) {
+    return storageClass.allowedTopologies().isEmpty()
+        || storageClass.allowedTopologies().stream()
+            .map(TopologySelectorTerm::matchLabelExpressions)
+            .anyMatch(all -> !all.isEmpty() && all.stream().allMatch(one -> isMet(one, node)));
+  }
+
+  private static boolean isMet(TopologySelectorLabelRequirement requirement, ParsedNode node) {
+    return node.label(requirement.key()).filter(requirement.values()::contains).isPresent();
   }
 
   /// Whether a CSI driver that reports its capacity has enough for a claim.
-  private boolean hasCapacity(ObjectValue claim, Node node) {
+  private boolean hasCapacity(PersistentVolumeClaim claim, ParsedNode node) {
     List<StorageCapacity> reported = capacities.get(VolumeObjects.className(claim));
     if (reported == null) {
       return true;
     }
-    Quantity size = PersistentVolume.requestedSize(claim);
+    Quantity size = VolumeMatching.requestedSize(claim);
     return reported.stream().anyMatch(capacity -> capacity.suffices(size, node));
   }
 }

@@ -1,13 +1,13 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.WrittenVersions;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /// and for which node the others must be provisioned. Then it waits until all claims are bound.
 final class VolumePreBind implements PreBind {
   private final VolumeObjects objects;
-  private final Node node;
-  private final List<ObjectValue> volumes;
-  private final List<ObjectValue> provisions;
+  private final ParsedNode node;
+  private final List<PersistentVolume> volumes;
+  private final List<PersistentVolumeClaim> provisions;
   private final List<ObjectKey> claims;
   private final Runnable release;
 
@@ -26,7 +26,7 @@ final class VolumePreBind implements PreBind {
   private boolean isWritten;
 
   /// The volumes and claims as [#run] last saw them.
-  private List<Optional<ObjectValue>> seen = List.of();
+  private List<Optional<?>> seen = List.of();
 
   /// @param volumes the existing volumes, bound to their claims
   /// @param provisions the claims for which volumes are provisioned, with the annotation that names
@@ -34,9 +34,9 @@ final class VolumePreBind implements PreBind {
   /// @param claims all claims that must get a volume
   VolumePreBind(
       VolumeObjects objects,
-      Node node,
-      List<ObjectValue> volumes,
-      List<ObjectValue> provisions,
+      ParsedNode node,
+      List<PersistentVolume> volumes,
+      List<PersistentVolumeClaim> provisions,
       List<ObjectKey> claims,
       Runnable release) {
     this.objects = objects;
@@ -53,30 +53,29 @@ final class VolumePreBind implements PreBind {
   }
 
   @Override
-  public Progress run(ControllerClient client) throws ApiFailure {
+  public Progress run(TypedClient client) throws ApiFailure {
     if (!isWritten) {
-      for (ObjectValue volume : volumes) {
-        written.add(client.update(VolumeObjects.VOLUMES, "", volume));
+      for (PersistentVolume volume : volumes) {
+        written.add(client.update(volume));
       }
-      for (ObjectValue claim : provisions) {
-        written.add(client.update(VolumeObjects.CLAIMS, "", claim));
+      for (PersistentVolumeClaim claim : provisions) {
+        written.add(client.update(claim));
       }
       isWritten = true;
     }
     seen = current();
-    for (ObjectValue volume : volumes) {
-      Optional<ObjectValue> current = objects.volumes().get(ObjectMeta.key(volume));
+    for (PersistentVolume volume : volumes) {
+      Optional<PersistentVolume> current = objects.volumes().get(volume.key());
       if (current.isEmpty()) {
-        return failed("persistentvolume \"" + ObjectMeta.name(volume) + "\" not found");
+        return failed("persistentvolume \"" + volume.name() + "\" not found");
       }
-      if (!written.isOutdated(current.get())
-          && current.get().text("spec", "claimRef", "uid").orElse("").isEmpty()) {
-        return failed("ClaimRef got reset for pv \"" + ObjectMeta.name(volume) + "\"");
+      if (!written.isOutdated(current.get()) && current.get().spec().claimRef().uid().isEmpty()) {
+        return failed("ClaimRef got reset for pv \"" + volume.name() + "\"");
       }
     }
     boolean isComplete = true;
     for (ObjectKey key : claims) {
-      Optional<ObjectValue> current = objects.claims().get(key);
+      Optional<PersistentVolumeClaim> current = objects.claims().get(key);
       if (current.isEmpty()) {
         return failed("persistentvolumeclaim \"" + key.name() + "\" not found");
       }
@@ -84,13 +83,14 @@ final class VolumePreBind implements PreBind {
         return new Progress.Waiting();
       }
       if (isProvisioned(key)
-          && !ObjectMeta.annotation(current.get(), VolumeBindingFilter.SELECTED_NODE)
+          && !current
+              .get()
+              .annotation(VolumeBindingFilter.SELECTED_NODE)
               .equals(Optional.of(node.name()))) {
         return failed("provisioning failed for PVC \"" + key.name() + "\"");
       }
       // A provisioner may ignore the selected node, and a user may bind another volume.
-      Optional<PersistentVolume> volume =
-          objects.volumeOf(current.get()).map(PersistentVolume::new);
+      Optional<PersistentVolume> volume = objects.volumeOf(current.get());
       if (volume.isPresent() && !objects.isReachable(volume.get(), node)) {
         return failed(
             "pv \"%s\" node affinity doesn't match node \"%s\": no matching NodeSelectorTerms"
@@ -101,9 +101,9 @@ final class VolumePreBind implements PreBind {
     return isComplete ? new Progress.Done() : new Progress.Waiting();
   }
 
-  private List<Optional<ObjectValue>> current() {
-    return Stream.concat(
-            volumes.stream().map(volume -> objects.volumes().get(ObjectMeta.key(volume))),
+  private List<Optional<?>> current() {
+    return Stream.<Optional<?>>concat(
+            volumes.stream().map(volume -> objects.volumes().get(volume.key())),
             claims.stream()
                 .map(claim -> objects.claims().get(claim))
                 .flatMap(claim -> Stream.of(claim, claim.flatMap(objects::volumeOf))))
@@ -116,7 +116,7 @@ final class VolumePreBind implements PreBind {
   }
 
   private boolean isProvisioned(ObjectKey claim) {
-    return provisions.stream().anyMatch(provision -> ObjectMeta.key(provision).equals(claim));
+    return provisions.stream().anyMatch(provision -> provision.key().equals(claim));
   }
 
   private static Progress failed(String reason) {

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -10,7 +9,8 @@ import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Volume;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -38,28 +38,29 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Set<ObjectKey> exclusive = new HashSet<>();
     for (PvcReference reference : PvcReference.of(pod)) {
-      Optional<ObjectValue> claim = objects.claims().get(reference.key());
+      Optional<PersistentVolumeClaim> claim = objects.claims().get(reference.key());
       if (claim.isEmpty() && !reference.isEphemeral()) {
         return new PreFilterResult.Rejected(
             Rejection.unresolvable(reference.rejectionReason(claim, pod).orElseThrow()));
       }
       if (claim
-          .filter(object -> object.texts("spec", "accessModes").contains("ReadWriteOncePod"))
+          .filter(object -> object.spec().accessModes().contains("ReadWriteOncePod"))
           .isPresent()) {
         exclusive.add(reference.key());
       }
     }
     int users = exclusive.stream().mapToInt(cluster::usesOfClaim).sum();
-    List<ObjectValue> disks = disks(pod);
+    List<Volume> disks = disks(pod);
     return users == 0 && disks.isEmpty()
         ? PreFilterResult.skip()
         : PreFilterResult.filter(new Filter(disks, exclusive, users));
   }
 
-  private static List<ObjectValue> disks(PodInfo pod) {
-    return pod.object().objects("spec", "volumes").stream()
-        .filter(volume -> DISKS.stream().anyMatch(volume::has))
-        .toList();
+  private static List<Volume> disks(PodInfo pod) {
+    return pod.object()
+        .spec()
+        .volumes()
+        .filter(volume -> DISKS.stream().anyMatch(volume.json()::has));
   }
 
   private static int uses(PodInfo pod, Set<ObjectKey> claims) {
@@ -68,11 +69,11 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
   }
 
   /// @param users how often other pods use the exclusive claims
-  private record Filter(List<ObjectValue> disks, Set<ObjectKey> exclusive, int users)
+  private record Filter(List<Volume> disks, Set<ObjectKey> exclusive, int users)
       implements NodeFilter {
     @Override
     public Optional<Rejection> check(NodeInfo node) {
-      for (ObjectValue disk : disks) {
+      for (Volume disk : disks) {
         for (PodInfo other : node.pods()) {
           if (VolumeRestrictions.disks(other).stream().anyMatch(used -> conflict(disk, used))) {
             return DISK;
@@ -94,24 +95,20 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
   }
 
   /// Whether two volumes are the same disk and cannot be used on one node by two pods.
-  private static boolean conflict(ObjectValue one, ObjectValue other) {
-    return isSame(one, other, "awsElasticBlockStore", "volumeID")
-        || (isSame(one, other, "gcePersistentDisk", "pdName")
-            && !areReadOnly(one, other, "gcePersistentDisk"))
-        || (isSame(one, other, "iscsi", "iqn") && !areReadOnly(one, other, "iscsi"))
-        || (isSame(one, other, "rbd", "image")
-            && isSame(one, other, "rbd", "pool")
-            && !Collections.disjoint(one.texts("rbd", "monitors"), other.texts("rbd", "monitors"))
-            && !areReadOnly(one, other, "rbd"));
+  private static boolean conflict(Volume one, Volume other) {
+    return isSame(one.awsElasticBlockStore().volumeID(), other.awsElasticBlockStore().volumeID())
+        || (isSame(one.gcePersistentDisk().pdName(), other.gcePersistentDisk().pdName())
+            && !(one.gcePersistentDisk().readOnly() && other.gcePersistentDisk().readOnly()))
+        || (isSame(one.iscsi().iqn(), other.iscsi().iqn())
+            && !(one.iscsi().readOnly() && other.iscsi().readOnly()))
+        || (isSame(one.rbd().image(), other.rbd().image())
+            && isSame(one.rbd().pool(), other.rbd().pool())
+            && !Collections.disjoint(one.rbd().monitors(), other.rbd().monitors())
+            && !(one.rbd().readOnly() && other.rbd().readOnly()));
   }
 
-  private static boolean isSame(ObjectValue one, ObjectValue other, String kind, String field) {
-    Optional<String> value = one.text(kind, field);
-    return value.isPresent() && value.equals(other.text(kind, field));
-  }
-
-  private static boolean areReadOnly(ObjectValue one, ObjectValue other, String kind) {
-    return one.flag(kind, "readOnly") && other.flag(kind, "readOnly");
+  private static boolean isSame(String one, String other) {
+    return !one.isEmpty() && one.equals(other);
   }
 
   @Override
@@ -120,9 +117,10 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
       case ClusterChange.OfNode(var before, var after) -> before.isEmpty() && after.isPresent();
       case ClusterChange.OfPod changed -> changed.isRemoval();
       case ClusterChange.OfObject(var resource, var _, var after) ->
-          resource.equals(VolumeObjects.CLAIMS)
+          resource.equals(PersistentVolumeClaim.TYPE.resource())
               && after
-                  .filter(claim -> PvcReference.isUsedBy(pod, ObjectMeta.key(claim)))
+                  .filter(
+                      claim -> PvcReference.isUsedBy(pod, PersistentVolumeClaim.of(claim).key()))
                   .isPresent();
     };
   }

@@ -1,14 +1,16 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.MapView;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +31,9 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
           "topology.kubernetes.io/region", "topology.kubernetes.io/region");
 
   private record Zone(String label, Set<String> values) {
-    boolean includes(Node node) {
-      return node.labels()
-          .text(label)
-          .or(() -> node.labels().text(LABELS.getOrDefault(label, label)))
+    boolean includes(ParsedNode node) {
+      return node.label(label)
+          .or(() -> node.label(LABELS.getOrDefault(label, label)))
           .filter(values::contains)
           .isPresent();
     }
@@ -50,14 +51,14 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
       if (reference.isEphemeral()) {
         continue; // As in kube-scheduler, only the node affinity of such a volume counts.
       }
-      Optional<ObjectValue> claim = objects.claims().get(reference.key());
-      Optional<String> name = claim.flatMap(found -> found.text("spec", "volumeName"));
-      Optional<ObjectValue> volume = claim.flatMap(objects::volumeOf);
+      Optional<PersistentVolumeClaim> claim = objects.claims().get(reference.key());
+      String name = claim.map(found -> found.spec().volumeName()).orElse("");
+      Optional<PersistentVolume> volume = claim.flatMap(objects::volumeOf);
       if (volume.isPresent()) {
-        addZones(ObjectMeta.labels(volume.get()), zones);
-      } else if (name.isPresent()) {
+        addZones(volume.get().labels(), zones);
+      } else if (!name.isEmpty()) {
         return new PreFilterResult.Rejected(
-            Rejection.unresolvable("persistentvolume \"" + name.get() + "\" not found"));
+            Rejection.unresolvable("persistentvolume \"" + name + "\" not found"));
       }
     }
     return zones.isEmpty()
@@ -66,10 +67,10 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
             node -> isPossible(zones, node.node()) ? Optional.empty() : OTHER_ZONE);
   }
 
-  private static void addZones(ObjectValue labels, List<Zone> zones) {
+  private static void addZones(MapView<String> labels, List<Zone> zones) {
     for (String label : LABELS.keySet()) {
       labels
-          .text(label)
+          .find(label)
           .map(value -> Set.copyOf(List.of(value.split("__", -1))))
           // kube-scheduler ignores a label with an empty entry.
           .filter(values -> !values.contains(""))
@@ -77,21 +78,20 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
     }
   }
 
-  private static boolean isPossible(List<Zone> zones, Node node) {
-    boolean hasZone = LABELS.keySet().stream().anyMatch(node.labels()::has);
+  private static boolean isPossible(List<Zone> zones, ParsedNode node) {
+    boolean hasZone = LABELS.keySet().stream().anyMatch(node.labels()::containsKey);
     return !hasZone || zones.stream().allMatch(zone -> zone.includes(node));
   }
 
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
-      case ClusterChange.OfNode(var before, var after) ->
-          after.isPresent() && !before.map(Node::labels).equals(after.map(Node::labels));
+      case ClusterChange.OfNode changed -> changed.after().isPresent() && changed.changesLabels();
       case ClusterChange.OfPod _ -> false;
       case ClusterChange.OfObject(var resource, var _, var _) ->
-          resource.equals(VolumeObjects.CLAIMS)
-              || resource.equals(VolumeObjects.VOLUMES)
-              || resource.equals(VolumeObjects.CLASSES);
+          resource.equals(PersistentVolumeClaim.TYPE.resource())
+              || resource.equals(PersistentVolume.TYPE.resource())
+              || resource.equals(StorageClass.TYPE.resource());
     };
   }
 }

@@ -6,6 +6,7 @@ import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.testing.TestRun;
+import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,8 +40,9 @@ class ClusterIndexesTest {
   private static PodInfo pod(
       String uid, String namespace, String labels, String node, String term) {
     return PodInfo.of(
-        TestCluster.parse(
-            """
+        Pod.of(
+            TestCluster.parse(
+                """
             metadata: {name: %1$s, uid: %1$s, namespace: %2$s, labels: %3$s}
             spec:
               nodeName: %4$s
@@ -48,7 +50,7 @@ class ClusterIndexesTest {
                 podAntiAffinity:
                   requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone, %5$s}]
             """
-                .formatted(uid, namespace, labels, node, term)));
+                    .formatted(uid, namespace, labels, node, term))));
   }
 
   private static String any(Random random, List<String> choices) {

@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.views.core.v1.Pod;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,7 +30,7 @@ class PodRequestsTest {
           impossible resize     | {spec: {containers: [ONE]}, status: {conditions: [{type: PodResizePending, reason: Infeasible}], containerStatuses: [{name: a, allocatedResources: {cpu: 500m}, resources: {requests: {cpu: 500m}}}]}} | 500 | 500
           """)
   void addsUpWhatAPodNeeds(String story, String pod, long cpu, long nonZeroCpu) {
-    PodInfo info = PodInfo.of(TestCluster.parse(pod.replace("ONE", ONE)));
+    PodInfo info = PodInfo.of(Pod.of(TestCluster.parse(pod.replace("ONE", ONE))));
     assertThat(info.requests().milliCpu()).as(story).isEqualTo(cpu);
     assertThat(info.nonZeroRequests().milliCpu()).as(story).isEqualTo(nonZeroCpu);
   }

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.FakeInformer;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.resource.v1.AllocationResult;
+import io.binnacle.views.resource.v1.DeviceClass;
+import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.ResourceSlice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DeviceAllocatorTest {
-  private static final Node NODE = Node.of(TestCluster.parse("metadata: {name: node}"));
+  private static final ParsedNode NODE =
+      ParsedNode.of(Node.of(TestCluster.parse("metadata: {name: node}")));
   private static final String NUMA =
       """
       devices: [{name: a0, attributes: {numa: {int: 0}}}, {name: a1, attributes: {d/numa: {int: 1}}},
@@ -83,11 +90,16 @@ class DeviceAllocatorTest {
         TestCluster.parse("{metadata: {name: gpu}, spec: {config: [{opaque: {driver: class}}]}}");
     DeviceInformers objects =
         DeviceInformers.of(
-            new FakeInformer(claims), new FakeInformer(slices), new FakeInformer(List.of(gpu)));
+            FakeInformer.of(ResourceClaim.TYPE, claims),
+            FakeInformer.of(ResourceSlice.TYPE, slices),
+            FakeInformer.of(DeviceClass.TYPE, List.of(gpu)));
     return new DeviceFilter(
         new PodDevices(
-            PodInfo.of(ObjectValue.empty()), List.of(wanted), Map.of(), Optional.empty()),
-        new DeviceInventory(objects, pending),
+            PodInfo.of(Pod.of(ObjectValue.empty())),
+            ResourceClaim.TYPE.views(List.of(wanted)),
+            Map.of(),
+            Optional.empty()),
+        new DeviceInventory(objects, pending.stream().map(AllocationResult::of).toList()),
         new DeviceMatcher(objects, selectors),
         new BindingConditions(() -> now = now.plusMillis(1), Duration.ofMinutes(10)),
         Duration.ofSeconds(10));
@@ -121,7 +133,8 @@ class DeviceAllocatorTest {
         .allocate(NODE)
         .orElseThrow()
         .getFirst()
-        .toValue(NODE, filter.matcher()::classSpec, RandomGenerator.getDefault());
+        .toResult(NODE, filter.matcher()::classSpec, RandomGenerator.getDefault())
+        .json();
   }
 
   private ObjectValue result(String exactly) {
@@ -336,11 +349,14 @@ class DeviceAllocatorTest {
             """);
     DeviceInformers objects =
         DeviceInformers.of(
-            new FakeInformer(claims),
-            new FakeInformer(slices),
-            new FakeInformer(List.of(deviceClass)));
+            FakeInformer.of(ResourceClaim.TYPE, claims),
+            FakeInformer.of(ResourceSlice.TYPE, slices),
+            FakeInformer.of(DeviceClass.TYPE, List.of(deviceClass)));
     DeviceCounter counter =
-        new DeviceClassCounter(objects, new DeviceInventory(objects, pending), selectors);
+        new DeviceClassCounter(
+            objects,
+            new DeviceInventory(objects, pending.stream().map(AllocationResult::of).toList()),
+            selectors);
     assertThat(counter.count("example.com/gpu", NODE)).isEqualTo(new DeviceCounter.Count(2, 1));
     assertThat(counter.count("example.com/other", NODE)).isEqualTo(DeviceCounter.Count.ZERO);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -22,14 +23,13 @@ class ExtendedResourceClaimTest {
               containers:
               - {name: main, resources: {requests: {cpu: "1", x.io/gpu: "2"}}}
             """);
-    ExtendedResourceClaim claim = ExtendedResourceClaim.of(pod, Map.of("x.io/gpu", "gpu"));
-    assertThat(claim.claim().objects("spec", "devices", "requests"))
-        .map(r -> r.text("name").orElseThrow() + "=" + r.integer("exactly", "count").orElseThrow())
+    ExtendedResourceClaim claim = ExtendedResourceClaim.of(Pod.of(pod), Map.of("x.io/gpu", "gpu"));
+    assertThat(claim.claim().spec().devices().requests())
+        .map(r -> r.name() + "=" + r.exactly().count())
         .containsExactly(
             "container-0-request-0=1", "container-2-request-0=3", "container-3-request-1=2");
     assertThat(claim.mappings())
-        .map(ObjectValue.class::cast)
-        .map(m -> m.text("containerName").orElseThrow() + "=" + m.text("requestName").orElseThrow())
+        .map(m -> m.containerName() + "=" + m.requestName())
         .containsExactly(
             "side=container-0-request-0",
             "main=container-3-request-1",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.Extender;
@@ -15,6 +15,8 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.webhook.ClientTlsSettings;
 import io.binnacle.spi.webhook.JsonClient;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +31,12 @@ class HttpExtenderTest {
   private final List<String> requests = new ArrayList<>();
 
   private static PodInfo pod(String spec) {
-    return PodInfo.of(TestCluster.parse("{metadata: {uid: u}, spec: {" + spec + "}}"));
+    return PodInfo.of(Pod.of(TestCluster.parse("{metadata: {uid: u}, spec: {" + spec + "}}")));
   }
 
   private static NodeInfo node(String name) {
-    return NodeInfo.of(Node.of(TestCluster.parse("metadata: {name: " + name + "}")), List.of());
+    return NodeInfo.of(
+        ParsedNode.of(Node.of(TestCluster.parse("metadata: {name: " + name + "}"))), List.of());
   }
 
   private HttpExtender extender(String fields, int status, String response) throws SpiException {
@@ -94,7 +97,7 @@ class HttpExtenderTest {
             200,
             "[{\"host\":\"b\",\"score\":2}]");
     assertThat(scoring.prioritize(POD, NODES)).isEqualTo(Map.of("b", 60L));
-    assertThat(String.join("\n", requests).replace(JsonWriter.text(POD.object()), "POD"))
+    assertThat(String.join("\n", requests).replace(JsonWriter.text(POD.object().json()), "POD"))
         .isEqualTo(
             """
             http://e/x/f 5 {"Pod":POD,"Nodes":{"metadata":{},"items":[{"metadata":{"name":"a"}},\

@@ -3,7 +3,7 @@ package io.binnacle.controllers.scheduler.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -12,6 +12,8 @@ import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,11 +26,12 @@ class NodeDeclaredFeaturesTest {
   private final SchedulingPlugin plugin = new NodeDeclaredFeatures();
 
   private static PodInfo pod(String spec) {
-    return PodInfo.of(TestCluster.parse("spec: {%s}".formatted(spec)));
+    return PodInfo.of(Pod.of(TestCluster.parse("spec: {%s}".formatted(spec))));
   }
 
-  private static Node node(String features) {
-    return Node.of(TestCluster.parse("status: {declaredFeatures: [%s]}".formatted(features)));
+  private static ParsedNode node(String features) {
+    return ParsedNode.of(
+        Node.of(TestCluster.parse("status: {declaredFeatures: [%s]}".formatted(features))));
   }
 
   @ParameterizedTest

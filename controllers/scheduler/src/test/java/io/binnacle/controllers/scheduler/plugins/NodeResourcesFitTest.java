@@ -3,7 +3,7 @@ package io.binnacle.controllers.scheduler.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -11,6 +11,8 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,13 +31,14 @@ class NodeResourcesFitTest {
 
   private static PodInfo pod(String requests) {
     return PodInfo.of(
-        TestCluster.parse(
-            "spec: {containers: [{resources: {requests: {%s}}}]}".formatted(requests)));
+        Pod.of(
+            TestCluster.parse(
+                "spec: {containers: [{resources: {requests: {%s}}}]}".formatted(requests))));
   }
 
-  private static Node node(String allocatable) {
-    return Node.of(
-        TestCluster.parse("status: {allocatable: {pods: 9, %s}}".formatted(allocatable)));
+  private static ParsedNode node(String allocatable) {
+    return ParsedNode.of(
+        Node.of(TestCluster.parse("status: {allocatable: {pods: 9, %s}}".formatted(allocatable))));
   }
 
   @Test

@@ -3,20 +3,23 @@ package io.binnacle.controllers.scheduler.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.FakeInformer;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Namespace;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class QueueingHintsTest {
-  private static final Informer NONE = new FakeInformer(List.of());
+  private static final TypedInformer<Namespace> NONE = FakeInformer.of(Namespace.TYPE, List.of());
   private static final String SPREAD =
       """
       nodeSelector: {pool: x}, topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone,
@@ -30,13 +33,15 @@ class QueueingHintsTest {
 
   private static PodInfo pod(String metadata, String spec) {
     return PodInfo.of(
-        TestCluster.parse(
-            "{metadata: {namespace: a, labels: {app: x}, %s}, spec: {%s}}"
-                .formatted(metadata, spec)));
+        Pod.of(
+            TestCluster.parse(
+                "{metadata: {namespace: a, labels: {app: x}, %s}, spec: {%s}}"
+                    .formatted(metadata, spec))));
   }
 
-  private static Optional<Node> node(String labels) {
-    return Optional.of(Node.of(TestCluster.parse("metadata: {labels: {%s}}".formatted(labels))));
+  private static Optional<ParsedNode> node(String labels) {
+    return Optional.of(
+        ParsedNode.of(Node.of(TestCluster.parse("metadata: {labels: {%s}}".formatted(labels)))));
   }
 
   private static ClusterChange relabeled(String before, String after) {
@@ -75,7 +80,7 @@ class QueueingHintsTest {
             requiredDuringSchedulingIgnoredDuringExecution:
               nodeSelectorTerms: [{matchExpressions: [{key: pool, operator: Exists}]}]
             """);
-    SchedulingPlugin plugin = new NodeAffinity(Optional.of(added));
+    SchedulingPlugin plugin = NodeAffinity.of(added);
     assertThat(plugin.mayBeSchedulableAfter(pod("uid: a", ""), relabeled("", "pool: x"))).isTrue();
     assertThat(plugin.mayBeSchedulableAfter(pod("uid: a", ""), relabeled("", "zone: a"))).isFalse();
   }

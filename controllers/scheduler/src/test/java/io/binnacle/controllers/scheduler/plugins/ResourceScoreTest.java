@@ -3,10 +3,12 @@ package io.binnacle.controllers.scheduler.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,14 +32,16 @@ class ResourceScoreTest {
   void comparesWhatIsInUse(String strategy, long score) {
     PodInfo pod =
         PodInfo.of(
-            TestCluster.parse(
-                "spec: {containers: [{name: a, resources: {requests: {cpu: 1, memory: 1Gi,"
-                    + " example.com/gpu: 1}}}]}"));
-    Node node =
-        Node.of(
-            TestCluster.parse(
-                "{metadata: {name: a}, status: {allocatable: {cpu: 4, memory: 8Gi,"
-                    + " example.com/gpu: 2, pods: 10}}}"));
+            Pod.of(
+                TestCluster.parse(
+                    "spec: {containers: [{name: a, resources: {requests: {cpu: 1, memory: 1Gi,"
+                        + " example.com/gpu: 1}}}]}")));
+    ParsedNode node =
+        ParsedNode.of(
+            Node.of(
+                TestCluster.parse(
+                    "{metadata: {name: a}, status: {allocatable: {cpu: 4, memory: 8Gi,"
+                        + " example.com/gpu: 2, pods: 10}}}")));
     assertThat(
             ResourceScore.of(TestCluster.parse(strategy))
                 .score(pod, NodeInfo.of(node, List.of(pod)), DeviceCounter.NONE))

@@ -3,12 +3,15 @@ package io.binnacle.controllers.scheduler.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.FakeInformer;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.views.core.v1.Namespace;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -18,17 +21,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScoreArgumentsTest {
   private static final NodeInfo NODE =
       NodeInfo.of(
-          Node.of(
-              TestCluster.parse(
-                  """
+          ParsedNode.of(
+              Node.of(
+                  TestCluster.parse(
+                      """
                   metadata: {name: a, labels: {zone: a}}
                   status: {allocatable: {cpu: "4", memory: "4", a.io/gpu: "4"}}
-                  """)),
+                  """))),
           List.of());
 
   private static PodInfo pod(String spec) {
     return PodInfo.of(
-        TestCluster.parse("{metadata: {namespace: a, uid: a}, spec: {%s}}".formatted(spec)));
+        Pod.of(
+            TestCluster.parse("{metadata: {namespace: a, uid: a}, spec: {%s}}".formatted(spec))));
   }
 
   @ParameterizedTest
@@ -61,7 +66,8 @@ class ScoreArgumentsTest {
               [{weight: 1, podAffinityTerm: {topologyKey: zone, labelSelector: {}}}]}}
             """));
     for (boolean ignores : List.of(false, true)) {
-      SchedulingPlugin plugin = new InterPodAffinity(new FakeInformer(List.of()), 1, ignores);
+      SchedulingPlugin plugin =
+          new InterPodAffinity(FakeInformer.of(Namespace.TYPE, List.of()), 1, ignores);
       assertThat(plugin.scorer(pod(""), List.of(NODE), cluster).isEmpty()).isEqualTo(ignores);
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +20,10 @@ class SchedulingQueueTest {
 
   private static PodInfo pod(String name, int priority) {
     return PodInfo.of(
-        TestCluster.parse(
-            "{metadata: {name: %s, uid: %s}, spec: {priority: %d}}"
-                .formatted(name, name, priority)));
+        Pod.of(
+            TestCluster.parse(
+                "{metadata: {name: %s, uid: %s}, spec: {priority: %d}}"
+                    .formatted(name, name, priority))));
   }
 
   private Optional<String> next(Instant time) {

@@ -3,8 +3,7 @@ package io.binnacle.controllers.scheduler.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.FakeInformer;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -18,6 +17,16 @@ import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.storage.v1.CSIDriver;
+import io.binnacle.views.storage.v1.CSINode;
+import io.binnacle.views.storage.v1.CSIStorageCapacity;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,12 +50,12 @@ class VolumePluginsTest {
   private final List<ObjectValue> csiNodes = new ArrayList<>();
   private final VolumeObjects objects =
       new VolumeObjects(
-          new FakeInformer(claims),
-          new FakeInformer(volumes),
-          new FakeInformer(classes),
-          new FakeInformer(csiNodes),
-          new FakeInformer(List.of()),
-          new FakeInformer(List.of()),
+          FakeInformer.of(PersistentVolumeClaim.TYPE, claims),
+          FakeInformer.of(PersistentVolume.TYPE, volumes),
+          FakeInformer.of(StorageClass.TYPE, classes),
+          FakeInformer.of(CSINode.TYPE, csiNodes),
+          FakeInformer.of(CSIDriver.TYPE, List.of()),
+          FakeInformer.of(CSIStorageCapacity.TYPE, List.of()),
           _ -> List.of());
 
   private static void add(List<ObjectValue> objects, String name, String metadata, String fields) {
@@ -84,12 +93,13 @@ class VolumePluginsTest {
 
   private static PodInfo pod(String... volumes) {
     List<String> items = Stream.of(volumes).map("{%s}"::formatted).toList();
-    return PodInfo.of(TestCluster.parse("spec: {volumes: %s}".formatted(items)));
+    return PodInfo.of(Pod.of(TestCluster.parse("spec: {volumes: %s}".formatted(items))));
   }
 
   private static NodeInfo node(String labels, PodInfo... pods) {
     return NodeInfo.of(
-        Node.of(TestCluster.parse("metadata: {name: node, labels: {%s}}".formatted(labels))),
+        ParsedNode.of(
+            Node.of(TestCluster.parse("metadata: {name: node, labels: {%s}}".formatted(labels)))),
         List.of(pods));
   }
 
@@ -188,7 +198,7 @@ class VolumePluginsTest {
   void checksTheNodeAffinityOfANewVolumeBeforeBinding() throws Exception {
     addBound("", affinity("zone"));
     ObjectValue volume = volumes.removeFirst();
-    List<ObjectKey> keys = List.of(ObjectMeta.key(claims.getFirst()));
+    List<ObjectKey> keys = List.of(AnyObject.of(claims.getFirst()).key());
     PreBind step =
         new VolumePreBind(objects, node("").node(), List.of(), List.of(), keys, () -> {});
     ControllerClient unused =
@@ -199,10 +209,10 @@ class VolumePluginsTest {
                 (_, method, _) -> {
                   throw new AssertionError("unexpected request: " + method);
                 });
-    assertThat(step.run(unused)).isEqualTo(new PreBind.Progress.Waiting());
+    assertThat(step.run(new TypedClient(unused))).isEqualTo(new PreBind.Progress.Waiting());
     volumes.add(volume);
     assertThat(step.isDue()).isTrue();
-    assertThat(step.run(unused))
+    assertThat(step.run(new TypedClient(unused)))
         .isEqualTo(
             new PreBind.Progress.Failed(
                 "binding volumes: pv \"pv\" node affinity doesn't match node \"node\": no matching"
@@ -223,8 +233,9 @@ class VolumePluginsTest {
     add(claims, "web-scratch", "", "spec: {volumeName: pv}");
     PodInfo pod =
         PodInfo.of(
-            TestCluster.parse(
-                "{metadata: {name: web}, spec: {volumes: [{name: scratch, ephemeral: {}}]}}"));
+            Pod.of(
+                TestCluster.parse(
+                    "{metadata: {name: web}, spec: {volumes: [{name: scratch, ephemeral: {}}]}}")));
     assertThat(reasons(new VolumeZone(objects), pod, node(BETA_ZONE + ": a"))).isEmpty();
   }
 
