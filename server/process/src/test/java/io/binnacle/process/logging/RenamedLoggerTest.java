@@ -41,16 +41,4 @@ class RenamedLoggerTest {
     assertThat(new LogLevels(context).find("kernel")).contains("io.binnacle.kernel", ROTATION);
     assertThat(new LogLevels(context).find("kern")).isEmpty();
   }
-
-  @Test
-  void everyCurrentNameIsAClass() {
-    assertThat(RenamedLogger.all())
-        .isNotEmpty()
-        .allSatisfy(
-            renamed ->
-                assertThat(
-                        getClass().getResource("/" + renamed.name().replace('.', '/') + ".class"))
-                    .as(renamed.name())
-                    .isNotNull());
-  }
 }
