@@ -1,23 +1,21 @@
 package io.binnacle.controllers.nodeipam;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,14 +29,14 @@ import org.slf4j.LoggerFactory;
 ///
 /// It learns the ranges in use from the nodes: it receives all existing nodes before it reconciles
 /// the first.
-public final class NodeIpamController implements Controller {
+public final class NodeIpamController implements TypedController {
   private static final Logger LOG = LoggerFactory.getLogger(NodeIpamController.class);
   private static final int NOT_FOUND = 404;
 
   /// The lowest status code of errors that the server has caused.
   private static final int SERVER_ERROR = 500;
 
-  private final Informer nodes;
+  private final TypedInformer<Node> nodes;
   private final List<SubnetPool> pools;
 
   /// The ranges that a node may have received despite a server error. Retries use the same ranges:
@@ -48,23 +46,20 @@ public final class NodeIpamController implements Controller {
   private record Reservation(String nodeUid, List<Subnet> ranges) {}
 
   public NodeIpamController(NodeIpamSettings settings, PluginContext context) {
-    this(settings, context.informer(Nodes.RESOURCE));
+    this(settings, TypedInformer.of(context, Node.TYPE));
   }
 
-  public NodeIpamController(NodeIpamSettings settings, Informer nodes) {
+  public NodeIpamController(NodeIpamSettings settings, TypedInformer<Node> nodes) {
     this.nodes = nodes;
     this.pools = settings.allocateNodeCidrs() ? settings.pools() : List.of();
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
-    return pools.isEmpty()
-        ? List.of()
-        : List.of(new ChangeTrigger(Nodes.RESOURCE, this::nodeChanged));
+    return pools.isEmpty() ? List.of() : List.of(Triggers.onChange(Node.TYPE, this::nodeChanged));
   }
 
-  private Collection<ObjectKey> nodeChanged(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private Collection<ObjectKey> nodeChanged(Optional<Node> before, Optional<Node> after) {
     if (after.isEmpty()) {
       before.ifPresent(node -> mark(node, /* isUsed= */ false));
       return List.of();
@@ -73,15 +68,15 @@ public final class NodeIpamController implements Controller {
       mark(after.get(), /* isUsed= */ true);
     }
     return before.isEmpty() && ranges(after.get()).isEmpty()
-        ? List.of(ObjectMeta.key(after.get()))
+        ? List.of(after.get().key())
         : List.of();
   }
 
-  private static List<String> ranges(ObjectValue node) {
-    return node.texts("spec", "podCIDRs");
+  private static List<String> ranges(Node node) {
+    return node.spec().podCIDRs();
   }
 
-  private void mark(ObjectValue node, boolean isUsed) {
+  private void mark(Node node, boolean isUsed) {
     for (String text : ranges(node)) {
       Optional<Subnet> range = Subnet.parse(text);
       boolean isInPool = false;
@@ -90,7 +85,7 @@ public final class NodeIpamController implements Controller {
       }
       if (!isInPool && isUsed) {
         LOG.atWarn()
-            .addKeyValue("node", ObjectMeta.name(node))
+            .addKeyValue("node", node.name())
             .addKeyValue("range", text)
             .log(
                 "the podCIDR of a node is not in cluster-cidr; delete the node or extend"
@@ -100,15 +95,15 @@ public final class NodeIpamController implements Controller {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> node =
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<Node> node =
         nodes
             .get(key)
             .filter(candidate -> ranges(candidate).isEmpty())
-            .filter(candidate -> !ObjectMeta.isBeingDeleted(candidate));
+            .filter(candidate -> !candidate.isBeingDeleted());
     Optional<Reservation> reservation = Optional.ofNullable(reservations.remove(key));
     if (node.isPresent()) {
-      String uid = ObjectMeta.uid(node.get());
+      String uid = node.get().uid();
       Optional<List<Subnet>> reserved =
           reservation.filter(found -> found.nodeUid().equals(uid)).map(Reservation::ranges);
       List<Subnet> ranges = reserved.isPresent() ? reserved.get() : take(node.get(), client);
@@ -117,7 +112,7 @@ public final class NodeIpamController implements Controller {
     return new Result.Done();
   }
 
-  private List<Subnet> take(ObjectValue node, ControllerClient client) throws SpiException {
+  private List<Subnet> take(Node node, TypedClient client) throws SpiException {
     List<Subnet> taken = new ArrayList<>();
     for (SubnetPool pool : pools) {
       Optional<Subnet> range = pool.take();
@@ -138,24 +133,19 @@ public final class NodeIpamController implements Controller {
     }
   }
 
-  private void assign(
-      ObjectValue node, List<Subnet> ranges, boolean wasReserved, ControllerClient client)
+  private void assign(Node node, List<Subnet> ranges, boolean wasReserved, TypedClient client)
       throws SpiException {
-    List<Value> texts = FieldValues.listOf(ranges.stream().map(Subnet::toString).toList());
-    ObjectValue spec =
-        ObjectValue.builder()
-            .put("podCIDR", texts.getFirst())
-            .put("podCIDRs", new ListValue(texts))
-            .build();
+    List<String> texts = ranges.stream().map(Subnet::toString).toList();
+    Node change =
+        Node.of(ObjectValue.empty())
+            .withSpec(spec -> spec.withPodCIDR(texts.getFirst()).withPodCIDRs(texts));
     try {
-      var _ =
-          client.patch(
-              Nodes.RESOURCE, ObjectMeta.key(node), "", Patch.merge(ObjectValue.of("spec", spec)));
+      client.patch(node, "", Patch.merge(change.json()));
     } catch (ApiFailure refusal) {
       if (!wasReserved && refusal.status().code() < SERVER_ERROR) {
         giveBack(ranges);
       } else if (refusal.status().code() != NOT_FOUND) {
-        reservations.put(ObjectMeta.key(node), new Reservation(ObjectMeta.uid(node), ranges));
+        reservations.put(node.key(), new Reservation(node.uid(), ranges));
       }
       if (refusal.status().code() != NOT_FOUND) {
         record(node, "CIDRAssignmentFailed", client);
@@ -164,11 +154,11 @@ public final class NodeIpamController implements Controller {
     }
   }
 
-  private static void record(ObjectValue node, String status, ControllerClient client) {
+  private static void record(Node node, String status, TypedClient client) {
     client.recordEvent(
         Nodes.reference(node),
         EventType.NORMAL,
         status,
-        "Node " + ObjectMeta.name(node) + " status is now: " + status);
+        "Node " + node.name() + " status is now: " + status);
   }
 }

@@ -1,8 +1,7 @@
 package io.binnacle.controllers.nodelifecycle;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.node.Nodes;
+import io.binnacle.views.core.v1.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -62,12 +61,12 @@ final class Heartbeats {
   /// Computes how long each node has been silent.
   ///
   /// @param nodes all nodes that exist
-  void check(Collection<ObjectValue> nodes, Instant now) {
+  void check(Collection<Node> nodes, Instant now) {
     Duration passed = lastCheck.map(last -> passed(last, now)).orElse(Duration.ZERO);
     lastCheck = Optional.of(now);
     Set<String> existing = new HashSet<>();
-    for (ObjectValue node : nodes) {
-      String name = ObjectMeta.name(node);
+    for (Node node : nodes) {
+      String name = node.name();
       existing.add(name);
       if (heardSinceCheck.contains(name)) {
         silences.put(name, Duration.ZERO);
@@ -99,15 +98,16 @@ final class Heartbeats {
   }
 
   /// A node that has never posted a status has been silent since its creation.
-  private static Duration silenceOfNew(ObjectValue node, Instant now) {
+  private static Duration silenceOfNew(Node node, Instant now) {
     return Nodes.readiness(node).isPresent()
         ? Duration.ZERO
-        : ObjectMeta.created(node)
+        : node.metadata()
+            .creationTimestamp()
             .map(created -> Duration.between(created, now))
             .orElse(Duration.ZERO);
   }
 
-  private Duration gracePeriod(ObjectValue node) {
+  private Duration gracePeriod(Node node) {
     return Nodes.readiness(node).isPresent()
         ? settings.nodeMonitorGracePeriod()
         : settings.nodeStartupGracePeriod();

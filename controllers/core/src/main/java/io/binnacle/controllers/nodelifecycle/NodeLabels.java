@@ -1,8 +1,7 @@
 package io.binnacle.controllers.nodelifecycle;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Node;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,13 +15,12 @@ final class NodeLabels {
   private NodeLabels() {}
 
   /// Returns the labels to set; empty if all are right.
-  static ObjectValue missing(ObjectValue node) {
-    ObjectValue labels = ObjectMeta.labels(node);
-    ObjectValue missing = ObjectValue.empty();
+  static Map<String, String> missing(Node node) {
+    Map<String, String> missing = new HashMap<>();
     for (Map.Entry<String, String> names : OLD_NAMES.entrySet()) {
-      Optional<String> value = labels.text(names.getKey());
-      if (value.isPresent() && !labels.text(names.getValue()).equals(value)) {
-        missing = missing.with(names.getValue(), Value.of(value.get()));
+      Optional<String> value = node.label(names.getKey());
+      if (value.isPresent() && !node.label(names.getValue()).equals(value)) {
+        missing.put(names.getValue(), value.get());
       }
     }
     return missing;

@@ -1,22 +1,27 @@
 package io.binnacle.controllers.nodelifecycle;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.common.node.Nodes;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.controllers.nodelifecycle.ZoneEvictions.Finding;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.PodsByNode;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.coordination.v1.Lease;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.NodeCondition;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Taint;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,9 +33,8 @@ import java.util.Optional;
 ///
 /// Heartbeats are only recorded. Every few seconds a pass over all nodes in memory finds those that
 /// have been silent for too long or whose taints are out of date, and only these are reconciled.
-public final class NodeLifecycleController implements Controller {
-  private static final GroupVersionResource LEASES =
-      new GroupVersionResource("coordination.k8s.io", "v1", "leases");
+public final class NodeLifecycleController implements TypedController {
+
   private static final String LEASE_NAMESPACE = "kube-node-lease";
 
   /// The key of the pass over all nodes. No node can have this name.
@@ -41,9 +45,21 @@ public final class NodeLifecycleController implements Controller {
 
   private static final String EXCLUDED = "node.kubernetes.io/exclude-disruption";
 
+  /// The parts of a node that the controller reacts to. A heartbeat changes none of them.
+  private record NodeState(
+      List<String> conditions, List<Taint> taints, boolean isUnschedulable, ObjectValue labels) {
+    static NodeState of(Node node) {
+      return new NodeState(
+          node.status().conditions().stream().map(it -> it.type() + it.status()).toList(),
+          node.spec().taints(),
+          node.spec().unschedulable(),
+          node.labels().json());
+    }
+  }
+
   private final NodeLifecycleSettings settings;
-  private final Informer nodes;
-  private final Informer pods;
+  private final TypedInformer<Node> nodes;
+  private final TypedInformer<Pod> pods;
   private final Clock clock;
   private final Heartbeats heartbeats;
   private final ZoneEvictions evictions;
@@ -52,8 +68,8 @@ public final class NodeLifecycleController implements Controller {
 
   public NodeLifecycleController(NodeLifecycleSettings settings, PluginContext context) {
     this.settings = settings;
-    this.nodes = context.informer(Nodes.RESOURCE);
-    this.pods = context.informer(Pods.RESOURCE);
+    this.nodes = TypedInformer.of(context, Node.TYPE);
+    this.pods = TypedInformer.of(context, Pod.TYPE);
     this.clock = context.clock();
     this.heartbeats = new Heartbeats(settings);
     this.evictions = new ZoneEvictions(settings);
@@ -74,29 +90,27 @@ public final class NodeLifecycleController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(LEASES, this::leaseChanged),
-        new ChangeTrigger(Nodes.RESOURCE, this::nodeChanged),
-        new ChangeTrigger(Pods.RESOURCE, this::podChanged));
+        Triggers.onChange(Lease.TYPE, this::leaseChanged),
+        Triggers.onChange(Node.TYPE, this::nodeChanged),
+        Triggers.onChange(Pod.TYPE, this::podChanged));
   }
 
-  private Collection<ObjectKey> leaseChanged(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private Collection<ObjectKey> leaseChanged(Optional<Lease> before, Optional<Lease> after) {
     after
-        .filter(lease -> ObjectMeta.namespace(lease).equals(LEASE_NAMESPACE))
+        .filter(lease -> lease.namespace().equals(LEASE_NAMESPACE))
         .filter(lease -> !renewal(before).equals(renewal(after)))
-        .ifPresent(lease -> heartbeats.note(ObjectMeta.name(lease)));
+        .ifPresent(lease -> heartbeats.note(lease.name()));
     return List.of();
   }
 
-  private static Optional<String> renewal(Optional<ObjectValue> lease) {
-    return lease.flatMap(object -> object.text("spec", "renewTime"));
+  private static Optional<Instant> renewal(Optional<Lease> lease) {
+    return lease.flatMap(present -> present.spec().renewTime());
   }
 
-  private Collection<ObjectKey> nodeChanged(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private Collection<ObjectKey> nodeChanged(Optional<Node> before, Optional<Node> after) {
     if (before.isPresent() && after.isPresent()) {
       if (!heartbeat(before.get()).equals(heartbeat(after.get()))) {
-        heartbeats.note(ObjectMeta.name(after.get()));
+        heartbeats.note(after.get().name());
       }
       if (NodeState.of(before.get()).equals(NodeState.of(after.get()))) {
         return List.of();
@@ -105,46 +119,50 @@ public final class NodeLifecycleController implements Controller {
     if (after.isEmpty()) {
       // This must not wait until the node is reconciled: by then there may be a new node of that
       // name.
-      before.map(ObjectMeta::name).ifPresent(heartbeats::forget);
+      before.map(Node::name).ifPresent(heartbeats::forget);
     }
     queue.ifPresent(keys -> keys.addAfter(ALL_NODES, SOON));
-    return after.or(() -> before).map(ObjectMeta::key).stream().toList();
+    return after.or(() -> before).map(Node::key).stream().toList();
   }
 
-  private static Optional<String> heartbeat(ObjectValue node) {
-    return Conditions.find(node, "Ready").flatMap(ready -> ready.text("lastHeartbeatTime"));
+  private static Optional<Instant> heartbeat(Node node) {
+    return node.status()
+        .conditions()
+        .find(condition -> condition.type().equals("Ready"))
+        .flatMap(NodeCondition::lastHeartbeatTime);
   }
 
   /// Selects pods that were assigned to a failed node, or whose assignment was received late.
-  private Collection<ObjectKey> podChanged(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private Collection<ObjectKey> podChanged(Optional<Pod> before, Optional<Pod> after) {
     return after
-        .filter(pod -> !Pods.node(pod).isEmpty() && Pods.isReady(pod))
-        .filter(pod -> !before.map(Pods::node).equals(Optional.of(Pods.node(pod))))
+        .filter(pod -> !pod.spec().nodeName().isEmpty() && Pods.isReady(pod))
+        .filter(
+            pod ->
+                !before.map(it -> it.spec().nodeName()).equals(Optional.of(pod.spec().nodeName())))
         .filter(pod -> nodeOf(pod).filter(Nodes::isReady).isEmpty())
-        .map(ObjectMeta::key)
+        .map(Pod::key)
         .stream()
         .toList();
   }
 
-  private Optional<ObjectValue> nodeOf(ObjectValue pod) {
-    return nodes.get(Nodes.key(Pods.node(pod)));
+  private Optional<Node> nodeOf(Pod pod) {
+    return nodes.get(Nodes.key(pod.spec().nodeName()));
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client)
+  public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
     if (key.equals(ALL_NODES)) {
       return checkAllNodes();
     }
     if (!key.namespace().isEmpty()) {
-      Optional<ObjectValue> pod = pods.get(key);
+      Optional<Pod> pod = pods.get(key);
       if (pod.flatMap(this::nodeOf).filter(NodeLifecycleController::hasFailed).isPresent()) {
         new PodReadiness(client, clock).markNotReady(pod.stream().toList());
       }
       return new Result.Done();
     }
-    Optional<ObjectValue> node = nodes.get(key);
+    Optional<Node> node = nodes.get(key);
     if (node.isPresent()) {
       updates.update(node.get(), client);
     } else {
@@ -154,14 +172,14 @@ public final class NodeLifecycleController implements Controller {
   }
 
   /// Whether the condition `Ready` of the node is `False` or `Unknown`.
-  private static boolean hasFailed(ObjectValue node) {
+  private static boolean hasFailed(Node node) {
     return Nodes.readiness(node).isPresent() && !Nodes.isReady(node);
   }
 
   /// Finds the nodes that must be reconciled.
   private Result checkAllNodes() {
     Instant now = clock.instant();
-    List<ObjectValue> all = nodes.list("");
+    List<Node> all = nodes.list();
     if (all.isEmpty()) {
       return new Result.Done();
     }
@@ -173,11 +191,11 @@ public final class NodeLifecycleController implements Controller {
       heartbeats.restart();
     }
     for (int i = 0; i < all.size(); i++) {
-      ObjectValue node = all.get(i);
+      Node node = all.get(i);
       // Most nodes are ready and have no taints: nothing can be out of date.
-      boolean isHealthy = findings.get(i).isReady() && node.items("spec", "taints").isEmpty();
+      boolean isHealthy = findings.get(i).isReady() && node.spec().taints().isEmpty();
       if (!isHealthy && updates.isNeeded(node, now)) {
-        queue.ifPresent(keys -> keys.add(ObjectMeta.key(node)));
+        queue.ifPresent(keys -> keys.add(node.key()));
       }
     }
     Duration untilNextPass =
@@ -190,19 +208,21 @@ public final class NodeLifecycleController implements Controller {
     return new Result.Again(untilNextPass);
   }
 
-  private Finding find(ObjectValue node) {
-    String name = ObjectMeta.name(node);
+  private Finding find(Node node) {
+    String name = node.name();
     boolean isSilent = heartbeats.isSilent(name);
-    Optional<ObjectValue> ready = Conditions.find(node, "Ready");
+    Optional<Condition> ready = Conditions.find(node, "Ready");
     boolean isReady =
-        !isSilent && ready.filter(condition -> condition.hasTextAt("True", "status")).isPresent();
+        !isSilent
+            && ready.filter(condition -> condition.status().equals(Conditions.TRUE)).isPresent();
     boolean isKnown = ready.isPresent() || isSilent;
     return new Finding(
         name,
         ZoneState.zoneOf(node),
         isReady,
-        !ObjectMeta.labels(node).has(EXCLUDED),
+        !node.labels().containsKey(EXCLUDED),
         isKnown && !isReady && NodeTaints.failureTaints(node).isEmpty(),
-        ready.flatMap(condition -> condition.text("lastTransitionTime")).orElse(""));
+        // Not parsed, since each pass reads it from every node.
+        ready.flatMap(condition -> condition.json().text("lastTransitionTime")).orElse(""));
   }
 }

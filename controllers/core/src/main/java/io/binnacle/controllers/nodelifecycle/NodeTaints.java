@@ -1,13 +1,14 @@
 package io.binnacle.controllers.nodelifecycle;
 
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.kinds.pod.Taint;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import static io.binnacle.kinds.pod.Taint.NO_EXECUTE;
+import static io.binnacle.kinds.pod.Taint.NO_SCHEDULE;
+
+import io.binnacle.controllers.common.node.Nodes;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.NodeCondition;
+import io.binnacle.views.core.v1.Taint;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,48 +49,41 @@ final class NodeTaints {
 
   /// Returns the taints that the node must have; the same as before if nothing changes. Taints that
   /// others have set are kept.
-  static List<Value> of(ObjectValue node, Eviction eviction, Instant now) {
+  static List<Taint> of(Node node, Eviction eviction, Instant now) {
     Set<String> noSchedule = noSchedule(node);
     Set<String> noExecute = noExecute(node, eviction);
-    Set<Taint> present = new HashSet<>();
-    List<Value> taints = new ArrayList<>();
-    for (ObjectValue value : node.objects("spec", "taints")) {
-      Taint taint = Taint.parse(value);
+
+    List<Taint> taints = new ArrayList<>();
+    for (Taint taint : node.spec().taints()) {
       boolean isObsolete =
           switch (taint.effect()) {
-            case Taint.NO_SCHEDULE ->
+            case NO_SCHEDULE ->
                 CONDITIONS.contains(taint.key()) && !noSchedule.contains(taint.key());
-            case Taint.NO_EXECUTE ->
-                FAILURES.contains(taint.key()) && !noExecute.contains(taint.key());
+            case NO_EXECUTE -> FAILURES.contains(taint.key()) && !noExecute.contains(taint.key());
             default -> false;
           };
       if (!isObsolete) {
-        taints.add(value);
-        present.add(new Taint(taint.key(), "", taint.effect()));
+        taints.add(taint);
       }
     }
-    noSchedule.forEach(key -> add(new Taint(key, "", Taint.NO_SCHEDULE), present, taints, now));
-    noExecute.forEach(key -> add(new Taint(key, "", Taint.NO_EXECUTE), present, taints, now));
+    noSchedule.forEach(key -> add(key, NO_SCHEDULE, taints, now));
+    noExecute.forEach(key -> add(key, NO_EXECUTE, taints, now));
     return taints;
   }
 
-  private static void add(Taint taint, Set<Taint> present, List<Value> taints, Instant now) {
-    if (present.add(taint)) {
-      taints.add(
-          ObjectValue.builder()
-              .put("key", taint.key())
-              .put("effect", taint.effect())
-              .put("timeAdded", Timestamps.seconds(now))
-              .build());
+  private static void add(String key, String effect, List<Taint> taints, Instant now) {
+    if (taints.stream()
+        .noneMatch(taint -> taint.key().equals(key) && taint.effect().equals(effect))) {
+      taints.add(new Taint().withKey(key).withEffect(effect).withTimeAdded(now));
     }
   }
 
   /// Returns the keys of the `NoSchedule` taints.
-  private static Set<String> noSchedule(ObjectValue node) {
+  private static Set<String> noSchedule(Node node) {
     Set<String> keys = new TreeSet<>();
-    for (ObjectValue condition : node.objects("status", "conditions")) {
-      String status = condition.text("status").orElse("");
-      switch (condition.text("type").orElse("")) {
+    for (NodeCondition condition : node.status().conditions()) {
+      String status = condition.status();
+      switch (condition.type()) {
         case "Ready" -> {
           if (READINESS.contains(status) && !status.equals("True")) {
             keys.add(failureKey(status));
@@ -102,7 +96,7 @@ final class NodeTaints {
         default -> {} // other programs' conditions
       }
     }
-    if (node.flag("spec", "unschedulable")) {
+    if (node.spec().unschedulable()) {
       keys.add(UNSCHEDULABLE);
     }
     return keys;
@@ -119,7 +113,7 @@ final class NodeTaints {
   }
 
   /// Returns the key of the `NoExecute` taint, if the node must have one.
-  private static Set<String> noExecute(ObjectValue node, Eviction eviction) {
+  private static Set<String> noExecute(Node node, Eviction eviction) {
     Set<String> present = failureTaints(node);
     Optional<String> readiness = Nodes.readiness(node).filter(READINESS::contains);
     if (readiness.isEmpty()) {
@@ -135,8 +129,9 @@ final class NodeTaints {
   }
 
   /// Returns the keys of the taints by which the pods of a failed node are being evicted.
-  static Set<String> failureTaints(ObjectValue node) {
-    return Taint.of(node, Taint.NO_EXECUTE).stream()
+  static Set<String> failureTaints(Node node) {
+    return node.spec().taints().stream()
+        .filter(taint -> taint.effect().equals(NO_EXECUTE))
         .map(Taint::key)
         .filter(FAILURES::contains)
         .collect(Collectors.toSet());

@@ -1,15 +1,17 @@
 package io.binnacle.controllers.nodelifecycle;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.PodsByNode;
+import io.binnacle.controllers.common.node.Nodes;
+import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Taint;
+import io.binnacle.views.meta.v1.ObjectMeta;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +29,7 @@ final class NodeUpdates {
   private final Clock clock;
 
   /// The nodes that exist, by name, as Events refer to them.
-  private final Map<String, ObjectValue> registered = new ConcurrentHashMap<>();
+  private final Map<String, Node> registered = new ConcurrentHashMap<>();
 
   /// The failed nodes whose pods have not all been marked as not ready yet.
   private final Set<String> withReadyPods = ConcurrentHashMap.newKeySet();
@@ -46,99 +48,91 @@ final class NodeUpdates {
   }
 
   /// Whether [#update] would write something after a pass over all nodes.
-  boolean isNeeded(ObjectValue node, Instant now) {
-    return !taints(node, now).equals(node.items("spec", "taints"))
-        || (heartbeats.isSilent(ObjectMeta.name(node))
-            && !UnknownConditions.of(node, now).equals(node));
+  boolean isNeeded(Node node, Instant now) {
+    return !taints(node, now).equals(node.spec().taints())
+        || (heartbeats.isSilent(node.name()) && !UnknownConditions.of(node, now).equals(node));
   }
 
-  private List<Value> taints(ObjectValue node, Instant now) {
-    return NodeTaints.of(node, evictions.evictionOf(ObjectMeta.name(node)), now);
+  private List<Taint> taints(Node node, Instant now) {
+    return NodeTaints.of(node, evictions.evictionOf(node.name()), now);
   }
 
-  void update(ObjectValue node, ControllerClient client) throws SpiException, InterruptedException {
+  void update(Node node, TypedClient client) throws SpiException, InterruptedException {
     register(node, client);
-    ObjectValue current =
-        heartbeats.isSilent(ObjectMeta.name(node)) ? withUnknownConditions(node, client) : node;
+    Node current = heartbeats.isSilent(node.name()) ? withUnknownConditions(node, client) : node;
     updateTaintsAndLabels(current, client);
-    if (withReadyPods.contains(ObjectMeta.name(node))) {
+    if (withReadyPods.contains(node.name())) {
       if (!Nodes.isReady(current)) {
-        new PodReadiness(client, clock).markNotReady(pods.on(ObjectMeta.name(node)));
+        new PodReadiness(client, clock).markNotReady(pods.on(node.name()));
       }
-      withReadyPods.remove(ObjectMeta.name(node));
+      withReadyPods.remove(node.name());
     }
   }
 
   /// Records an Event for a new node, but not for nodes that are old when this server becomes the
   /// leader.
-  private void register(ObjectValue node, ControllerClient client) {
-    String name = ObjectMeta.name(node);
-    ObjectValue reference = Nodes.reference(node);
+  private void register(Node node, TypedClient client) {
+    String name = node.name();
+    Node reference = Nodes.reference(node);
     boolean isNew = !reference.equals(registered.put(name, reference));
     Instant oldest = clock.instant().minus(settings.nodeStartupGracePeriod());
-    if (isNew && ObjectMeta.created(node).filter(oldest::isBefore).isPresent()) {
+    if (isNew && node.metadata().creationTimestamp().filter(oldest::isBefore).isPresent()) {
       record(client, reference, "RegisteredNode", "Registered Node " + name + " in Controller");
     }
   }
 
   /// Records an Event for a node that no longer exists.
-  void forget(String name, ControllerClient client) {
+  void forget(String name, TypedClient client) {
     withReadyPods.remove(name);
-    ObjectValue reference = registered.remove(name);
+    Node reference = registered.remove(name);
     if (reference != null) {
       record(client, reference, "RemovingNode", "Removing Node " + name + " from Controller");
     }
   }
 
-  private static void record(
-      ControllerClient client, ObjectValue reference, String reason, String what) {
+  private static void record(TypedClient client, Node reference, String reason, String what) {
     client.recordEvent(
-        reference,
-        EventType.NORMAL,
-        reason,
-        "Node " + ObjectMeta.name(reference) + " event: " + what);
+        reference, EventType.NORMAL, reason, "Node " + reference.name() + " event: " + what);
   }
 
-  private ObjectValue withUnknownConditions(ObjectValue node, ControllerClient client)
-      throws SpiException {
-    ObjectValue unknown = UnknownConditions.of(node, clock.instant());
+  private Node withUnknownConditions(Node node, TypedClient client) throws SpiException {
+    Node unknown = UnknownConditions.of(node, clock.instant());
     if (unknown.equals(node)) {
       return node;
     }
     if (Nodes.isReady(node)) {
-      withReadyPods.add(ObjectMeta.name(node));
+      withReadyPods.add(node.name());
     }
-    ObjectValue updated = client.update(Nodes.RESOURCE, "status", unknown);
+    Node updated = client.updateStatus(unknown);
     if (Nodes.isReady(node)) {
       client.recordEvent(
           Nodes.reference(node),
           EventType.NORMAL,
           "NodeNotReady",
-          "Node " + ObjectMeta.name(node) + " status is now: NodeNotReady");
+          "Node " + node.name() + " status is now: NodeNotReady");
     }
     return updated;
   }
 
-  private void updateTaintsAndLabels(ObjectValue node, ControllerClient client)
-      throws SpiException {
-    List<Value> taints = taints(node, clock.instant());
-    ObjectValue labels = NodeLabels.missing(node);
-    ObjectValue change = ObjectValue.empty();
-    if (!taints.equals(node.items("spec", "taints"))) {
+  private void updateTaintsAndLabels(Node node, TypedClient client) throws SpiException {
+    List<Taint> taints = taints(node, clock.instant());
+    Map<String, String> labels = NodeLabels.missing(node);
+    Node change = Node.of(ObjectValue.empty());
+    if (!taints.equals(node.spec().taints())) {
       // The patch replaces the whole list, so it must fail if the node has been changed meanwhile.
+      // A setter would omit the empty list that removes the last taint.
+      ListValue all = new ListValue(taints.stream().<Value>map(Taint::json).toList());
       change =
           change
-              .withAt(new ListValue(taints), "spec", "taints")
-              .withAt(
-                  Value.of(node.text("metadata", "resourceVersion").orElse("")),
-                  "metadata",
-                  "resourceVersion");
+              .withJson(json -> json.withAt(all, "spec", "taints"))
+              .withMetadata(
+                  new ObjectMeta().withResourceVersion(node.metadata().resourceVersion()));
     }
     if (!labels.isEmpty()) {
-      change = change.withAt(labels, "metadata", "labels");
+      change = change.withMetadata(metadata -> metadata.withLabels(labels));
     }
-    if (!change.isEmpty()) {
-      var _ = client.patch(Nodes.RESOURCE, ObjectMeta.key(node), "", Patch.merge(change));
+    if (!change.json().isEmpty()) {
+      client.patch(node, "", Patch.merge(change.json()));
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.nodelifecycle;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
 
 /// The state of a zone, by how many of its nodes have failed.
 enum ZoneState {
@@ -23,7 +22,7 @@ enum ZoneState {
   }
 
   /// Returns the zone of a node: its region and zone, or an empty text if it has neither.
-  static String zoneOf(ObjectValue node) {
+  static String zoneOf(Node node) {
     String zone =
         label(node, "failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone");
     String region =
@@ -31,8 +30,8 @@ enum ZoneState {
     return region.isEmpty() && zone.isEmpty() ? "" : region + "/" + zone;
   }
 
-  private static String label(ObjectValue node, String oldName, String name) {
-    ObjectValue labels = ObjectMeta.labels(node);
-    return labels.text(oldName).or(() -> labels.text(name)).orElse("");
+  private static String label(Node node, String oldName, String name) {
+
+    return node.label(oldName).or(() -> node.label(name)).orElse("");
   }
 }

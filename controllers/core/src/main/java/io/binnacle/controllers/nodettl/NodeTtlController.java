@@ -1,26 +1,25 @@
 package io.binnacle.controllers.nodettl;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /// Annotates nodes with the time for which their kubelets may cache Secrets and ConfigMaps.
-public final class NodeTtlController implements Controller {
+public final class NodeTtlController implements TypedController {
   private static final String ANNOTATION = "node.alpha.kubernetes.io/ttl";
 
   /// The key under which the nodes are counted. No node can have this name.
@@ -29,12 +28,12 @@ public final class NodeTtlController implements Controller {
   /// How soon they are counted after a change. Many changes cause one count.
   private static final Duration SOON = Duration.ofMillis(100);
 
-  private final Informer nodes;
+  private final TypedInformer<Node> nodes;
   private volatile KubeletCacheTtl ttl = KubeletCacheTtl.NONE;
   private Optional<ReconcileQueue> queue = Optional.empty();
 
   public NodeTtlController(PluginContext context) {
-    this.nodes = context.informer(Nodes.RESOURCE);
+    this.nodes = TypedInformer.of(context, Node.TYPE);
   }
 
   @Override
@@ -44,20 +43,19 @@ public final class NodeTtlController implements Controller {
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
-    return List.of(new ChangeTrigger(Nodes.RESOURCE, this::nodeChanged));
+    return List.of(Triggers.onChange(Node.TYPE, this::nodeChanged));
   }
 
-  private Collection<ObjectKey> nodeChanged(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private Collection<ObjectKey> nodeChanged(Optional<Node> before, Optional<Node> after) {
     if (before.isEmpty() || after.isEmpty()) {
       queue.ifPresent(keys -> keys.addAfter(ALL_NODES, SOON));
       return List.of();
     }
-    return after.filter(node -> !isUpToDate(node)).map(ObjectMeta::key).stream().toList();
+    return after.filter(node -> !isUpToDate(node)).map(Node::key).stream().toList();
   }
 
-  private boolean isUpToDate(ObjectValue node) {
-    return ObjectMeta.annotation(node, ANNOTATION).equals(Optional.of(annotationValue()));
+  private boolean isUpToDate(Node node) {
+    return node.annotation(ANNOTATION).equals(Optional.of(annotationValue()));
   }
 
   private String annotationValue() {
@@ -65,20 +63,18 @@ public final class NodeTtlController implements Controller {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     if (key.equals(ALL_NODES)) {
-      List<ObjectValue> all = nodes.list("");
+      List<Node> all = nodes.list();
       ttl = ttl.next(all.size());
       all.stream()
           .filter(node -> !isUpToDate(node))
-          .forEach(node -> queue.ifPresent(keys -> keys.add(ObjectMeta.key(node))));
+          .forEach(node -> queue.ifPresent(keys -> keys.add(node.key())));
       return new Result.Done();
     }
     if (nodes.get(key).filter(node -> !isUpToDate(node)).isPresent()) {
-      ObjectValue change =
-          ObjectValue.empty()
-              .withAt(Value.of(annotationValue()), "metadata", "annotations", ANNOTATION);
-      var _ = client.patch(Nodes.RESOURCE, key, "", Patch.merge(change));
+      Node change = Node.of(ObjectValue.empty()).withAnnotation(ANNOTATION, annotationValue());
+      client.patch(Node.TYPE, key, "", Patch.merge(change.json()));
     }
     return new Result.Done();
   }

@@ -1,22 +1,22 @@
 package io.binnacle.controllers.podgc;
 
+import io.binnacle.controllers.common.node.Nodes;
+import io.binnacle.controllers.common.pod.Disruption;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.controllers.meta.ConcurrentCalls;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Disruption;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.PodsByNode;
-import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Deletes pods that no kubelet will ever delete: those of nodes that no longer exist or are out of
 /// service, those that were deleted before they had a node, and the oldest ended pods when there
 /// are too many.
-public final class PodGarbageCollector implements Controller {
+public final class PodGarbageCollector implements TypedController {
   /// The key under which the ended pods are counted. No node can have this name.
   private static final ObjectKey ENDED_PODS = new ObjectKey("", "(ended pods)");
 
@@ -42,8 +42,8 @@ public final class PodGarbageCollector implements Controller {
       new Disruption("DeletionByPodGC", "PodGC: node no longer exists");
 
   private final PodGarbageCollectorSettings settings;
-  private final Informer pods;
-  private final Informer nodes;
+  private final TypedInformer<Pod> pods;
+  private final TypedInformer<Node> nodes;
   private final PodsByNode podsByNode;
   private final EndedPods endedPods;
   private final Clock clock;
@@ -55,8 +55,8 @@ public final class PodGarbageCollector implements Controller {
 
   public PodGarbageCollector(PodGarbageCollectorSettings settings, PluginContext context) {
     this.settings = settings;
-    this.pods = context.informer(Pods.RESOURCE);
-    this.nodes = context.informer(Nodes.RESOURCE);
+    this.pods = TypedInformer.of(context, Pod.TYPE);
+    this.nodes = TypedInformer.of(context, Node.TYPE);
     this.podsByNode = new PodsByNode(pods);
     this.endedPods = new EndedPods(pods);
     this.clock = context.clock();
@@ -70,63 +70,58 @@ public final class PodGarbageCollector implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(Nodes.RESOURCE, PodGarbageCollector::nodeChanged),
-        new ChangeTrigger(Pods.RESOURCE, this::podChanged));
+        Triggers.onChange(Node.TYPE, PodGarbageCollector::nodeChanged),
+        Triggers.onChange(Pod.TYPE, this::podChanged));
   }
 
   /// Selects nodes that are gone or out of service.
-  private static Collection<ObjectKey> nodeChanged(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private static Collection<ObjectKey> nodeChanged(Optional<Node> before, Optional<Node> after) {
     boolean matters =
         after.isEmpty()
             || (isOutOfService(after.get())
                 && before.filter(PodGarbageCollector::isOutOfService).isEmpty());
-    return matters ? after.or(() -> before).map(ObjectMeta::key).stream().toList() : List.of();
+    return matters ? after.or(() -> before).map(Node::key).stream().toList() : List.of();
   }
 
   /// Whether an administrator has tainted the node as out of service, and it is not ready.
-  private static boolean isOutOfService(ObjectValue node) {
-    return Taint.of(node).stream().anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE))
+  private static boolean isOutOfService(Node node) {
+    return node.spec().taints().anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE))
         && !Nodes.isReady(node);
   }
 
-  private Collection<ObjectKey> podChanged(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private Collection<ObjectKey> podChanged(Optional<Pod> before, Optional<Pod> after) {
     if (after.isEmpty()) {
-      before.map(ObjectMeta::key).ifPresent(orphans::remove);
+      before.map(Pod::key).ifPresent(orphans::remove);
       return List.of();
     }
-    ObjectValue pod = after.get();
+    Pod pod = after.get();
     if (Pods.hasEnded(pod)
         && before.filter(Pods::hasEnded).isEmpty()
         && settings.terminatedPodGcThreshold() > 0) {
       queue.ifPresent(keys -> keys.addAfter(ENDED_PODS, SOON));
     }
-    boolean isNewOnNode = !before.map(Pods::node).equals(Optional.of(Pods.node(pod)));
-    return ObjectMeta.isBeingDeleted(pod) || (isNewOnNode && isOrphan(pod))
-        ? List.of(ObjectMeta.key(pod))
-        : List.of();
+    boolean isNewOnNode =
+        !before.map(it -> it.spec().nodeName()).equals(Optional.of(pod.spec().nodeName()));
+    return pod.isBeingDeleted() || (isNewOnNode && isOrphan(pod)) ? List.of(pod.key()) : List.of();
   }
 
-  private boolean isOrphan(ObjectValue pod) {
-    return !Pods.node(pod).isEmpty() && nodeOf(pod).isEmpty();
+  private boolean isOrphan(Pod pod) {
+    return !pod.spec().nodeName().isEmpty() && nodeOf(pod).isEmpty();
   }
 
-  private Optional<ObjectValue> nodeOf(ObjectValue pod) {
-    return nodes.get(Nodes.key(Pods.node(pod)));
+  private Optional<Node> nodeOf(Pod pod) {
+    return nodes.get(Nodes.key(pod.spec().nodeName()));
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client)
+  public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
     if (key.equals(ENDED_PODS)) {
       deleteSurplus(client);
     } else if (key.namespace().isEmpty()) {
-      podsByNode
-          .on(key.name())
-          .forEach(pod -> queue.ifPresent(keys -> keys.add(ObjectMeta.key(pod))));
+      podsByNode.on(key.name()).forEach(pod -> queue.ifPresent(keys -> keys.add(pod.key())));
     } else {
-      Optional<ObjectValue> pod = pods.get(key);
+      Optional<Pod> pod = pods.get(key);
       if (pod.isPresent()) {
         return collect(pod.get(), client);
       }
@@ -134,8 +129,8 @@ public final class PodGarbageCollector implements Controller {
     return new Result.Done();
   }
 
-  private void deleteSurplus(ControllerClient client) throws SpiException, InterruptedException {
-    List<ObjectValue> surplus = endedPods.surplus(settings.terminatedPodGcThreshold());
+  private void deleteSurplus(TypedClient client) throws SpiException, InterruptedException {
+    List<Pod> surplus = endedPods.surplus(settings.terminatedPodGcThreshold());
     ForcedDeletion deletion = new ForcedDeletion(client, clock);
     for (int i = 0; i < surplus.size(); i += MAX_CALLS) {
       ConcurrentCalls.forEach(
@@ -145,12 +140,12 @@ public final class PodGarbageCollector implements Controller {
     }
   }
 
-  private Result collect(ObjectValue pod, ControllerClient client) throws SpiException {
-    ObjectKey key = ObjectMeta.key(pod);
+  private Result collect(Pod pod, TypedClient client) throws SpiException {
+    ObjectKey key = pod.key();
     if (!isOrphan(pod)) {
       orphans.remove(key);
-      if (ObjectMeta.isBeingDeleted(pod)
-          && (Pods.node(pod).isEmpty()
+      if (pod.isBeingDeleted()
+          && (pod.spec().nodeName().isEmpty()
               || nodeOf(pod).filter(PodGarbageCollector::isOutOfService).isPresent())) {
         new ForcedDeletion(client, clock).delete(pod, Optional.empty());
       }
@@ -162,7 +157,7 @@ public final class PodGarbageCollector implements Controller {
       return new Result.Again(Duration.between(now, end));
     }
     // The informer may have missed a node that was just created again.
-    if (client.fetch(Nodes.RESOURCE, Nodes.key(Pods.node(pod)), "").isEmpty()) {
+    if (client.fetch(Node.TYPE, Nodes.key(pod.spec().nodeName())).isEmpty()) {
       new ForcedDeletion(client, clock).delete(pod, Optional.of(ORPHANED));
     }
     return new Result.Done();

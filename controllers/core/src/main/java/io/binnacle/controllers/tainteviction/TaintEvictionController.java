@@ -1,22 +1,22 @@
 package io.binnacle.controllers.tainteviction;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Disruption;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.PodsByNode;
+import io.binnacle.controllers.common.node.Nodes;
+import io.binnacle.controllers.common.pod.Disruption;
+import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,15 +28,15 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Deletes the pods of a node with a `NoExecute` taint that they do not tolerate, or tolerate only
 /// for a time.
-public final class TaintEvictionController implements Controller {
+public final class TaintEvictionController implements TypedController {
   private static final PodEviction EVICTION =
       new PodEviction(
           new Disruption(
               "DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint"),
           "TaintManagerEviction");
 
-  private final Informer nodes;
-  private final Informer pods;
+  private final TypedInformer<Node> nodes;
+  private final TypedInformer<Pod> pods;
   private final PodsByNode podsByNode;
   private final Clock clock;
   private final Map<ObjectKey, Planned> planned = new ConcurrentHashMap<>();
@@ -46,8 +46,8 @@ public final class TaintEvictionController implements Controller {
   private record Planned(String uid, Instant due) {}
 
   public TaintEvictionController(PluginContext context) {
-    this.nodes = context.informer(Nodes.RESOURCE);
-    this.pods = context.informer(Pods.RESOURCE);
+    this.nodes = TypedInformer.of(context, Node.TYPE);
+    this.pods = TypedInformer.of(context, Pod.TYPE);
     this.podsByNode = new PodsByNode(pods);
     this.clock = context.clock();
   }
@@ -65,54 +65,50 @@ public final class TaintEvictionController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(Nodes.RESOURCE, TaintEvictionController::nodeChanged),
-        new ChangeTrigger(Pods.RESOURCE, this::podChanged));
+        Triggers.onChange(Node.TYPE, TaintEvictionController::nodeChanged),
+        Triggers.onChange(Pod.TYPE, this::podChanged));
   }
 
-  private static Collection<ObjectKey> nodeChanged(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private static Collection<ObjectKey> nodeChanged(Optional<Node> before, Optional<Node> after) {
     return after
         .filter(node -> !taints(Optional.of(node)).equals(taints(before)))
-        .map(ObjectMeta::key)
+        .map(Node::key)
         .stream()
         .toList();
   }
 
-  private static List<Taint> taints(Optional<ObjectValue> node) {
-    return node.map(object -> Taint.of(object, Taint.NO_EXECUTE)).orElse(List.of());
+  private static List<Taint> taints(Optional<Node> node) {
+    return node.map(object -> Taint.of(object.json(), Taint.NO_EXECUTE)).orElse(List.of());
   }
 
-  private Collection<ObjectKey> podChanged(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private Collection<ObjectKey> podChanged(Optional<Pod> before, Optional<Pod> after) {
     boolean isSame =
         before.isPresent()
             && after.isPresent()
-            && Pods.node(before.get()).equals(Pods.node(after.get()))
-            && Toleration.of(before.get()).equals(Toleration.of(after.get()));
+            && before.get().spec().nodeName().equals(after.get().spec().nodeName())
+            && Toleration.of(before.get().json()).equals(Toleration.of(after.get().json()));
     return after
         .or(() -> before)
         .filter(pod -> !isSame)
-        .filter(pod -> planned.containsKey(ObjectMeta.key(pod)) || !taintsOf(pod).isEmpty())
-        .map(ObjectMeta::key)
+        .filter(pod -> planned.containsKey(pod.key()) || !taintsOf(pod).isEmpty())
+        .map(Pod::key)
         .stream()
         .toList();
   }
 
-  private List<Taint> taintsOf(ObjectValue pod) {
-    return taints(nodes.get(Nodes.key(Pods.node(pod))));
+  private List<Taint> taintsOf(Pod pod) {
+    return taints(nodes.get(Nodes.key(pod.spec().nodeName())));
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     if (key.namespace().isEmpty()) {
-      podsByNode
-          .on(key.name())
-          .forEach(pod -> queue.ifPresent(keys -> keys.add(ObjectMeta.key(pod))));
+      podsByNode.on(key.name()).forEach(pod -> queue.ifPresent(keys -> keys.add(pod.key())));
       return new Result.Done();
     }
-    Optional<ObjectValue> pod = pods.get(key);
+    Optional<Pod> pod = pods.get(key);
     Optional<Planned> plan = Optional.ofNullable(planned.get(key));
-    if (plan.isPresent() && !pod.map(ObjectMeta::uid).equals(plan.map(Planned::uid))) {
+    if (plan.isPresent() && !pod.map(Pod::uid).equals(plan.map(Planned::uid))) {
       cancel(key, client);
       plan = Optional.empty();
     }
@@ -128,7 +124,7 @@ public final class TaintEvictionController implements Controller {
       return new Result.Done();
     }
     if (due.get().isAfter(now)) {
-      planned.put(key, new Planned(ObjectMeta.uid(pod.get()), due.get()));
+      planned.put(key, new Planned(pod.get().uid(), due.get()));
       return new Result.Again(Duration.between(now, due.get()));
     }
     EVICTION.evict(pod.get(), "Marking for deletion Pod " + key, client, now);
@@ -138,11 +134,11 @@ public final class TaintEvictionController implements Controller {
 
   /// Returns when a pod must be deleted; empty if it may stay. If one taint replaces another, the
   /// time does not begin anew.
-  private Optional<Instant> due(ObjectValue pod, Optional<Planned> plan, Instant now) {
-    if (nodes.get(Nodes.key(Pods.node(pod))).isEmpty()) {
+  private Optional<Instant> due(Pod pod, Optional<Planned> plan, Instant now) {
+    if (nodes.get(Nodes.key(pod.spec().nodeName())).isEmpty()) {
       return plan.map(Planned::due);
     }
-    return tolerated(taintsOf(pod), Toleration.of(pod))
+    return tolerated(taintsOf(pod), Toleration.of(pod.json()))
         .map(
             duration ->
                 duration.isZero() ? now : plan.map(Planned::due).orElse(now.plus(duration)));
@@ -161,7 +157,7 @@ public final class TaintEvictionController implements Controller {
         .map(shortest -> shortest.isNegative() ? Duration.ZERO : shortest);
   }
 
-  private void cancel(ObjectKey key, ControllerClient client) {
+  private void cancel(ObjectKey key, TypedClient client) {
     Planned plan = planned.remove(key);
     if (plan != null) {
       EVICTION.record(key, plan.uid(), "Cancelling deletion of Pod " + key, client);

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ class LoadBalancerControllerTest {
   void deleteAll() {
     List<String> own =
         cluster.list(SERVICES).stream()
-            .map(ObjectMeta::name)
+            .map(it -> AnyObject.of(it).name())
             .filter(name -> !name.equals("kubernetes"))
             .toList();
     own.forEach(name -> cluster.delete(SERVICES, name, ""));

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.time.ServerTime;
@@ -17,6 +17,8 @@ import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -124,7 +126,8 @@ class NodeIpamControllerTest {
     NodeIpamController controller =
         new NodeIpamController(
             settings("10.0.0.0/23", "", 24),
-            new OneNode(TestCluster.parse("metadata: {name: a, uid: a}")));
+            new TypedInformer<>(
+                Node.TYPE, new OneNode(TestCluster.parse("metadata: {name: a, uid: a}"))));
 
     for (int attempt = 0; attempt < 3; attempt++) {
       assertThatThrownBy(() -> controller.reconcile(Nodes.key("a"), client))
@@ -135,7 +138,7 @@ class NodeIpamControllerTest {
   }
 
   private static List<String> ranges(TestCluster cluster, String node) {
-    return cluster.get(Nodes.RESOURCE, node).texts("spec", "podCIDRs");
+    return cluster.get(Node.TYPE.resource(), node).texts("spec", "podCIDRs");
   }
 
   @Test
@@ -150,26 +153,26 @@ class NodeIpamControllerTest {
                     allocate-node-cidrs: true
                     cluster-cidr: 10.244.0.0/23,fd00::/63
                     """)))) {
-      var _ = cluster.create(Nodes.RESOURCE, "{metadata: {name: a}}");
+      var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: a}}");
       eventually("it has ranges", () -> !ranges(cluster, "a").isEmpty());
       assertThat(ranges(cluster, "a")).containsExactly("10.244.0.0/24", "fd00::/64");
-      assertThat(cluster.get(Nodes.RESOURCE, "a").text("spec", "podCIDR"))
+      assertThat(cluster.get(Node.TYPE.resource(), "a").text("spec", "podCIDR"))
           .contains("10.244.0.0/24");
       var _ =
           cluster.create(
-              Nodes.RESOURCE,
+              Node.TYPE.resource(),
               """
               metadata: {name: own}
               spec: {podCIDR: 10.244.1.0/24, podCIDRs: [10.244.1.0/24, "fd00:0:0:1::/64"]}
               """);
-      var _ = cluster.create(Nodes.RESOURCE, "{metadata: {name: b}}");
+      var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: b}}");
       eventually(
           "an Event says that nothing is left",
           () ->
               cluster.list(GroupVersionResource.core("events")).stream()
                   .anyMatch(event -> event.text("reason").equals(Optional.of("CIDRNotAvailable"))));
       assertThat(ranges(cluster, "b")).isEmpty();
-      cluster.delete(Nodes.RESOURCE, "own", "");
+      cluster.delete(Node.TYPE.resource(), "own", "");
       eventually(
           "another node gets what is given back",
           () -> ranges(cluster, "b").equals(List.of("10.244.1.0/24", "fd00:0:0:1::/64")));

@@ -3,7 +3,7 @@ package io.binnacle.controllers.nodelifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -11,13 +11,14 @@ import org.junit.jupiter.api.Test;
 
 class HeartbeatsTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:01:00Z");
-  private static final ObjectValue NODE =
-      TestCluster.parse(
-          """
+  private static final Node NODE =
+      Node.of(
+          TestCluster.parse(
+              """
           metadata: {name: node, creationTimestamp: "2026-01-01T00:00:00Z"}
           status: {conditions: [{type: Ready, status: "True"}]}
-          """);
-  private static final ObjectValue NEW_NODE = NODE.without("status");
+          """));
+  private static final Node NEW_NODE = Node.of(NODE.json().without("status"));
 
   private final Heartbeats heartbeats =
       new Heartbeats(
@@ -32,7 +33,7 @@ class HeartbeatsTest {
 
   private Instant now = NOW;
 
-  private void pass(ObjectValue node, int seconds) {
+  private void pass(Node node, int seconds) {
     for (int i = 0; i < seconds; i += 5) {
       now = now.plusSeconds(5);
       heartbeats.check(List.of(node), now);

@@ -4,17 +4,19 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,11 +49,12 @@ class NodeLifecycleControllerTest {
 
   @AfterEach
   void deleteAll() {
-    for (GroupVersionResource resource : List.of(Pods.RESOURCE, Nodes.RESOURCE)) {
+    for (GroupVersionResource resource : List.of(Pod.TYPE.resource(), Node.TYPE.resource())) {
       cluster
           .list(resource)
           .forEach(
-              object -> cluster.delete(resource, ObjectMeta.name(object), "gracePeriodSeconds: 0"));
+              object ->
+                  cluster.delete(resource, AnyObject.of(object).name(), "gracePeriodSeconds: 0"));
     }
   }
 
@@ -59,7 +62,7 @@ class NodeLifecycleControllerTest {
   private static void register(String name) {
     var _ =
         cluster.create(
-            Nodes.RESOURCE,
+            Node.TYPE.resource(),
             """
             metadata:
               name: %s
@@ -72,7 +75,7 @@ class NodeLifecycleControllerTest {
   private static void post(String name, String ready) {
     var _ =
         cluster.patch(
-            Nodes.RESOURCE,
+            Node.TYPE.resource(),
             name,
             "status",
             """
@@ -111,14 +114,15 @@ class NodeLifecycleControllerTest {
   }
 
   private static List<String> taints(String node) {
-    return Taint.of(cluster.get(Nodes.RESOURCE, node)).stream()
+    return Taint.of(cluster.get(Node.TYPE.resource(), node)).stream()
         .map(taint -> taint.key().replace("node.kubernetes.io/", "") + ":" + taint.effect())
         .sorted()
         .toList();
   }
 
   private static String condition(String node, String type, String field) {
-    return Conditions.find(cluster.get(Nodes.RESOURCE, node), type)
+    return Conditions.find(AnyObject.of(cluster.get(Node.TYPE.resource(), node)), type)
+        .map(Condition::json)
         .flatMap(found -> found.text(field))
         .orElse("");
   }
@@ -136,7 +140,7 @@ class NodeLifecycleControllerTest {
     register("dead");
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: web}
             spec: {nodeName: dead, containers: [{name: main, image: none}]}
@@ -152,7 +156,9 @@ class NodeLifecycleControllerTest {
     assertThat(condition("dead", "DiskPressure", "status")).isEqualTo("Unknown");
     assertThat(condition("dead", "PIDPressure", "reason")).isEqualTo("NodeStatusNeverUpdated");
     assertThat(taints("live")).isEmpty();
-    eventually("its pod is not ready", () -> !Pods.isReady(cluster.get(Pods.RESOURCE, "web")));
+    eventually(
+        "its pod is not ready",
+        () -> !Pods.isReady(Pod.of(cluster.get(Pod.TYPE.resource(), "web"))));
     eventually(
         "Events say so",
         () ->
@@ -175,7 +181,7 @@ class NodeLifecycleControllerTest {
 
   @Test
   void aNodeWithoutStatusIsGivenUp() {
-    var _ = cluster.create(Nodes.RESOURCE, "{metadata: {name: never}}");
+    var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: never}}");
     pass(SILENCE);
     assertThat(condition("never", "Ready", "reason")).isEqualTo("NodeStatusNeverUpdated");
     assertThat(condition("never", "MemoryPressure", "message"))
@@ -189,14 +195,14 @@ class NodeLifecycleControllerTest {
         metadata: {name: again}
         status: {conditions: [{type: Ready, status: "True"}]}
         """;
-    var _ = cluster.create(Nodes.RESOURCE, node);
+    var _ = cluster.create(Node.TYPE.resource(), node);
     pass(SILENCE);
     assertThat(condition("again", "Ready", "status")).isEqualTo("Unknown");
 
     cluster.withoutWaiting(
         () -> {
-          cluster.delete(Nodes.RESOURCE, "again", "");
-          var _ = cluster.create(Nodes.RESOURCE, node);
+          cluster.delete(Node.TYPE.resource(), "again", "");
+          var _ = cluster.create(Node.TYPE.resource(), node);
         });
     pass(Duration.ofSeconds(10));
     assertThat(condition("again", "Ready", "status")).isEqualTo("True");
@@ -208,19 +214,21 @@ class NodeLifecycleControllerTest {
     eventually(
         "the old labels are added",
         () ->
-            ObjectMeta.labels(cluster.get(Nodes.RESOURCE, "node"))
+            AnyObject.of(cluster.get(Node.TYPE.resource(), "node"))
+                .labels()
+                .json()
                 .text("beta.kubernetes.io/arch")
                 .equals(Optional.of("arm64")));
     eventually(
         "the node is announced",
         () -> events("node").contains("Node node event: Registered Node node in Controller"));
-    var _ = cluster.patch(Nodes.RESOURCE, "node", "", "spec: {unschedulable: true}");
+    var _ = cluster.patch(Node.TYPE.resource(), "node", "", "spec: {unschedulable: true}");
     eventually(
         "a cordoned node is tainted",
         () -> taints("node").equals(List.of("unschedulable:NoSchedule")));
-    var _ = cluster.patch(Nodes.RESOURCE, "node", "", "spec: {unschedulable: null}");
+    var _ = cluster.patch(Node.TYPE.resource(), "node", "", "spec: {unschedulable: null}");
     eventually("until it is uncordoned", () -> taints("node").isEmpty());
-    cluster.delete(Nodes.RESOURCE, "node", "");
+    cluster.delete(Node.TYPE.resource(), "node", "");
     eventually(
         "its end is recorded",
         () -> events("node").contains("Node node event: Removing Node node from Controller"));

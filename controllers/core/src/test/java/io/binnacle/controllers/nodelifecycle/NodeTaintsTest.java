@@ -7,6 +7,8 @@ import io.binnacle.controllers.nodelifecycle.NodeTaints.Eviction;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.NodeSpec;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +45,8 @@ class NodeTaintsTest {
           """)
   void followConditions(String state, String before, Eviction eviction, String after) {
     ObjectValue node = node(state).withAt(taints(before), "spec", "taints");
-    assertThat(new ListValue(NodeTaints.of(node, eviction, NOW)))
+    assertThat(
+            new NodeSpec().withTaints(NodeTaints.of(Node.of(node), eviction, NOW)).taints().json())
         .isEqualTo(withTimes(taints(after), taints(before)));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.nodelifecycle.NodeTaints.Eviction;
 import io.binnacle.controllers.nodelifecycle.ZoneEvictions.Finding;
+import io.binnacle.views.core.v1.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +55,8 @@ class ZoneEvictionsTest {
           other: a                                                           | ''
           """)
   void zonesComeFromLabels(String labels, String zone) {
-    assertThat(ZoneState.zoneOf(TestCluster.parse("{metadata: {labels: {" + labels + "}}}")))
+    assertThat(
+            ZoneState.zoneOf(Node.of(TestCluster.parse("{metadata: {labels: {" + labels + "}}}"))))
         .isEqualTo(zone);
   }
 

@@ -4,8 +4,8 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Node;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -32,23 +32,23 @@ class NodeTtlControllerTest {
   }
 
   private static boolean hasAll(TestCluster cluster, String seconds) {
-    return cluster.list(Nodes.RESOURCE).stream()
-        .map(node -> ObjectMeta.annotation(node, "node.alpha.kubernetes.io/ttl"))
+    return cluster.list(Node.TYPE.resource()).stream()
+        .map(node -> AnyObject.of(node).annotation("node.alpha.kubernetes.io/ttl"))
         .allMatch(Optional.of(seconds)::equals);
   }
 
   @Test
   void allNodesAreAnnotated() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, "ttl-controller")) {
-      var _ = cluster.create(Nodes.RESOURCE, "{metadata: {name: node-0}}");
+      var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: node-0}}");
       eventually("a small cluster caches nothing", () -> hasAll(cluster, "0"));
       for (int i = 1; i <= 100; i++) {
-        var _ = cluster.create(Nodes.RESOURCE, "{metadata: {name: node-%d}}".formatted(i));
+        var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: node-%d}}".formatted(i));
       }
       eventually("a larger one does", () -> hasAll(cluster, "15"));
       var _ =
           cluster.patch(
-              Nodes.RESOURCE,
+              Node.TYPE.resource(),
               "node-7",
               "",
               "metadata: {annotations: {node.alpha.kubernetes.io/ttl: \"7\"}}");

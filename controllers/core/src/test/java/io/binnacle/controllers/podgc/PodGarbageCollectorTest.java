@@ -5,11 +5,12 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,7 @@ class PodGarbageCollectorTest {
   private static void createPod(String name, String node) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: %s, finalizers: [example.com/kept]}
             spec: {nodeName: "%s", containers: [{name: main, image: none}]}
@@ -51,45 +52,50 @@ class PodGarbageCollectorTest {
   }
 
   private static ObjectValue pod(String name) {
-    return cluster.get(Pods.RESOURCE, name);
+    return cluster.get(Pod.TYPE.resource(), name);
   }
 
   private static void release(String name) {
-    var _ = cluster.patch(Pods.RESOURCE, name, "", "metadata: {finalizers: null}");
-    eventually("the pod is gone", () -> cluster.find(Pods.RESOURCE, name).isEmpty());
+    var _ = cluster.patch(Pod.TYPE.resource(), name, "", "metadata: {finalizers: null}");
+    eventually("the pod is gone", () -> cluster.find(Pod.TYPE.resource(), name).isEmpty());
   }
 
   @Test
   void podsOfMissingNodesFailAndAreDeleted() {
-    var _ = cluster.create(Nodes.RESOURCE, "{metadata: {name: lost}}");
+    var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: lost}}");
     createPod("orphan", "lost");
     cluster.runPod("orphan");
-    remains("the node exists", () -> !ObjectMeta.isBeingDeleted(pod("orphan")));
-    cluster.delete(Nodes.RESOURCE, "lost", "");
+    remains("the node exists", () -> !AnyObject.of(pod("orphan")).isBeingDeleted());
+    cluster.delete(Node.TYPE.resource(), "lost", "");
     cluster.advance(Duration.ofMinutes(8));
-    assertThat(ObjectMeta.isBeingDeleted(pod("orphan"))).as("after some time only").isFalse();
+    assertThat(AnyObject.of(pod("orphan")).isBeingDeleted()).as("after some time only").isFalse();
     cluster.advance(Duration.ofMinutes(2));
-    eventually("it is deleted", () -> ObjectMeta.isBeingDeleted(pod("orphan")));
-    assertThat(Pods.phase(pod("orphan"))).isEqualTo("Failed");
-    assertThat(Conditions.find(pod("orphan"), "DisruptionTarget").orElseThrow().text("message"))
+    eventually("it is deleted", () -> AnyObject.of(pod("orphan")).isBeingDeleted());
+    assertThat(Pod.of(pod("orphan")).status().phase()).isEqualTo("Failed");
+    assertThat(
+            Conditions.find(AnyObject.of(pod("orphan")), "DisruptionTarget")
+                .map(Condition::json)
+                .orElseThrow()
+                .text("message"))
         .contains("PodGC: node no longer exists");
     release("orphan");
   }
 
   @Test
   void podsOfNodesOutOfServiceAreDeletedWithoutTheirKubelet() {
-    var _ = cluster.create(Nodes.RESOURCE, "{metadata: {name: dead}}");
+    var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: dead}}");
     createPod("stuck", "dead");
     cluster.runPod("stuck");
-    cluster.delete(Pods.RESOURCE, "stuck", "");
-    remains("it waits for its kubelet", () -> Pods.phase(pod("stuck")).equals("Running"));
+    cluster.delete(Pod.TYPE.resource(), "stuck", "");
+    remains(
+        "it waits for its kubelet", () -> Pod.of(pod("stuck")).status().phase().equals("Running"));
     var _ =
         cluster.patch(
-            Nodes.RESOURCE,
+            Node.TYPE.resource(),
             "dead",
             "",
             "spec: {taints: [{key: node.kubernetes.io/out-of-service, effect: NoExecute}]}");
-    eventually("it has failed", () -> Pods.phase(pod("stuck")).equals("Failed"));
+    eventually("it has failed", () -> Pod.of(pod("stuck")).status().phase().equals("Failed"));
     eventually(
         "its deletion is forced",
         () -> pod("stuck").integer("metadata", "deletionGracePeriodSeconds").orElse(1L) == 0);
@@ -99,8 +105,8 @@ class PodGarbageCollectorTest {
   @Test
   void podsWithoutNodeFailWhenTheyAreDeleted() {
     createPod("pending", "");
-    cluster.delete(Pods.RESOURCE, "pending", "");
-    eventually("it has failed", () -> Pods.phase(pod("pending")).equals("Failed"));
+    cluster.delete(Pod.TYPE.resource(), "pending", "");
+    eventually("it has failed", () -> Pod.of(pod("pending")).status().phase().equals("Failed"));
     release("pending");
   }
 
@@ -108,18 +114,18 @@ class PodGarbageCollectorTest {
   void theOldestEndedPodsAreDeleted() {
     for (String name : List.of("a", "b", "c")) {
       createPod(name, "");
-      var _ = cluster.patch(Pods.RESOURCE, name, "status", "status: {phase: Succeeded}");
+      var _ = cluster.patch(Pod.TYPE.resource(), name, "status", "status: {phase: Succeeded}");
     }
-    eventually("one is too many", () -> ObjectMeta.isBeingDeleted(pod("a")));
-    remains("the others stay", () -> !ObjectMeta.isBeingDeleted(pod("b")));
-    cluster.delete(Pods.RESOURCE, "b", "");
-    cluster.delete(Pods.RESOURCE, "c", "");
+    eventually("one is too many", () -> AnyObject.of(pod("a")).isBeingDeleted());
+    remains("the others stay", () -> !AnyObject.of(pod("b")).isBeingDeleted());
+    cluster.delete(Pod.TYPE.resource(), "b", "");
+    cluster.delete(Pod.TYPE.resource(), "c", "");
     Stream.of("a", "b", "c").forEach(PodGarbageCollectorTest::release);
   }
 
   @Test
   void evictedPodsAreDeletedFirst() {
-    List<ObjectValue> pods =
+    List<Pod> pods =
         Stream.of(
                 "{metadata: {name: old, creationTimestamp: \"2026-01-01T00:00:00Z\"}}",
                 "{metadata: {name: b, creationTimestamp: \"2026-01-02T00:00:00Z\"}}",
@@ -129,9 +135,10 @@ class PodGarbageCollectorTest {
                 status: {phase: Failed, reason: Evicted}
                 """)
             .map(TestCluster::parse)
+            .map(Pod::of)
             .toList();
     assertThat(EndedPods.surplus(pods, 1))
-        .extracting(ObjectMeta::name)
+        .extracting(Pod::name)
         .containsExactly("evicted", "old", "a");
     assertThat(EndedPods.surplus(pods, 4)).isEmpty();
   }

@@ -5,15 +5,17 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
+import io.binnacle.views.resource.v1.DeviceTaint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,11 +52,13 @@ class TaintEvictionControllerTest {
 
   @AfterEach
   void deleteAll() {
-    for (GroupVersionResource resource : List.of(Pods.RESOURCE, Nodes.RESOURCE, SLICES)) {
+    for (GroupVersionResource resource :
+        List.of(Pod.TYPE.resource(), Node.TYPE.resource(), SLICES)) {
       cluster
           .list(resource)
           .forEach(
-              object -> cluster.delete(resource, ObjectMeta.name(object), "gracePeriodSeconds: 0"));
+              object ->
+                  cluster.delete(resource, AnyObject.of(object).name(), "gracePeriodSeconds: 0"));
     }
   }
 
@@ -106,17 +110,18 @@ class TaintEvictionControllerTest {
   }
 
   private static void createNode() {
-    var _ = cluster.create(Nodes.RESOURCE, "{metadata: {name: node}}");
+    var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: node}}");
   }
 
   private static void taint(String taints) {
-    var _ = cluster.patch(Nodes.RESOURCE, "node", "", "spec: {taints: [%s]}".formatted(taints));
+    var _ =
+        cluster.patch(Node.TYPE.resource(), "node", "", "spec: {taints: [%s]}".formatted(taints));
   }
 
   private static void createPod(String name, String tolerations) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: %s, finalizers: [example.com/kept]}
             spec:
@@ -130,17 +135,19 @@ class TaintEvictionControllerTest {
   /// Lets the API server remove pods whose deletion the test wants to see.
   private static void release(String... names) {
     for (String name : names) {
-      var _ = cluster.patch(Pods.RESOURCE, name, "", "metadata: {finalizers: null}");
+      var _ = cluster.patch(Pod.TYPE.resource(), name, "", "metadata: {finalizers: null}");
     }
   }
 
   private static boolean isDeleted(String name) {
-    return ObjectMeta.isBeingDeleted(cluster.get(Pods.RESOURCE, name));
+    return AnyObject.of(cluster.get(Pod.TYPE.resource(), name)).isBeingDeleted();
   }
 
   private static Instant disruption(String name) {
     return Timestamps.parse(
-            Conditions.find(cluster.get(Pods.RESOURCE, name), "DisruptionTarget")
+            Conditions.find(
+                    AnyObject.of(cluster.get(Pod.TYPE.resource(), name)), "DisruptionTarget")
+                .map(Condition::json)
                 .flatMap(condition -> condition.text("lastTransitionTime")))
         .orElseThrow();
   }
@@ -165,7 +172,9 @@ class TaintEvictionControllerTest {
     taint("{key: maintenance, effect: NoExecute}");
     eventually("the pod without toleration is deleted", () -> isDeleted("plain"));
     ObjectValue condition =
-        Conditions.find(cluster.get(Pods.RESOURCE, "plain"), "DisruptionTarget").orElseThrow();
+        Conditions.find(AnyObject.of(cluster.get(Pod.TYPE.resource(), "plain")), "DisruptionTarget")
+            .map(Condition::json)
+            .orElseThrow();
     assertThat(condition.text("reason")).contains("DeletionByTaintManager");
     assertThat(condition.text("message"))
         .contains("Taint manager: deleting due to NoExecute taint");
@@ -187,12 +196,14 @@ class TaintEvictionControllerTest {
   void aTerminatingPodIsMarkedAsDisrupted() {
     createNode();
     createPod("leaving", "");
-    cluster.delete(Pods.RESOURCE, "leaving", "gracePeriodSeconds: 30");
+    cluster.delete(Pod.TYPE.resource(), "leaving", "gracePeriodSeconds: 30");
     taint("{key: maintenance, effect: NoExecute}");
     eventually(
         "it has the condition",
         () ->
-            Conditions.find(cluster.get(Pods.RESOURCE, "leaving"), "DisruptionTarget").isPresent());
+            Conditions.find(
+                    AnyObject.of(cluster.get(Pod.TYPE.resource(), "leaving")), "DisruptionTarget")
+                .isPresent());
     release("leaving");
   }
 
@@ -240,7 +251,7 @@ class TaintEvictionControllerTest {
             """);
     ObjectValue pod =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: train, finalizers: [example.com/kept]}
             spec:
@@ -260,7 +271,7 @@ class TaintEvictionControllerTest {
                   results: [{request: gpu, driver: gpu.example.com, pool: node, device: gpu-0}]
               reservedFor: [{resource: pods, name: train, uid: %s}]
             """
-                .formatted(ObjectMeta.uid(pod)));
+                .formatted(AnyObject.of(pod).uid()));
     remains("the pod may stay", () -> !isDeleted("train"));
     var _ =
         cluster.patch(
@@ -279,7 +290,7 @@ class TaintEvictionControllerTest {
     createSlice("{key: broken, effect: NoExecute}");
     ObjectValue pod =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: late, finalizers: [example.com/kept]}
             spec:
@@ -296,7 +307,7 @@ class TaintEvictionControllerTest {
               ownerReferences: [{apiVersion: v1, kind: Pod, name: late, uid: %s, controller: true}]
             spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
             """
-                .formatted(ObjectMeta.uid(pod)));
+                .formatted(AnyObject.of(pod).uid()));
     var _ =
         cluster.patch(
             CLAIMS,
@@ -309,11 +320,11 @@ class TaintEvictionControllerTest {
                   results: [{request: gpu, driver: gpu.example.com, pool: node, device: gpu-0}]
               reservedFor: [{resource: pods, name: late, uid: %s}]
             """
-                .formatted(ObjectMeta.uid(pod)));
+                .formatted(AnyObject.of(pod).uid()));
     assertThat(isDeleted("late")).isFalse();
 
     String status = "status: {resourceClaimStatuses: [{name: gpu, resourceClaimName: late}]}";
-    var _ = cluster.patch(Pods.RESOURCE, "late", "status", status);
+    var _ = cluster.patch(Pod.TYPE.resource(), "late", "status", status);
 
     eventually("the pod is deleted", () -> isDeleted("late"));
     release("late");
@@ -339,7 +350,7 @@ class TaintEvictionControllerTest {
         toleration == null ? List.of() : List.of(Toleration.parse(TestCluster.parse(toleration)));
     assertThat(
             DeviceTaints.evictionOf(
-                taint,
+                DeviceTaint.of(taint),
                 tolerations.stream()
                     .filter(known -> known.effect().equals(Taint.NO_EXECUTE))
                     .toList()))
