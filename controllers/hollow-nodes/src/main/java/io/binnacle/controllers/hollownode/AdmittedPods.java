@@ -1,9 +1,9 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.pod.HostPort;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.HostPort;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.pod.Resources;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,26 +21,26 @@ final class AdmittedPods {
   record Usage(int pods, Resources requests, List<HostPort> ports) {
     private static final Usage NONE = new Usage(0, Resources.NONE, List.of());
 
-    static Usage of(List<ObjectValue> pods) {
+    static Usage of(List<Pod> pods) {
       Usage usage = NONE;
-      for (ObjectValue pod : pods) {
+      for (Pod pod : pods) {
         usage = usage.plus(pod);
       }
       return usage;
     }
 
-    private static Resources grantedTo(ObjectValue pod) {
-      return Resources.requestedBy(AllocatedResources.granted(pod));
+    private static Resources grantedTo(Pod pod) {
+      return Resources.requestedBy(AllocatedResources.granted(pod).json());
     }
 
-    private Usage plus(ObjectValue pod) {
+    private Usage plus(Pod pod) {
       return new Usage(
           pods + 1,
           requests.plus(grantedTo(pod)),
           Stream.concat(ports.stream(), HostPort.of(pod).stream()).toList());
     }
 
-    private Usage minus(ObjectValue pod) {
+    private Usage minus(Pod pod) {
       List<HostPort> others = new ArrayList<>(ports);
       HostPort.of(pod).forEach(others::remove);
       return new Usage(pods - 1, requests.minus(grantedTo(pod)), List.copyOf(others));
@@ -48,10 +48,10 @@ final class AdmittedPods {
   }
 
   /// Must be called for each change of a pod.
-  void update(Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    Optional<ObjectValue> removed = before.filter(AdmittedPods::isAdmitted);
-    Optional<ObjectValue> added = after.filter(AdmittedPods::isAdmitted);
-    if (removed.map(Pods::node).equals(added.map(Pods::node))) {
+  void update(Optional<Pod> before, Optional<Pod> after) {
+    Optional<Pod> removed = before.filter(AdmittedPods::isAdmitted);
+    Optional<Pod> added = after.filter(AdmittedPods::isAdmitted);
+    if (removed.map(it -> it.spec().nodeName()).equals(added.map(it -> it.spec().nodeName()))) {
       added.ifPresent(pod -> change(pod, usage -> usage.minus(removed.orElseThrow()).plus(pod)));
     } else {
       removed.ifPresent(pod -> change(pod, usage -> usage.minus(pod)));
@@ -59,13 +59,13 @@ final class AdmittedPods {
     }
   }
 
-  static boolean isAdmitted(ObjectValue pod) {
+  static boolean isAdmitted(Pod pod) {
     return !PodAdmission.isNew(pod) && !Pods.hasEnded(pod);
   }
 
-  private void change(ObjectValue pod, UnaryOperator<Usage> change) {
+  private void change(Pod pod, UnaryOperator<Usage> change) {
     byNode.compute(
-        Pods.node(pod),
+        pod.spec().nodeName(),
         (_, usage) -> {
           Usage changed = change.apply(usage == null ? Usage.NONE : usage);
           return changed.pods() == 0 ? null : changed;

@@ -1,119 +1,117 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.Conditions.Condition;
-import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.hollownode.kubelet.PodContainer;
+import io.binnacle.controllers.hollownode.kubelet.PodContainer.Kind;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodCondition;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.PodStatus;
+import io.binnacle.views.core.v1.ResourceRequirements;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The resources that a node has granted to a pod. A kubelet keeps them in a file; a hollow node
 /// has only the pod's status, which it shares with the other servers.
 final class AllocatedResources {
   static final String PENDING = "PodResizePending";
-  private static final String RESOURCES = "resources";
 
   private AllocatedResources() {}
 
   /// Whether the `spec` may have changes that the node has not applied. Other differences from the
   /// status mean nothing: in a copy of a cluster, a real kubelet has written it.
-  static boolean mayLagBehindSpec(ObjectValue pod) {
-    return ObjectMeta.generation(pod) > pod.integer("status", "observedGeneration").orElse(1L)
+  static boolean mayLagBehindSpec(Pod pod) {
+    return pod.metadata().generation() > Math.max(1, pod.status().observedGeneration())
         || isDeferred(pod);
   }
 
-  static boolean isDeferred(ObjectValue pod) {
+  static boolean isDeferred(Pod pod) {
     return Conditions.find(pod, PENDING).isPresent();
   }
 
   /// Whether the `spec` has other resources than those granted.
-  static boolean isResized(ObjectValue pod) {
+  static boolean isResized(Pod pod) {
     return mayLagBehindSpec(pod)
-        && (differ(pod.object("spec", RESOURCES), pod.object("status", RESOURCES))
-            || ContainerState.of(pod).stream()
-                .anyMatch(
-                    it -> differ(it.spec().object(RESOURCES), it.status().object(RESOURCES))));
+        && (differ(pod.spec().resources(), pod.status().resources())
+            || PodContainer.inStartOrder(pod).stream()
+                .anyMatch(it -> differ(it.spec().resources(), it.status().resources())));
   }
 
-  private static boolean differ(Optional<ObjectValue> desired, Optional<ObjectValue> granted) {
+  private static boolean differ(ResourceRequirements desired, ResourceRequirements granted) {
     return granted.isPresent()
-        && !Stream.of("requests", "limits")
-            .allMatch(
-                field ->
-                    ResourceList.at(desired.orElse(ObjectValue.empty()), field)
-                        .hasEqualQuantities(ResourceList.at(granted.get(), field)));
+        && !(areEqual(desired.requests(), granted.requests())
+            && areEqual(desired.limits(), granted.limits()));
+  }
+
+  private static boolean areEqual(Map<String, Quantity> first, Map<String, Quantity> second) {
+    return ResourceList.of(first).hasEqualQuantities(ResourceList.of(second));
   }
 
   /// Returns the pod with the granted resources in its `spec`.
-  static ObjectValue granted(ObjectValue pod) {
+  static Pod granted(Pod pod) {
     if (!isResized(pod)) {
       return pod;
     }
-    ObjectValue spec =
-        withResourcesOf(pod.object("status").orElseThrow(), pod.object("spec").orElseThrow());
-    for (String kind : List.of("initContainer", "container")) {
-      List<Value> containers =
-          ContainerState.of(pod).stream()
-              .filter(container -> container.statuses().equals(kind + "Statuses"))
-              .<Value>map(container -> withResourcesOf(container.status(), container.spec()))
-              .toList();
-      spec = containers.isEmpty() ? spec : spec.with(kind + "s", new ListValue(containers));
-    }
-    return pod.with("spec", spec);
+    PodSpec spec =
+        pod.spec()
+            .withInitContainers(granted(pod, Kind.INIT))
+            .withContainers(granted(pod, Kind.MAIN));
+    return pod.withSpec(
+        pod.status().resources().toOptional().map(spec::withResources).orElse(spec));
   }
 
-  private static ObjectValue withResourcesOf(ObjectValue status, ObjectValue spec) {
-    return status.object(RESOURCES).map(granted -> spec.with(RESOURCES, granted)).orElse(spec);
+  private static List<Container> granted(Pod pod, Kind kind) {
+    return PodContainer.of(pod, kind).stream()
+        .map(
+            it ->
+                it.status()
+                    .resources()
+                    .toOptional()
+                    .map(it.spec()::withResources)
+                    .orElse(it.spec()))
+        .toList();
   }
 
   /// Returns the status of a container with the resources of its `spec`. Even if they are empty:
   /// the API server takes their absence to mean that the node cannot resize.
-  static ObjectValue ofContainer(ObjectValue spec, ObjectValue status) {
-    ObjectValue resources = spec.object(RESOURCES).orElse(ObjectValue.empty());
-    return withRequests(
-        status.with(RESOURCES, resources),
-        resources.object("requests").orElse(ObjectValue.empty()));
+  static ContainerStatus ofContainer(Container spec, ContainerStatus status) {
+    ResourceRequirements resources = ResourceRequirements.of(spec.resources().json());
+    return status.withResources(resources).withAllocatedResources(resources.requests());
   }
 
   /// Returns the status of a pod with its pod-level resources, if it has any.
-  static ObjectValue ofPod(ObjectValue pod, ObjectValue status) {
-    Optional<ObjectValue> resources = pod.object("spec", RESOURCES).filter(it -> !it.isEmpty());
-    if (resources.isEmpty()) {
-      return status.without(RESOURCES).without("allocatedResources");
+  static PodStatus ofPod(Pod pod, PodStatus status) {
+    ResourceRequirements resources = pod.spec().resources();
+    if (resources.json().isEmpty()) {
+      return status.withoutResources().withAllocatedResources(Map.of());
     }
-    return withRequests(
-        status.with(RESOURCES, resources.get()),
-        PodResources.onNode(pod.without("status")).requests().toValue());
-  }
-
-  private static ObjectValue withRequests(ObjectValue status, ObjectValue requests) {
-    return requests.isEmpty()
-        ? status.without("allocatedResources")
-        : status.with("allocatedResources", requests);
+    return status
+        .withResources(resources)
+        .withAllocatedResources(
+            PodResources.onNode(pod.json().without("status")).requests().byName());
   }
 
   /// Returns the pod with the condition that its resize is deferred, or without it.
   ///
   /// @param shortage why the resize is deferred; empty if it is not
-  static ObjectValue withCondition(ObjectValue pod, Optional<String> shortage, Instant now) {
+  static Pod withCondition(Pod pod, Optional<String> shortage, Instant now) {
     if (shortage.isEmpty()) {
       return Conditions.without(pod, PENDING);
     }
-    ObjectValue deferred =
-        Conditions.with(pod, new Condition(PENDING, "True", "Deferred", shortage.get()), now);
-    Value generation = Value.of(ObjectMeta.generation(pod));
-    List<Value> conditions =
-        deferred.objects("status", "conditions").stream()
-            .<Value>map(
-                it ->
-                    it.hasTextAt(PENDING, "type") ? it.with("observedGeneration", generation) : it)
-            .toList();
-    return deferred.withAt(new ListValue(conditions), "status", "conditions");
+    var deferred =
+        new PodCondition()
+            .withType(PENDING)
+            .withStatus(Conditions.TRUE)
+            .withReason("Deferred")
+            .withMessage(shortage.get())
+            .withObservedGeneration(pod.metadata().generation());
+    return Conditions.with(pod, deferred, now);
   }
 }

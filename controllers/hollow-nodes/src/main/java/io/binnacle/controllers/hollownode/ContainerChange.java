@@ -1,29 +1,35 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.pod.Resources;
 import io.binnacle.kinds.pod.ResourceList;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.ResourceRequirements;
+import java.util.Map;
 import java.util.Optional;
 
 /// How the `spec` of a container differs from what it was last started with or resized to.
 ///
 /// @param pod the pod with its previous status
 /// @param status the previous status of the container
-record ContainerChange(ObjectValue pod, ObjectValue spec, ObjectValue status) {
+record ContainerChange(Pod pod, Container spec, ContainerStatus status) {
 
   /// Returns the kubelet's message if the running container must be restarted.
   Optional<String> restartMessage() {
-    String name = spec.text("name").orElse("");
+    String name = spec.name();
     if (hasNewImage()) {
       return Optional.of(
-          spec.hasTextAt("Always", "restartPolicy") && isInit()
+          Pods.isSidecar(spec) && isInit()
               ? "Init container %s definition changed".formatted(name)
               : "Container %s definition changed, will be restarted".formatted(name));
     }
     boolean needsRestart =
-        spec.objects("resizePolicy").stream()
-            .filter(policy -> policy.hasTextAt("RestartContainer", "restartPolicy"))
-            .anyMatch(policy -> isResized(policy.text("resourceName").orElse("")));
+        spec.resizePolicy().stream()
+            .filter(policy -> policy.restartPolicy().equals("RestartContainer"))
+            .anyMatch(policy -> isResized(policy.resourceName()));
     return needsRestart
         ? Optional.of("Container %s resize requires restart".formatted(name))
         : Optional.empty();
@@ -35,31 +41,34 @@ record ContainerChange(ObjectValue pod, ObjectValue spec, ObjectValue status) {
   }
 
   private boolean isInit() {
-    return pod.objects("spec", "initContainers").contains(spec);
+    return pod.spec().initContainers().contains(spec);
   }
 
   private boolean hasNewImage() {
     return AllocatedResources.mayLagBehindSpec(pod)
-        && !status.hasTextAt(ContainerImage.parse(spec.text("image").orElse("")).name(), "image");
+        && !status.image().equals(ContainerImage.parse(spec.image()).name());
   }
 
   private boolean isResized(String resource) {
-    if (!AllocatedResources.mayLagBehindSpec(pod) || !status.has("resources")) {
+    if (!AllocatedResources.mayLagBehindSpec(pod) || !status.resources().isPresent()) {
       return false;
     }
-    ObjectValue podSpec = pod.object("spec").orElse(ObjectValue.empty());
-    ObjectValue podStatus = pod.object("status").filter(it -> it.has("resources")).orElse(podSpec);
-    return amount(spec, "requests", resource) != amount(status, "requests", resource)
-        || limit(spec, podSpec, resource) != limit(status, podStatus, resource);
+    ResourceRequirements ofPod = pod.spec().resources();
+    ResourceRequirements grantedToPod = pod.status().resources().toOptional().orElse(ofPod);
+    return amount(spec.resources().requests(), resource)
+            != amount(status.resources().requests(), resource)
+        || limit(spec.resources(), ofPod, resource)
+            != limit(status.resources(), grantedToPod, resource);
   }
 
   /// A container without a limit has that of its pod.
-  private static long limit(ObjectValue ofContainer, ObjectValue ofPod, String resource) {
-    long own = amount(ofContainer, "limits", resource);
-    return own > 0 ? own : amount(ofPod, "limits", resource);
+  private static long limit(
+      ResourceRequirements ofContainer, ResourceRequirements ofPod, String resource) {
+    long own = amount(ofContainer.limits(), resource);
+    return own > 0 ? own : amount(ofPod.limits(), resource);
   }
 
-  private static long amount(ObjectValue owner, String field, String resource) {
-    return Resources.of(ResourceList.at(owner, "resources", field)).get(resource);
+  private static long amount(Map<String, Quantity> quantities, String resource) {
+    return Resources.of(ResourceList.of(quantities)).get(resource);
   }
 }

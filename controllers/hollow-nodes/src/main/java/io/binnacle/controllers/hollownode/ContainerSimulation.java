@@ -3,11 +3,13 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.hollownode.PodRules.Role;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerState;
+import io.binnacle.views.core.v1.ContainerStateRunning;
+import io.binnacle.views.core.v1.ContainerStateTerminated;
+import io.binnacle.views.core.v1.ContainerStateWaiting;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -17,16 +19,16 @@ import java.util.stream.Stream;
 ///
 /// @param spec the container in the `spec` of the pod
 record ContainerSimulation(
-    ObjectValue pod, ObjectValue spec, Role role, ContainerRules rules, PodRuntime runtime) {
+    Pod pod, Container spec, Role role, ContainerRules rules, PodRuntime runtime) {
   static final int KILLED = 137;
   private static final String BACKOFF = "CrashLoopBackOff";
   private static final String CONFIG_ERROR = "CreateContainerConfigError";
 
-  static ContainerSimulation of(ObjectValue pod, ObjectValue spec, Role role, PodRuntime runtime) {
+  static ContainerSimulation of(Pod pod, Container spec, Role role, PodRuntime runtime) {
     ContainerRules rules =
         new PodRules(pod)
             .of(
-                spec.text("name").orElse(""),
+                spec.name(),
                 role,
                 role == Role.MAIN || role == Role.EPHEMERAL
                     ? runtime.outcome(spec)
@@ -35,48 +37,44 @@ record ContainerSimulation(
   }
 
   /// Returns the status of a container that has not run yet.
-  ObjectValue initialStatus(String reason) {
-    return ObjectValue.builder()
-        .put("name", spec.text("name").orElse(""))
-        .put("state", waiting(reason, ""))
-        .put("lastState", ObjectValue.empty())
-        .put("ready", false)
-        .put("restartCount", 0)
-        .put("image", spec.text("image").orElse(""))
-        .put("imageID", "")
-        .put("started", false)
-        .build();
+  ContainerStatus initialStatus(String reason) {
+    return new ContainerStatus()
+        .withName(spec.name())
+        .withState(waiting(reason, ""))
+        .withLastState(new ContainerState())
+        .withReady(false)
+        .withRestartCount(0)
+        .withImage(spec.image())
+        .withImageID("")
+        .withStarted(false);
   }
 
-  private static ObjectValue waiting(String reason, String message) {
-    ObjectValue.Builder state = ObjectValue.builder().put("reason", reason);
-    if (!message.isEmpty()) {
-      state.put("message", message);
-    }
-    return ObjectValue.of("waiting", state.build());
+  static ContainerState waiting(String reason, String message) {
+    return new ContainerState()
+        .withWaiting(new ContainerStateWaiting().withReason(reason).withMessage(message));
   }
 
   /// Returns the status at a given time.
   ///
   /// @param status the previous status
   /// @param mayStart whether the containers before it allow it to start
-  ObjectValue advance(ObjectValue status, boolean mayStart, Instant now) {
-    ObjectValue current = run(withChangeApplied(status, now), mayStart, now);
-    return current.has("containerID")
-        ? AllocatedResources.ofContainer(spec, current)
-        : current.with("image", Value.of(spec.text("image").orElse("")));
+  ContainerStatus advance(ContainerStatus status, boolean mayStart, Instant now) {
+    ContainerStatus current = run(withChangeApplied(status, now), mayStart, now);
+    return current.containerID().isEmpty()
+        ? current.withImage(spec.image())
+        : AllocatedResources.ofContainer(spec, current);
   }
 
   /// Makes a container start again at once if a change of its `spec` requires that, whatever its
   /// restart policy is.
-  private ObjectValue withChangeApplied(ObjectValue status, Instant now) {
+  private ContainerStatus withChangeApplied(ContainerStatus status, Instant now) {
     ContainerChange change = new ContainerChange(pod, spec, status);
-    if (status.hasTextAt(BACKOFF, "state", "waiting", "reason") && change.endsBackoff()) {
-      return status.with("state", waiting("ContainerCreating", ""));
+    if (status.state().waiting().reason().equals(BACKOFF) && change.endsBackoff()) {
+      return status.withState(waiting("ContainerCreating", ""));
     }
     boolean isRestarted =
         (role == Role.MAIN || role == Role.SIDECAR)
-            && status.object("state", "running").isPresent()
+            && status.state().running().isPresent()
             && change.restartMessage().isPresent();
     return isRestarted
         ? awaitingRestart(
@@ -84,27 +82,27 @@ record ContainerSimulation(
         : status;
   }
 
-  private ObjectValue run(ObjectValue status, boolean mayStart, Instant now) {
-    ObjectValue current = status;
+  private ContainerStatus run(ContainerStatus status, boolean mayStart, Instant now) {
+    ContainerStatus current = status;
     while (true) {
-      if (current.object("state", "running").isPresent()) {
+      if (current.state().running().isPresent()) {
         Optional<Integer> exitCode = runtime.exitCode(current);
         if (exitCode.isEmpty() && end(current).filter(end -> !end.isAfter(now)).isEmpty()) {
           return withReadiness(current, now);
         }
         current = ended(current, exitCode.orElse(rules.exitCodeOf(seed(current))), now);
-      } else if (current.object("state", "terminated").isPresent()) {
+      } else if (current.state().terminated().isPresent()) {
         return current;
       } else if (!mayStart) {
         return current;
       } else if (rules.waitingReason().isPresent()) {
-        return current.with("state", waiting(rules.waitingReason().get(), ""));
+        return current.withState(waiting(rules.waitingReason().get(), ""));
       } else if (start(current).isAfter(now)) {
         return current;
       } else {
         Optional<String> error = runtime.configError(spec);
         if (error.isPresent()) {
-          return current.with("state", waiting(CONFIG_ERROR, error.get()));
+          return current.withState(waiting(CONFIG_ERROR, error.get()));
         }
         current = started(current, now);
       }
@@ -112,106 +110,93 @@ record ContainerSimulation(
   }
 
   /// Returns when the status changes next.
-  Optional<Instant> nextChange(ObjectValue status, boolean mayStart) {
-    if (status.object("state", "running").isPresent()) {
+  Optional<Instant> nextChange(ContainerStatus status, boolean mayStart) {
+    if (status.state().running().isPresent()) {
       Optional<Instant> readiness =
-          role == Role.EPHEMERAL || status.flag("ready")
+          role == Role.EPHEMERAL || status.ready()
               ? Optional.empty()
               : rules.readyDelay().map(startedAt(status)::plus);
       return Stream.concat(end(status).stream(), readiness.stream()).min(Instant::compareTo);
     }
     // A change of the missing object ends a configuration error, not the time.
     boolean waits =
-        status.object("state", "waiting").isPresent()
-            && !status.hasTextAt(CONFIG_ERROR, "state", "waiting", "reason");
+        status.state().waiting().isPresent()
+            && !status.state().waiting().reason().equals(CONFIG_ERROR);
     return waits && mayStart && rules.waitingReason().isEmpty()
         ? Optional.of(start(status))
         : Optional.empty();
   }
 
-  private static Instant startedAt(ObjectValue status) {
-    return time(status, "state", "running", "startedAt");
+  private static Instant startedAt(ContainerStatus status) {
+    return status.state().running().startedAt().orElse(Instant.EPOCH);
   }
 
-  private static Instant time(ObjectValue status, String... path) {
-    return Timestamps.parse(status.text(path)).orElse(Instant.EPOCH);
-  }
-
-  private Optional<Instant> end(ObjectValue status) {
+  private Optional<Instant> end(ContainerStatus status) {
     return rules.duration().map(startedAt(status)::plus);
   }
 
   /// Returns when a waiting container may start.
-  private static Instant start(ObjectValue status) {
-    return !status.hasTextAt(BACKOFF, "state", "waiting", "reason")
-        ? Instant.EPOCH
-        : time(status, "lastState", "terminated", "finishedAt")
-            .plus(restartDelay(status, "lastState"));
+  private static Instant start(ContainerStatus status) {
+    ContainerStateTerminated last = status.lastState().terminated();
+    return status.state().waiting().reason().equals(BACKOFF)
+        ? last.finishedAt().orElse(Instant.EPOCH).plus(restartDelay(status, last))
+        : Instant.EPOCH;
   }
 
-  /// @param state `state` or `lastState`, where the container has terminated
-  private static Duration restartDelay(ObjectValue status, String state) {
-    Instant started = time(status, state, "terminated", "startedAt");
-    Instant finished = time(status, state, "terminated", "finishedAt");
-    return RestartPolicy.delay(
-        FieldValues.number(status, "restartCount"), Duration.between(started, finished));
+  private static Duration restartDelay(ContainerStatus status, ContainerStateTerminated run) {
+    Instant started = run.startedAt().orElse(Instant.EPOCH);
+    Instant finished = run.finishedAt().orElse(Instant.EPOCH);
+    return RestartPolicy.delay(status.restartCount(), Duration.between(started, finished));
   }
 
-  private long seed(ObjectValue status) {
-    return identity(FieldValues.number(status, "restartCount")).hashCode();
+  private long seed(ContainerStatus status) {
+    return identity(status.restartCount()).hashCode();
   }
 
   /// Identifies a run of the container.
   private String identity(int restarts) {
-    return ObjectMeta.uid(pod) + "/" + spec.text("name").orElse("") + "/" + restarts;
+    return pod.uid() + "/" + spec.name() + "/" + restarts;
   }
 
-  private ObjectValue started(ObjectValue status, Instant now) {
-    boolean isRestart = status.object("lastState", "terminated").isPresent();
-    int restarts = FieldValues.number(status, "restartCount") + (isRestart ? 1 : 0);
-    ContainerImage image = ContainerImage.parse(spec.text("image").orElse(""));
+  private ContainerStatus started(ContainerStatus status, Instant now) {
+    boolean isRestart = status.lastState().terminated().isPresent();
+    int restarts = status.restartCount() + (isRestart ? 1 : 0);
+    ContainerImage image = ContainerImage.parse(spec.image());
     return status
-        .with(
-            "state",
-            ObjectValue.of(
-                "running", ObjectValue.of("startedAt", Value.of(Timestamps.seconds(now)))))
-        .with("restartCount", Value.of(restarts))
-        .with("image", Value.of(image.name()))
-        .with("imageID", Value.of(image.id()))
-        .with("containerID", Value.of("hollow://" + Sha256.hex(identity(restarts))))
-        .with("started", Value.of(true));
+        .withState(new ContainerState().withRunning(new ContainerStateRunning().withStartedAt(now)))
+        .withRestartCount(restarts)
+        .withImage(image.name())
+        .withImageID(image.id())
+        .withContainerID("hollow://" + Sha256.hex(identity(restarts)))
+        .withStarted(true);
   }
 
-  private ObjectValue withReadiness(ObjectValue status, Instant now) {
+  private ContainerStatus withReadiness(ContainerStatus status, Instant now) {
     boolean isReady =
         rules.readyDelay().filter(delay -> !startedAt(status).plus(delay).isAfter(now)).isPresent();
-    return role == Role.EPHEMERAL ? status : status.with("ready", Value.of(isReady));
+    return role == Role.EPHEMERAL ? status : status.withReady(isReady);
   }
 
   /// Returns the status after a run has ended: it waits if the container is restarted.
-  private ObjectValue ended(ObjectValue status, int exitCode, Instant now) {
-    ObjectValue terminated = terminated(status, exitCode, now);
+  private ContainerStatus ended(ContainerStatus status, int exitCode, Instant now) {
+    ContainerStatus terminated = terminated(status, exitCode, now);
     if (!isRestartedAfter(exitCode) || RestartAllContainers.isCausedBy(spec, exitCode)) {
       return terminated;
     }
-    Duration delay = restartDelay(terminated, "state");
+    Duration delay = restartDelay(terminated, terminated.state().terminated());
     String message =
         "back-off %s restarting failed container=%s pod=%s_%s(%s)"
             .formatted(
-                GoDuration.format(delay),
-                spec.text("name").orElse(""),
-                ObjectMeta.name(pod),
-                ObjectMeta.namespace(pod),
-                ObjectMeta.uid(pod));
+                GoDuration.format(delay), spec.name(), pod.name(), pod.namespace(), pod.uid());
     return awaitingRestart(terminated, BACKOFF, message);
   }
 
-  private static ObjectValue awaitingRestart(
-      ObjectValue terminated, String reason, String message) {
+  private static ContainerStatus awaitingRestart(
+      ContainerStatus terminated, String reason, String message) {
     return terminated
-        .with("lastState", terminated.object("state").orElse(ObjectValue.empty()))
-        .with("state", waiting(reason, message))
-        .with("ready", Value.of(false));
+        .withLastState(terminated.state())
+        .withState(waiting(reason, message))
+        .withReady(false);
   }
 
   /// Whether a container that has ended is restarted.
@@ -219,67 +204,61 @@ record ContainerSimulation(
     return switch (role) {
       case SIDECAR -> true;
       case EPHEMERAL -> false;
-      case INIT -> exitCode != 0 && RestartPolicy.restarts(podSpec(), spec, exitCode);
-      case MAIN -> RestartPolicy.restarts(podSpec(), spec, exitCode);
+      case INIT -> exitCode != 0 && RestartPolicy.restarts(pod.spec(), spec, exitCode);
+      case MAIN -> RestartPolicy.restarts(pod.spec(), spec, exitCode);
     };
   }
 
-  private ObjectValue podSpec() {
-    return pod.object("spec").orElse(ObjectValue.empty());
-  }
-
-  private ObjectValue terminated(ObjectValue status, int exitCode, Instant now) {
-    ObjectValue.Builder state =
-        ObjectValue.builder()
-            .put("exitCode", exitCode)
-            .put("reason", exitCode == 0 ? "Completed" : "Error")
-            .put("startedAt", Timestamps.seconds(startedAt(status)))
-            .put("finishedAt", Timestamps.seconds(now));
-    status.at("containerID").ifPresent(id -> state.put("containerID", id));
+  private ContainerStatus terminated(ContainerStatus status, int exitCode, Instant now) {
+    var run =
+        new ContainerStateTerminated()
+            .withExitCode(exitCode)
+            .withReason(exitCode == 0 ? "Completed" : "Error")
+            .withStartedAt(startedAt(status))
+            .withFinishedAt(now)
+            .withContainerID(status.containerID());
     return status
-        .with("state", ObjectValue.of("terminated", state.build()))
+        .withState(new ContainerState().withTerminated(run))
         // Kubelets report a completed init container as ready.
-        .with("ready", Value.of(role == Role.INIT && exitCode == 0))
-        .with("started", Value.of(false));
+        .withReady(role == Role.INIT && exitCode == 0)
+        .withStarted(false);
   }
 
   /// Returns when the container ends after a request to terminate.
   ///
   /// @param grace the time after which the container is killed
-  Instant stopTime(ObjectValue status, Instant requested, Duration grace) {
-    boolean runs = status.object("state", "running").isPresent();
+  Instant stopTime(ContainerStatus status, Instant requested, Duration grace) {
+    boolean runs = status.state().running().isPresent();
     Duration delay = rules.terminationDelay();
     return runs ? requested.plus(delay.compareTo(grace) < 0 ? delay : grace) : requested;
   }
 
   /// Returns the status after the container was stopped.
-  ObjectValue stop(ObjectValue status, Duration grace, Instant now) {
-    if (status.object("state", "running").isPresent()) {
+  ContainerStatus stop(ContainerStatus status, Duration grace, Instant now) {
+    if (status.state().running().isPresent()) {
       boolean isKilled = rules.terminationDelay().compareTo(grace) > 0;
       return terminated(status, isKilled ? KILLED : rules.exitCodeOfTermination(), now);
     }
-    if (status.object("state", "terminated").isPresent()) {
+    if (status.state().terminated().isPresent()) {
       return status;
     }
-    ObjectValue unknownState =
-        ObjectValue.builder()
-            .put("exitCode", KILLED)
-            .put("reason", "ContainerStatusUnknown")
-            .put("message", "The container could not be located when the pod was terminated")
-            .build();
-    return status.with(
-        "state",
-        status
-            .object("lastState")
-            .filter(last -> !last.isEmpty())
-            .orElseGet(() -> ObjectValue.of("terminated", unknownState)));
+    if (!status.lastState().json().isEmpty()) {
+      return status.withState(status.lastState());
+    }
+    var unknown =
+        new ContainerStateTerminated()
+            .withExitCode(KILLED)
+            .withReason("ContainerStatusUnknown")
+            .withMessage("The container could not be located when the pod was terminated");
+    return status.withState(new ContainerState().withTerminated(unknown));
   }
 
   /// Whether the next containers may start: after an init container when it has succeeded, after a
   /// sidecar when it has started.
-  boolean allowsNextToStart(ObjectValue status) {
+  boolean allowsNextToStart(ContainerStatus status) {
+    ContainerStateTerminated run = status.state().terminated();
     return role == Role.SIDECAR
-        ? status.flag("started")
-        : status.integer("state", "terminated", "exitCode").equals(Optional.of(0L));
+        ? status.started().orElse(false)
+        : run.isPresent() && run.exitCode() == 0;
   }
 }

@@ -1,14 +1,18 @@
 package io.binnacle.controllers.hollownode;
 
 import io.binnacle.apimachinery.hash.Sha256;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.node.HollowNodes;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.DaemonEndpoint;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.NodeCondition;
+import io.binnacle.views.core.v1.NodeDaemonEndpoints;
+import io.binnacle.views.core.v1.NodeStatus;
+import io.binnacle.views.core.v1.NodeSystemInfo;
+import io.binnacle.views.meta.v1.Condition;
+import io.binnacle.views.meta.v1.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +26,6 @@ import java.util.function.Function;
 ///
 /// @param kubelets returns the address of the kubelet of a node, by the name of the node
 record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress> kubelets) {
-  static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
 
   private static final String VERSION = "v1.36.3";
   private static final Duration REPORT_INTERVAL = Duration.ofMinutes(5);
@@ -31,33 +34,32 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
       Map.of("cpu", "32", "memory", "256Gi", "ephemeral-storage", "1Ti", "pods", "250");
 
   /// The features that a kubelet with default feature gates declares, sorted as the API requires.
-  private static final ListValue DECLARED_FEATURES =
-      ListValue.of(
-          Value.of("ExtendWebSocketsToKubelet"),
-          Value.of("InPlacePodLevelResourcesVerticalScaling"),
-          Value.of("InPlacePodVerticalScalingInitContainers"),
-          Value.of("RestartAllContainersOnContainerExits"));
+  private static final List<String> DECLARED_FEATURES =
+      List.of(
+          "ExtendWebSocketsToKubelet",
+          "InPlacePodLevelResourcesVerticalScaling",
+          "InPlacePodVerticalScalingInitContainers",
+          "RestartAllContainersOnContainerExits");
 
   /// The conditions of healthy nodes: type, status, reason, message.
-  private static final List<Conditions.Condition> HEALTHY =
+  private static final List<Condition> HEALTHY =
       List.of(
-          new Conditions.Condition(
+          Conditions.of(
               "MemoryPressure",
               "False",
               "KubeletHasSufficientMemory",
               "kubelet has sufficient memory available"),
-          new Conditions.Condition(
+          Conditions.of(
               "DiskPressure", "False", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
-          new Conditions.Condition(
+          Conditions.of(
               "PIDPressure",
               "False",
               "KubeletHasSufficientPID",
               "kubelet has sufficient PID available"),
-          new Conditions.Condition(
-              "Ready", "True", "KubeletReady", "kubelet is posting ready status"));
+          Conditions.of("Ready", "True", "KubeletReady", "kubelet is posting ready status"));
 
   /// Builds one of the controller's own nodes.
-  ObjectValue create(int index, Instant now) {
+  Node create(int index, Instant now) {
     String name = HollowNodes.name(index);
     Map<String, String> labels = new TreeMap<>();
     labels.put("beta.kubernetes.io/arch", "amd64");
@@ -70,50 +72,32 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
           "topology.kubernetes.io/zone", settings.zones().get(index % settings.zones().size()));
     }
     labels.putAll(settings.labels());
-    ObjectValue metadata =
-        ObjectValue.builder()
-            .put("name", name)
-            .put("labels", texts(labels))
-            .put(
-                "annotations",
-                texts(
-                    Map.of(
-                        HollowNodes.HOLLOW_ANNOTATION,
-                        "true",
-                        "volumes.kubernetes.io/controller-managed-attach-detach",
-                        "true")))
-            .build();
     return report(
-        ObjectValue.builder()
-            .put("apiVersion", "v1")
-            .put("kind", "Node")
-            .put("metadata", metadata)
-            .build(),
+        new Node()
+            .withMetadata(new ObjectMeta().withName(name).withLabels(labels))
+            .withAnnotation(HollowNodes.HOLLOW_ANNOTATION, "true")
+            .withAnnotation("volumes.kubernetes.io/controller-managed-attach-detach", "true"),
         now);
   }
 
-  private static ObjectValue texts(Map<String, String> members) {
-    ObjectValue.Builder object = ObjectValue.builder();
-    members.forEach(object::put);
-    return object.build();
-  }
-
   /// Whether the status of a node differs from what its kubelet would report.
-  boolean isOutdated(ObjectValue node) {
+  boolean isOutdated(Node node) {
     return !report(node, latestReport(node)).equals(node);
   }
 
-  private static Instant latestReport(ObjectValue node) {
-    return Timestamps.parse(
-            Conditions.find(node, "Ready").flatMap(ready -> ready.text("lastHeartbeatTime")))
-        .orElse(Instant.EPOCH);
+  private static Instant latestReport(Node node) {
+    return condition(node, "Ready").flatMap(NodeCondition::lastHeartbeatTime).orElse(Instant.EPOCH);
+  }
+
+  private static Optional<NodeCondition> condition(Node node, String type) {
+    return node.status().conditions().find(condition -> condition.type().equals(type));
   }
 
   /// Returns when the status of a node is reported next. The interval varies, so that nodes that
   /// have started together do not always report together.
-  static Instant nextReport(ObjectValue node) {
+  static Instant nextReport(Node node) {
     Instant latest = latestReport(node);
-    int seed = (ObjectMeta.name(node) + latest.getEpochSecond()).hashCode();
+    int seed = (node.name() + latest.getEpochSecond()).hashCode();
     return latest.plus(REPORT_INTERVAL).minusSeconds(Math.floorMod(seed, 60));
   }
 
@@ -121,9 +105,9 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
   /// conditions and the resources of device plugins, except conditions with the status `Unknown`.
   ///
   /// @param heartbeat the time of the report
-  ObjectValue report(ObjectValue node, Instant heartbeat) {
-    ObjectValue status = node.object("status").orElse(ObjectValue.empty());
-    ObjectValue capacity = status.object("capacity").orElse(ObjectValue.empty());
+  Node report(Node node, Instant heartbeat) {
+    // This runs for each new pod, so the quantities are copied without parsing them.
+    ObjectValue capacity = node.status().capacity().json();
     Map<String, String> resources = new TreeMap<>(CAPACITY);
     resources.putAll(settings.capacity());
     for (Map.Entry<String, String> resource : resources.entrySet()) {
@@ -132,70 +116,55 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
       }
     }
     ObjectValue allocatable =
-        ObjectValue.builder()
-            .putAll(capacity)
-            .putAll(status.object("allocatable").orElse(ObjectValue.empty()))
-            .build();
-    KubeletAddress kubelet = kubelets.apply(ObjectMeta.name(node));
-    ObjectValue updated =
-        status
-            .with("capacity", capacity)
-            .with("allocatable", allocatable)
-            .with("conditions", conditions(node, heartbeat))
-            .with("addresses", kubelet.nodeAddresses())
-            .with(
-                "daemonEndpoints",
-                ObjectValue.of("kubeletEndpoint", ObjectValue.of("Port", Value.of(kubelet.port()))))
-            .with("declaredFeatures", DECLARED_FEATURES);
-    ObjectValue reported =
-        node.with(
-            "status",
-            status.has("nodeInfo") && !status.hasTextAt("", "nodeInfo", "kubeletVersion")
-                ? updated
-                : updated.with("nodeInfo", nodeInfo(ObjectMeta.name(node))));
+        ObjectValue.builder().putAll(capacity).putAll(node.status().allocatable().json()).build();
+    KubeletAddress kubelet = kubelets.apply(node.name());
+    NodeStatus status =
+        NodeStatus.of(
+                node.status().json().with("capacity", capacity).with("allocatable", allocatable))
+            .withConditions(conditions(node, heartbeat))
+            .withAddresses(kubelet.nodeAddresses())
+            .withDaemonEndpoints(
+                new NodeDaemonEndpoints()
+                    .withKubeletEndpoint(new DaemonEndpoint().withPort(kubelet.port())))
+            .withDeclaredFeatures(DECLARED_FEATURES);
+    Node reported =
+        node.withStatus(
+            status.nodeInfo().kubeletVersion().isEmpty()
+                ? status.withNodeInfo(nodeInfo(node.name()))
+                : status);
     return NodeRetirement.isRetired(node) ? NodeRetirement.withoutRoom(reported) : reported;
   }
 
-  private static ListValue conditions(ObjectValue node, Instant heartbeat) {
-    List<Value> conditions = new ArrayList<>();
-    for (Conditions.Condition healthy : HEALTHY) {
-      Optional<ObjectValue> existing =
-          Conditions.find(node, healthy.type())
-              .filter(before -> !before.hasTextAt("Unknown", "status"));
-      ObjectValue condition =
-          existing.orElseGet(
-              () ->
-                  ObjectValue.builder()
-                      .put("type", healthy.type())
-                      .put("status", healthy.status())
-                      .put("lastTransitionTime", Timestamps.seconds(heartbeat))
-                      .put("reason", healthy.reason())
-                      .put("message", healthy.message())
-                      .build());
-      conditions.add(condition.with("lastHeartbeatTime", Value.of(Timestamps.seconds(heartbeat))));
+  private static List<NodeCondition> conditions(Node node, Instant heartbeat) {
+    List<NodeCondition> conditions = new ArrayList<>();
+    for (Condition healthy : HEALTHY) {
+      conditions.add(
+          condition(node, healthy.type())
+              .filter(before -> !before.status().equals(Conditions.UNKNOWN))
+              .orElseGet(() -> NodeCondition.of(healthy.json()).withLastTransitionTime(heartbeat))
+              .withLastHeartbeatTime(heartbeat));
     }
-    for (ObjectValue other : node.objects("status", "conditions")) {
-      if (HEALTHY.stream().noneMatch(condition -> other.hasTextAt(condition.type(), "type"))) {
+    for (NodeCondition other : node.status().conditions()) {
+      if (HEALTHY.stream().noneMatch(healthy -> healthy.type().equals(other.type()))) {
         conditions.add(other);
       }
     }
-    return new ListValue(conditions);
+    return conditions;
   }
 
-  private static ObjectValue nodeInfo(String name) {
+  private static NodeSystemInfo nodeInfo(String name) {
     String id = Sha256.hex(name);
     String uuid = id.replaceFirst("^(.{8})(.{4})(.{4})(.{4})(.{12}).*$", "$1-$2-$3-$4-$5");
-    return ObjectValue.builder()
-        .put("machineID", id.substring(0, 32))
-        .put("systemUUID", uuid)
-        .put("bootID", uuid)
-        .put("kernelVersion", "6.12.0")
-        .put("osImage", "Binnacle hollow node")
-        .put("containerRuntimeVersion", "hollow://" + VERSION.substring(1))
-        .put("kubeletVersion", VERSION)
-        .put("kubeProxyVersion", "")
-        .put("operatingSystem", "linux")
-        .put("architecture", "amd64")
-        .build();
+    return new NodeSystemInfo()
+        .withMachineID(id.substring(0, 32))
+        .withSystemUUID(uuid)
+        .withBootID(uuid)
+        .withKernelVersion("6.12.0")
+        .withOsImage("Binnacle hollow node")
+        .withContainerRuntimeVersion("hollow://" + VERSION.substring(1))
+        .withKubeletVersion(VERSION)
+        .withKubeProxyVersion("")
+        .withOperatingSystem("linux")
+        .withArchitecture("amd64");
   }
 }

@@ -1,30 +1,35 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.common.node.Nodes;
+import io.binnacle.controllers.common.node.RealNodes;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.kubelet.HollowKubelet;
 import io.binnacle.controllers.hollownode.kubelet.KubeletAccess;
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.RealNodes;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.ResourceObject;
+import io.binnacle.views.ResourceType;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ConfigMap;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Secret;
+import io.binnacle.views.meta.v1.DeleteOptions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,15 +43,14 @@ import java.util.stream.Stream;
 
 /// Simulates the kubelets of all hollow nodes: maintains the Nodes, their Leases and the status of
 /// their pods.
-final class HollowNodesController implements Controller, BootstrapObjects, KubeletHost, Lifecycle {
-  private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
-  private static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
+final class HollowNodesController
+    implements TypedController, BootstrapObjects, KubeletHost, Lifecycle {
 
   /// The ConfigMaps and Secrets that containers started with may take a sixteenth of the heap.
   private static final int HEAP_PER_REMEMBERED_BYTE = 16;
 
   private final HollowNodesSettings settings;
-  private final Informer nodes;
+  private final TypedInformer<Node> nodes;
   private final RealNodes realNodes;
   private final ExportedNodes exportedNodes;
   private final InformerCluster cluster;
@@ -63,13 +67,13 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
       HollowNodesSettings settings, List<AddressRange> pools, PluginContext context)
       throws SpiException {
     this.settings = settings;
-    this.nodes = context.informer(HollowNode.NODES);
+    this.nodes = TypedInformer.of(context, Node.TYPE);
     this.realNodes = new RealNodes(nodes);
     this.exportedNodes = new ExportedNodes(nodes);
     this.clock = context.clock();
-    Informer allPods = context.informer(Pods.RESOURCE);
-    Informer configMaps = context.informer(CONFIG_MAPS);
-    Informer secrets = context.informer(SECRETS);
+    TypedInformer<Pod> allPods = TypedInformer.of(context, Pod.TYPE);
+    var configMaps = context.informer(ConfigMap.TYPE.resource());
+    var secrets = context.informer(Secret.TYPE.resource());
     ReferencedObjects objects =
         new ReferencedObjects(
             each -> (each.kind() == Reference.Kind.SECRET ? secrets : configMaps).get(each.key()),
@@ -142,49 +146,49 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(HollowNode.NODES, this::affectedByNode),
-        new ChangeTrigger(Pods.RESOURCE, pods::changed),
-        waitingPods(CONFIG_MAPS, Reference.Kind.CONFIG_MAP),
-        waitingPods(SECRETS, Reference.Kind.SECRET));
+        Triggers.onChange(Node.TYPE, this::affectedByNode),
+        Triggers.onChange(Pod.TYPE, pods::changed),
+        waitingPods(ConfigMap.TYPE, Reference.Kind.CONFIG_MAP),
+        waitingPods(Secret.TYPE, Reference.Kind.SECRET));
   }
 
-  private ChangeTrigger waitingPods(GroupVersionResource resource, Reference.Kind kind) {
-    return new ChangeTrigger(
-        resource,
+  private <T extends ResourceObject<T>> ChangeTrigger waitingPods(
+      ResourceType<T> type, Reference.Kind kind) {
+    return Triggers.onChange(
+        type,
         (before, after) ->
             after
                 .or(() -> before)
-                .map(object -> pods.waitingFor(new Reference(kind, ObjectMeta.key(object))))
+                .map(object -> pods.waitingFor(new Reference(kind, object.key())))
                 .orElse(List.of()));
   }
 
-  private Collection<ObjectKey> affectedByNode(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    String name = after.or(() -> before).map(ObjectMeta::name).orElse("");
+  private Collection<ObjectKey> affectedByNode(Optional<Node> before, Optional<Node> after) {
+    String name = after.or(() -> before).map(Node::name).orElse("");
     List<ObjectKey> keys = new ArrayList<>();
     keys.add(new ObjectKey("", name));
-    if (becomes(HollowNodes::isHollow, before, after)
+    if (becomes(node -> HollowNodes.isHollow(node.json()), before, after)
         || becomes(NodeRetirement::isRetired, before, after)) {
       keys.add(NodeLeases.key(name));
-      cluster.podsOn(name).forEach(pod -> keys.add(ObjectMeta.key(pod)));
+      cluster.podsOn(name).forEach(pod -> keys.add(pod.key()));
     }
     if (!allocatable(before).equals(allocatable(after))) {
       keys.addAll(pods.waitingForRoom(name));
     }
     if (settings.yieldToRealNodes()
         && (becomes(RealNodes::isReal, before, after)
-            || becomes(HollowNodes::isExported, before, after))) {
+            || becomes(node -> HollowNodes.isExported(node.json()), before, after))) {
       keys.addAll(ownNodes());
     }
     return keys;
   }
 
-  private static Optional<ObjectValue> allocatable(Optional<ObjectValue> node) {
-    return node.flatMap(present -> present.object("status", "allocatable"));
+  private static Optional<ObjectValue> allocatable(Optional<Node> node) {
+    return node.map(present -> present.status().allocatable().json());
   }
 
   private static boolean becomes(
-      Predicate<ObjectValue> state, Optional<ObjectValue> before, Optional<ObjectValue> after) {
+      Predicate<Node> state, Optional<Node> before, Optional<Node> after) {
     return after.filter(state).isPresent() && before.filter(state).isEmpty();
   }
 
@@ -195,7 +199,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client)
+  public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
     if (NodeLeases.isKey(key)) {
       return leases.renew(key, client);
@@ -203,8 +207,8 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
     return key.namespace().isEmpty() ? reconcileNode(key, client) : pods.reconcile(key, client);
   }
 
-  private Result reconcileNode(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> found = nodes.get(key);
+  private Result reconcileNode(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<Node> found = nodes.get(key);
     Optional<Integer> index = HollowNodes.index(key.name());
     Optional<String> replacement =
         settings.yieldToRealNodes() && index.isPresent() ? realNodes.any() : Optional.empty();
@@ -215,21 +219,21 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
     if (found.isEmpty()) {
       leases.forget(key.name());
       if (index.filter(number -> number < count).isPresent() && replacement.isEmpty()) {
-        var _ = client.create(HollowNode.NODES, "", hollowNode.create(index.get(), now));
+        client.create(hollowNode.create(index.get(), now));
       }
       return new Result.Done();
     }
-    ObjectValue node = found.get();
-    if (!HollowNodes.isHollow(node) || ObjectMeta.isBeingDeleted(node)) {
+    Node node = found.get();
+    if (!HollowNodes.isHollow(node.json()) || node.isBeingDeleted()) {
       return new Result.Done();
     }
     boolean isRetired = NodeRetirement.isRetired(node);
     // Deleting a retired node that the user now asks for brings it back as a new one.
     boolean isWantedAgain = isRetired && !settings.yieldToRealNodes();
     // The dump of a Binnacle cluster has numbered nodes, which only `--nodes` removes.
-    boolean isKept = settings.yieldToRealNodes() && HollowNodes.isExported(node);
+    boolean isKept = settings.yieldToRealNodes() && HollowNodes.isExported(node.json());
     if (!isKept && index.filter(number -> number >= count || isWantedAgain).isPresent()) {
-      client.delete(HollowNode.NODES, key, ObjectValue.empty());
+      client.delete(Node.TYPE, key, new DeleteOptions());
       return new Result.Done();
     }
     if (!isRetired && replacement.isPresent()) {
@@ -239,12 +243,10 @@ final class HollowNodesController implements Controller, BootstrapObjects, Kubel
     return report(node, now, client);
   }
 
-  private Result report(ObjectValue node, Instant now, ControllerClient client)
-      throws SpiException {
+  private Result report(Node node, Instant now, TypedClient client) throws SpiException {
     Instant next = HollowNode.nextReport(node);
     boolean isDue = !next.isAfter(now) || hollowNode.isOutdated(node);
-    ObjectValue current =
-        isDue ? client.update(HollowNode.NODES, "status", hollowNode.report(node, now)) : node;
+    Node current = isDue ? client.updateStatus(hollowNode.report(node, now)) : node;
     return new Result.Again(Duration.between(now, HollowNode.nextReport(current)));
   }
 }

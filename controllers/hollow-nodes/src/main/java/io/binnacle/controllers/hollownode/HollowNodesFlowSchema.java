@@ -1,9 +1,12 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.flowcontrol.v1.FlowSchema;
+import io.binnacle.views.flowcontrol.v1.FlowSchemaSpec;
+import io.binnacle.views.flowcontrol.v1.PolicyRulesWithSubjects;
+import io.binnacle.views.flowcontrol.v1.ResourcePolicyRule;
+import io.binnacle.views.flowcontrol.v1.ServiceAccountSubject;
+import io.binnacle.views.flowcontrol.v1.Subject;
 import java.util.List;
 
 /// The FlowSchema that gives the Leases of hollow nodes the priority level of those of kubelets.
@@ -15,51 +18,34 @@ final class HollowNodesFlowSchema {
 
   /// The server knows its own FlowSchemas by this annotation. With `true` it would delete this one,
   /// which is none of its defaults.
-  private static final ObjectValue OWN =
-      ObjectValue.of("apf.kubernetes.io/autoupdate-spec", Value.of("false"));
+  private static final String AUTO_UPDATE = "apf.kubernetes.io/autoupdate-spec";
 
   private HollowNodesFlowSchema() {}
 
   static ObjectValue object() {
-    ObjectValue account =
-        ObjectValue.builder()
-            .put("namespace", "kube-system")
-            .put("name", HollowNodesFactory.NAME)
-            .build();
-    ObjectValue subject =
-        ObjectValue.builder().put("kind", "ServiceAccount").put("serviceAccount", account).build();
-    ObjectValue leases =
-        ObjectValue.builder()
-            .put("verbs", listOf("*"))
-            .put("apiGroups", listOf("coordination.k8s.io"))
-            .put("resources", listOf("leases"))
-            .put("namespaces", listOf(NodeLeases.NAMESPACE))
-            .build();
-    ObjectValue rule =
-        ObjectValue.builder()
-            .put("subjects", ListValue.of(subject))
-            .put("resourceRules", ListValue.of(leases))
-            .build();
-    return ObjectValue.builder()
-        .put("apiVersion", "flowcontrol.apiserver.k8s.io/v1")
-        .put("kind", "FlowSchema")
-        .put("metadata", named("binnacle-" + HollowNodesFactory.NAME).with("annotations", OWN))
-        .put(
-            "spec",
-            ObjectValue.builder()
-                .put("priorityLevelConfiguration", named("node-high"))
-                .put("matchingPrecedence", PRECEDENCE)
-                .put("distinguisherMethod", ObjectValue.of("type", Value.of("ByUser")))
-                .put("rules", ListValue.of(rule))
-                .build())
-        .build();
-  }
-
-  private static ObjectValue named(String name) {
-    return ObjectValue.of("name", Value.of(name));
-  }
-
-  private static ListValue listOf(String text) {
-    return new ListValue(FieldValues.listOf(List.of(text)));
+    var account =
+        new ServiceAccountSubject().withNamespace("kube-system").withName(HollowNodesFactory.NAME);
+    var leases =
+        new ResourcePolicyRule()
+            .withVerbs(List.of("*"))
+            .withApiGroups(List.of("coordination.k8s.io"))
+            .withResources(List.of("leases"))
+            .withNamespaces(List.of(NodeLeases.NAMESPACE));
+    var rule =
+        new PolicyRulesWithSubjects()
+            .withSubjects(
+                List.of(new Subject().withKind("ServiceAccount").withServiceAccount(account)))
+            .withResourceRules(List.of(leases));
+    var spec =
+        new FlowSchemaSpec()
+            .withPriorityLevelConfiguration(level -> level.withName("node-high"))
+            .withMatchingPrecedence(PRECEDENCE)
+            .withDistinguisherMethod(method -> method.withType("ByUser"))
+            .withRules(List.of(rule));
+    return new FlowSchema()
+        .withName("binnacle-" + HollowNodesFactory.NAME)
+        .withAnnotation(AUTO_UPDATE, "false")
+        .withSpec(spec)
+        .json();
   }
 }

@@ -1,9 +1,11 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.rbac.v1.ClusterRole;
+import io.binnacle.views.rbac.v1.ClusterRoleBinding;
+import io.binnacle.views.rbac.v1.PolicyRule;
+import io.binnacle.views.rbac.v1.RoleRef;
+import io.binnacle.views.rbac.v1.Subject;
 import java.util.List;
 
 /// The ClusterRole of the controller, with the permissions of all kubelets together, and its
@@ -15,53 +17,33 @@ final class HollowNodesRole {
   private HollowNodesRole() {}
 
   static List<ObjectValue> objects() {
-    ObjectValue role =
-        object("ClusterRole")
-            .put(
-                "rules",
-                ListValue.of(
-                    rule("", "nodes", "get", "list", "watch", "create", "update", "delete"),
-                    rule("", "nodes/status", "update"),
-                    rule("", "pods", "get", "list", "watch", "delete"),
-                    rule("", "pods/status", "update"),
-                    rule("coordination.k8s.io", "leases", "get", "create", "update"),
-                    rule("", "events", "create", "patch", "update"),
-                    rule("events.k8s.io", "events", "create", "patch", "update")))
-            .build();
-    ObjectValue binding =
-        object("ClusterRoleBinding")
-            .put(
-                "roleRef",
-                ObjectValue.builder()
-                    .put("apiGroup", GROUP)
-                    .put("kind", "ClusterRole")
-                    .put("name", NAME)
-                    .build())
-            .put(
-                "subjects",
-                ListValue.of(
-                    ObjectValue.builder()
-                        .put("kind", "ServiceAccount")
-                        .put("name", HollowNodesFactory.NAME)
-                        .put("namespace", "kube-system")
-                        .build()))
-            .build();
-    return List.of(role, binding);
+    List<PolicyRule> rules =
+        List.of(
+            rule("", "nodes", "get", "list", "watch", "create", "update", "delete"),
+            rule("", "nodes/status", "update"),
+            rule("", "pods", "get", "list", "watch", "delete"),
+            rule("", "pods/status", "update"),
+            rule("coordination.k8s.io", "leases", "get", "create", "update"),
+            rule("", "events", "create", "patch", "update"),
+            rule("events.k8s.io", "events", "create", "patch", "update"));
+    var account =
+        new Subject()
+            .withKind("ServiceAccount")
+            .withName(HollowNodesFactory.NAME)
+            .withNamespace("kube-system");
+    var binding =
+        new ClusterRoleBinding()
+            .withName(NAME)
+            .withRoleRef(new RoleRef().withApiGroup(GROUP).withKind("ClusterRole").withName(NAME))
+            .withSubjects(List.of(account));
+    return List.of(new ClusterRole().withName(NAME).withRules(rules).json(), binding.json());
   }
 
-  private static ObjectValue.Builder object(String kind) {
-    return ObjectValue.builder()
-        .put("apiVersion", GROUP + "/v1")
-        .put("kind", kind)
-        .put("metadata", ObjectValue.of("name", Value.of(NAME)));
-  }
-
-  private static ObjectValue rule(String group, String resource, String... verbs) {
-    return ObjectValue.builder()
-        .put("apiGroups", new ListValue(FieldValues.listOf(List.of(group))))
-        .put("resources", new ListValue(FieldValues.listOf(List.of(resource))))
-        .put("verbs", new ListValue(FieldValues.listOf(List.of(verbs))))
-        .build();
+  private static PolicyRule rule(String group, String resource, String... verbs) {
+    return new PolicyRule()
+        .withApiGroups(List.of(group))
+        .withResources(List.of(resource))
+        .withVerbs(List.of(verbs));
   }
 
   /// Returns the existing object with the current rules, since a new version of the server may need

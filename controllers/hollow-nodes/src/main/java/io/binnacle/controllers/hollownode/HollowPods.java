@@ -1,19 +1,20 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.controllers.hollownode.reference.WaitingPods;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.DeleteOptions;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,14 +26,14 @@ import java.util.stream.Stream;
 
 /// Writes the status of pods on hollow nodes, and removes those that have ended. Thread-safe.
 final class HollowPods {
-  private static final int NOT_FOUND = 404;
+
   private static final Duration ADDRESS_RETRY = Duration.ofSeconds(5);
 
   private final String hostAddress;
   private final boolean requiresReferences;
   private final HollowNode hollowNode;
   private final InformerCluster cluster;
-  private final Informer pods;
+  private final TypedInformer<Pod> pods;
   private final PodAddresses addresses;
   private final ReferencedObjects objects;
   private final Clock clock;
@@ -45,7 +46,7 @@ final class HollowPods {
       HollowNodesSettings settings,
       HollowNode hollowNode,
       InformerCluster cluster,
-      Informer pods,
+      TypedInformer<Pod> pods,
       PodAddresses addresses,
       ReferencedObjects objects,
       Clock clock) {
@@ -62,13 +63,13 @@ final class HollowPods {
 
   /// Records a change of a pod, and returns the pod's key if it is assigned to a node, and the pods
   /// for whose resize it may have made room.
-  List<ObjectKey> changed(Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    String node = before.map(Pods::node).orElse("");
+  List<ObjectKey> changed(Optional<Pod> before, Optional<Pod> after) {
+    String node = before.map(it -> it.spec().nodeName()).orElse("");
     AdmittedPods.Usage usage = admitted.on(node);
     admitted.update(before, after);
     return Stream.concat(
-            after.or(() -> before).filter(pod -> !Pods.node(pod).isEmpty()).stream()
-                .map(ObjectMeta::key),
+            after.or(() -> before).filter(pod -> !pod.spec().nodeName().isEmpty()).stream()
+                .map(Pod::key),
             usage.equals(admitted.on(node)) ? Stream.empty() : waitingForRoom(node).stream())
         .toList();
   }
@@ -83,9 +84,9 @@ final class HollowPods {
     return waiting.waitingFor(reference);
   }
 
-  Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+  Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     resizes.release(key);
-    Optional<ObjectValue> found = pods.get(key);
+    Optional<Pod> found = pods.get(key);
     if (found.filter(pod -> !Pods.hasEnded(pod)).isEmpty()) {
       addresses.release(key);
     }
@@ -93,44 +94,38 @@ final class HollowPods {
       forget(key);
       return new Result.Done();
     }
-    ObjectValue pod = found.get();
-    Optional<ObjectValue> node = cluster.node(Pods.node(pod));
+    Pod pod = found.get();
+    Optional<Node> node = cluster.node(pod.spec().nodeName());
     if (node.isEmpty()) {
       return new Result.Done();
     }
-    if (NodeRetirement.isRetired(node.get())
-        && !Pods.hasEnded(pod)
-        && !ObjectMeta.isBeingDeleted(pod)) {
-      NodeRetirement.turnAway(withType(pod), client);
+    if (NodeRetirement.isRetired(node.get()) && !Pods.hasEnded(pod) && !pod.isBeingDeleted()) {
+      NodeRetirement.turnAway(pod, client);
       return new Result.Done();
     }
     Instant now = clock.instant();
-    if (PodAdmission.isNew(pod) && !Pods.hasEnded(pod) && !ObjectMeta.isBeingDeleted(pod)) {
+    if (PodAdmission.isNew(pod) && !Pods.hasEnded(pod) && !pod.isBeingDeleted()) {
       // A node that has just become hollow has not yet reported what it has.
-      ObjectValue reported = hollowNode.report(node.get(), now);
+      Node reported = hollowNode.report(node.get(), now);
       Optional<PodAdmission.Rejection> rejection =
-          new PodAdmission(Node.of(reported), admitted.on(Pods.node(pod))).check(pod);
+          new PodAdmission(ParsedNode.of(reported), admitted.on(pod.spec().nodeName())).check(pod);
       if (rejection.isPresent()) {
-        var _ = client.update(Pods.RESOURCE, "status", rejection.get().applyTo(pod, now));
+        client.updateStatus(rejection.get().applyTo(pod, now));
         client.recordEvent(
-            withType(pod), EventType.WARNING, rejection.get().reason(), rejection.get().message());
+            pod, EventType.WARNING, rejection.get().reason(), rejection.get().message());
         return new Result.Done();
       }
     }
     Optional<String> shortage =
         AllocatedResources.isResized(pod) && !Pods.hasEnded(pod)
-            ? resizes.reserve(pod, Node.of(hollowNode.report(node.get(), now)))
+            ? resizes.reserve(pod, ParsedNode.of(hollowNode.report(node.get(), now)))
             : Optional.empty();
     return simulate(pod, addresses(pod, node.get()), shortage, now, client);
   }
 
   /// @param shortage why the pod's resize is deferred
   private Result simulate(
-      ObjectValue pod,
-      List<String> podIps,
-      Optional<String> shortage,
-      Instant now,
-      ControllerClient client)
+      Pod pod, List<String> podIps, Optional<String> shortage, Instant now, TypedClient client)
       throws SpiException {
     PodRuntime runtime =
         new PodRuntime(pod, requiresReferences, objects.current(), cluster.processes());
@@ -142,31 +137,32 @@ final class HollowPods {
     if (PodAdmission.isNew(pod)) {
       reportProblems(pod, podIps, client);
     }
-    for (ContainerState container : ContainerState.of(step.pod())) {
+    for (PodContainer container : PodContainer.inStartOrder(step.pod())) {
       if (container.hasStarted()) {
-        objects.remember(
-            pod, container.spec(), container.status().integer("restartCount").orElse(0L));
+        objects.remember(pod, container.spec(), container.status().restartCount());
       }
     }
     if (!step.pod().equals(pod)) {
-      var _ = client.update(Pods.RESOURCE, "status", step.pod());
+      client.updateStatus(step.pod());
     }
     Optional<Instant> repetition =
         events.record(
             new KubeletEvents(pod, step.pod(), mountErrors),
             now,
             event ->
-                client.recordEvent(
-                    withType(pod),
-                    event.fieldPath(),
-                    event.type(),
-                    event.reason(),
-                    event.message()));
-    if (waiting.set(ObjectMeta.key(pod), awaited)) {
+                client
+                    .untyped()
+                    .recordEvent(
+                        pod.withTypeMeta().json(),
+                        event.fieldPath(),
+                        event.type(),
+                        event.reason(),
+                        event.message()));
+    if (waiting.set(pod.key(), awaited)) {
       return new Result.Again(Duration.ZERO);
     }
     if (step.isOver()) {
-      remove(pod, client);
+      client.delete(pod, new DeleteOptions().withGracePeriodSeconds(0));
       return new Result.Done();
     }
     if (podIps.isEmpty()) {
@@ -185,9 +181,9 @@ final class HollowPods {
     cluster.processes().forget(pod);
   }
 
-  private List<String> addresses(ObjectValue pod, ObjectValue node) {
+  private List<String> addresses(Pod pod, Node node) {
     // Endpoints on loopback are refused, which would leave the pod's Services without any.
-    if (pod.flag("spec", "hostNetwork") && !isLoopback(hostAddress)) {
+    if (pod.spec().hostNetwork() && !isLoopback(hostAddress)) {
       return List.of(hostAddress);
     }
     List<String> existing = PodAddresses.of(pod);
@@ -202,38 +198,17 @@ final class HollowPods {
     }
   }
 
-  private static void reportProblems(
-      ObjectValue pod, List<String> podIps, ControllerClient client) {
-    ObjectValue regarding = withType(pod);
+  private static void reportProblems(Pod pod, List<String> podIps, TypedClient client) {
+
     for (String problem : new PodRules(pod).problems()) {
-      client.recordEvent(regarding, EventType.WARNING, "InvalidRule", problem);
+      client.recordEvent(pod, EventType.WARNING, "InvalidRule", problem);
     }
     if (podIps.isEmpty()) {
       client.recordEvent(
-          regarding,
+          pod,
           EventType.WARNING,
           "FailedCreatePodSandBox",
           "Failed to create pod sandbox: no IP addresses available in the range of the node");
-    }
-  }
-
-  private static ObjectValue withType(ObjectValue pod) {
-    return pod.with("apiVersion", Value.of("v1")).with("kind", Value.of("Pod"));
-  }
-
-  /// Removes a pod that is being deleted and whose containers have ended, as kubelets do.
-  private static void remove(ObjectValue pod, ControllerClient client) throws SpiException {
-    ObjectValue options =
-        ObjectValue.builder()
-            .put("gracePeriodSeconds", 0)
-            .put("preconditions", ObjectValue.of("uid", Value.of(ObjectMeta.uid(pod))))
-            .build();
-    try {
-      client.delete(Pods.RESOURCE, ObjectMeta.key(pod), options);
-    } catch (ControllerClient.ApiFailure e) {
-      if (e.status().code() != NOT_FOUND) {
-        throw e;
-      }
     }
   }
 }

@@ -1,28 +1,28 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.controllers.hollownode.kubelet.HollowCluster;
 import io.binnacle.controllers.hollownode.kubelet.Processes;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.PodsByNode;
 import io.binnacle.kinds.node.HollowNodes;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// Finds hollow nodes and their pods in informers. Thread-safe.
 final class InformerCluster implements HollowCluster {
-  private static final Function<ObjectValue, List<String>> PORT = InformerCluster::port;
+  private static final Indexer<Node> PORT = new Indexer<>(Node.TYPE, InformerCluster::port);
 
-  private final Informer nodes;
-  private final Informer pods;
+  private final TypedInformer<Node> nodes;
+  private final TypedInformer<Pod> pods;
   private final Processes processes;
   private final PodsByNode podsByNode;
-  private final Informer.Index nodesByPort;
+  private final TypedInformer.Index<Node> nodesByPort;
 
-  InformerCluster(Informer nodes, Informer pods, Processes processes) {
+  InformerCluster(TypedInformer<Node> nodes, TypedInformer<Pod> pods, Processes processes) {
     this.processes = processes;
     this.nodes = nodes;
     this.pods = pods;
@@ -30,27 +30,25 @@ final class InformerCluster implements HollowCluster {
     this.nodesByPort = nodes.index(PORT);
   }
 
-  private static List<String> port(ObjectValue node) {
-    return HollowNodes.isHollow(node)
-        ? node.integer("status", "daemonEndpoints", "kubeletEndpoint", "Port").stream()
-            .map(port -> Long.toString(port))
-            .toList()
+  private static List<String> port(Node node) {
+    return HollowNodes.isHollow(node.json())
+        ? List.of(Integer.toString(node.status().daemonEndpoints().kubeletEndpoint().port()))
         : List.of();
   }
 
   /// Returns a node if it is hollow.
-  Optional<ObjectValue> node(String name) {
-    return nodes.get(new ObjectKey("", name)).filter(HollowNodes::isHollow);
+  Optional<Node> node(String name) {
+    return nodes.get(new ObjectKey("", name)).filter(node -> HollowNodes.isHollow(node.json()));
   }
 
   @Override
-  public List<ObjectValue> nodesAt(int port) {
+  public List<Node> nodesAt(int port) {
     return nodesByPort.get(Integer.toString(port));
   }
 
   @Override
-  public Optional<ObjectValue> pod(ObjectKey key) {
-    return pods.get(key).filter(pod -> node(Pods.node(pod)).isPresent());
+  public Optional<Pod> pod(ObjectKey key) {
+    return pods.get(key).filter(pod -> node(pod.spec().nodeName()).isPresent());
   }
 
   @Override
@@ -59,7 +57,7 @@ final class InformerCluster implements HollowCluster {
   }
 
   @Override
-  public List<ObjectValue> podsOn(String node) {
+  public List<Pod> podsOn(String node) {
     return podsByNode.on(node);
   }
 }

@@ -1,12 +1,16 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.hollownode.kubelet.PodContainer;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.ResourceRequirements;
+import io.binnacle.views.meta.v1.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +18,7 @@ import java.util.Optional;
 /// The Events that a kubelet records when a pod's status changes, with its messages.
 ///
 /// @param mountErrors why volumes cannot be mounted
-record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountErrors) {
+record KubeletEvents(Pod before, Pod after, List<String> mountErrors) {
   private static final String OPT_OUT =
       " (to start the simulated pod anyway, annotate it with binnacle.io/require-references=false,"
           + " or set controllers.hollow-nodes.require-references to false)";
@@ -31,7 +35,7 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
       return new Event("", EventType.WARNING, reason, message);
     }
 
-    Event about(ContainerState container) {
+    Event about(PodContainer container) {
       return new Event(container.fieldPath(), type, reason, message);
     }
   }
@@ -40,19 +44,16 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
   List<Event> changes() {
     List<Event> events = new ArrayList<>();
     boolean isResized =
-        AllocatedResources.isResized(before)
-            && !Pods.hasEnded(after)
-            && !ObjectMeta.isBeingDeleted(after);
-    Optional<ObjectValue> deferral = Conditions.find(after, AllocatedResources.PENDING);
+        AllocatedResources.isResized(before) && !Pods.hasEnded(after) && !after.isBeingDeleted();
+    Optional<Condition> deferral = Conditions.find(after, AllocatedResources.PENDING);
     if (isResized && deferral.isEmpty()) {
       events.add(Event.normal("ResizeStarted", resizeMessage("started", Optional.empty())));
     } else if (isResized && isNewGeneration()) {
       events.add(
           Event.warning(
-              "ResizeDeferred",
-              resizeMessage("Deferred", deferral.flatMap(it -> it.text("message")))));
+              "ResizeDeferred", resizeMessage("Deferred", deferral.map(Condition::message))));
     }
-    for (ContainerState container : ContainerState.of(after)) {
+    for (PodContainer container : PodContainer.inStartOrder(after)) {
       start(container).forEach(event -> events.add(event.about(container)));
     }
     if (isResized && deferral.isEmpty()) {
@@ -62,14 +63,13 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
   }
 
   /// Returns no Events unless the container has just started.
-  private List<Event> start(ContainerState container) {
-    ObjectValue earlier = container.statusIn(before);
-    if (!container.hasStarted()
-        || container.status().text("containerID").equals(earlier.text("containerID"))) {
+  private List<Event> start(PodContainer container) {
+    ContainerStatus earlier = container.statusIn(before);
+    if (!container.hasStarted() || container.id().equals(earlier.containerID())) {
       return List.of();
     }
     List<Event> events = new ArrayList<>();
-    if (earlier.object("state", "running").isPresent()) {
+    if (earlier.state().running().isPresent()) {
       new ContainerChange(before, container.spec(), earlier)
           .restartMessage()
           .ifPresent(message -> events.add(Event.normal("Killing", message)));
@@ -81,45 +81,40 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
   }
 
   private boolean isNewGeneration() {
-    return ObjectMeta.generation(before)
-        > before.integer("status", "observedGeneration").orElse(0L);
+    return before.metadata().generation() > before.status().observedGeneration();
   }
 
   private String resizeMessage(String state, Optional<String> error) {
-    ObjectValue.Builder summary = ObjectValue.builder();
-    for (String field : List.of("initContainers", "containers")) {
-      List<Value> containers =
-          after.objects("spec", field).stream()
-              .<Value>map(
-                  spec ->
-                      ObjectValue.builder()
-                          .put("name", spec.text("name").orElse(""))
-                          .put("resources", spec.object("resources").orElse(ObjectValue.empty()))
-                          .build())
-              .toList();
-      if (!containers.isEmpty()) {
-        summary.put(field, new ListValue(containers));
-      }
-    }
-    summary.put("generation", ObjectMeta.generation(after));
+    PodSpec resources =
+        new PodSpec()
+            .withInitContainers(after.spec().initContainers().map(KubeletEvents::resourcesOf))
+            .withContainers(after.spec().containers().map(KubeletEvents::resourcesOf));
+    ObjectValue.Builder summary =
+        ObjectValue.builder()
+            .putAll(resources.json())
+            .put("generation", after.metadata().generation());
     error.ifPresent(message -> summary.put("error", message));
     return "Pod resize " + state + ": " + summary.build().toJson();
+  }
+
+  private static Container resourcesOf(Container spec) {
+    return new Container()
+        .withName(spec.name())
+        .withResources(ResourceRequirements.of(spec.resources().json()));
   }
 
   /// Returns the Events that describe the pod for as long as it waits or terminates.
   List<Event> lasting() {
     List<Event> events = new ArrayList<>();
     mountErrors.forEach(error -> events.add(Event.warning("FailedMount", error + OPT_OUT)));
-    boolean isTooLate = after.hasTextAt("DeadlineExceeded", "status", "reason");
+    boolean isTooLate = after.status().reason().equals("DeadlineExceeded");
     if (isTooLate && !Pods.hasEnded(before)) {
-      events.add(Event.normal("DeadlineExceeded", after.text("status", "message").orElse("")));
+      events.add(Event.normal("DeadlineExceeded", after.status().message()));
     }
-    for (ContainerState container : ContainerState.of(after)) {
+    for (PodContainer container : PodContainer.inStartOrder(after)) {
       boolean isStopped =
-          ObjectMeta.isBeingDeleted(after)
-              || isTooLate
-              || (Pods.hasEnded(after) && container.isSidecar());
-      if (isStopped && container.statusIn(before).object("state", "running").isPresent()) {
+          after.isBeingDeleted() || isTooLate || (Pods.hasEnded(after) && container.isSidecar());
+      if (isStopped && container.statusIn(before).state().running().isPresent()) {
         events.add(
             Event.normal("Killing", "Stopping container " + container.name()).about(container));
       } else if (!Pods.hasEnded(after)) {
@@ -129,9 +124,9 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
     return events;
   }
 
-  private static List<Event> pull(ObjectValue container) {
+  private static List<Event> pull(Container container) {
     String image = image(container);
-    return container.hasTextAt("Always", "imagePullPolicy")
+    return container.imagePullPolicy().equals("Always")
         ? List.of(
             Event.normal("Pulling", "Pulling image " + image),
             Event.normal(
@@ -145,12 +140,12 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
                     .formatted(image)));
   }
 
-  private static String image(ObjectValue container) {
-    return "\"" + container.text("image").orElse("") + "\"";
+  private static String image(Container container) {
+    return "\"" + container.image() + "\"";
   }
 
-  private List<Event> waiting(ContainerState container) {
-    String reason = container.status().text("state", "waiting", "reason").orElse("");
+  private List<Event> waiting(PodContainer container) {
+    String reason = container.status().state().waiting().reason();
     String image = image(container.spec());
     List<Event> events = new ArrayList<>();
     switch (reason) {
@@ -160,11 +155,7 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
               Event.warning(
                   "BackOff",
                   "Back-off restarting failed container %s in pod %s_%s(%s)"
-                      .formatted(
-                          container.name(),
-                          ObjectMeta.name(after),
-                          ObjectMeta.namespace(after),
-                          ObjectMeta.uid(after))));
+                      .formatted(container.name(), after.name(), after.namespace(), after.uid())));
       case "ErrImagePull", "ImagePullBackOff" -> {
         events.add(Event.normal("Pulling", "Pulling image " + image));
         events.add(
@@ -177,7 +168,9 @@ record KubeletEvents(ObjectValue before, ObjectValue after, List<String> mountEr
       }
       default -> {
         // Only a missing reference has a message; the reason of an annotation has none.
-        Optional<String> message = container.status().text("state", "waiting", "message");
+        Optional<String> message =
+            Optional.of(container.status().state().waiting().message())
+                .filter(text -> !text.isEmpty());
         message.ifPresent(_ -> events.addAll(pull(container.spec())));
         events.add(failed("Error: " + message.map(text -> text + OPT_OUT).orElse(reason)));
       }

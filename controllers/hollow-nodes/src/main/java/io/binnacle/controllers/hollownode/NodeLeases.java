@@ -1,19 +1,19 @@
 package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.meta.ConcurrentCalls;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.coordination.v1.Lease;
+import io.binnacle.views.coordination.v1.LeaseSpec;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.meta.v1.ObjectMeta;
+import io.binnacle.views.meta.v1.OwnerReference;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /// Renews the Leases of hollow nodes every ten seconds, as kubelets do to show that their nodes are
 /// alive. Renews them in groups, which spreads the work over time, while the store can commit the
@@ -29,9 +28,6 @@ import java.util.function.Function;
 final class NodeLeases {
   static final String NAMESPACE = "kube-node-lease";
 
-  private static final GroupVersionResource LEASES =
-      new GroupVersionResource("coordination.k8s.io", "v1", "leases");
-  private static final GroupVersionKind NODE = new GroupVersionKind("", "v1", "Node");
   private static final int DURATION_SECONDS = 40;
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -42,21 +38,21 @@ final class NodeLeases {
   private static final int GROUP_COUNT = 100;
   private static final int NOT_FOUND = 404;
 
-  private static final Function<ObjectValue, List<String>> BY_GROUP = NodeLeases::groupsOf;
+  private static final Indexer<Node> BY_GROUP = new Indexer<>(Node.TYPE, NodeLeases::groupsOf);
 
-  private final Informer.Index nodesByGroup;
+  private final TypedInformer.Index<Node> nodesByGroup;
   private final Clock clock;
 
   /// The last written version of each Lease, by the name of its node.
-  private final Map<String, ObjectValue> leases = new ConcurrentHashMap<>();
+  private final Map<String, Lease> leases = new ConcurrentHashMap<>();
 
-  NodeLeases(Informer nodes, Clock clock) {
+  NodeLeases(TypedInformer<Node> nodes, Clock clock) {
     this.nodesByGroup = nodes.index(BY_GROUP);
     this.clock = clock;
   }
 
-  private static List<String> groupsOf(ObjectValue node) {
-    return HollowNodes.isHollow(node) ? List.of(group(ObjectMeta.name(node))) : List.of();
+  private static List<String> groupsOf(Node node) {
+    return HollowNodes.isHollow(node.json()) ? List.of(group(node.name())) : List.of();
   }
 
   private static String group(String node) {
@@ -73,14 +69,14 @@ final class NodeLeases {
   }
 
   /// Renews the Leases of a group if they are due, and creates those that are missing.
-  Result renew(ObjectKey group, ControllerClient client) throws SpiException, InterruptedException {
-    List<ObjectValue> nodes = nodesByGroup.get(group.name());
+  Result renew(ObjectKey group, TypedClient client) throws SpiException, InterruptedException {
+    List<Node> nodes = nodesByGroup.get(group.name());
     if (nodes.isEmpty()) {
       return new Result.Done();
     }
     Instant now = clock.instant();
     Instant scheduledRenewal = latestScheduledRenewal(group, now);
-    List<ObjectValue> due =
+    List<Node> due =
         nodes.stream()
             .filter(
                 node -> renewTime(node).filter(time -> !time.isBefore(scheduledRenewal)).isEmpty())
@@ -97,28 +93,26 @@ final class NodeLeases {
     return now.minusMillis(Math.floorMod(now.toEpochMilli() - phase, interval));
   }
 
-  private Optional<Instant> renewTime(ObjectValue node) {
-    return Optional.ofNullable(leases.get(ObjectMeta.name(node)))
-        .flatMap(lease -> Timestamps.parse(lease.text("spec", "renewTime")));
+  private Optional<Instant> renewTime(Node node) {
+    return Optional.ofNullable(leases.get(node.name())).flatMap(lease -> lease.spec().renewTime());
   }
 
-  private void renew(ObjectValue node, Instant now, ControllerClient client) throws SpiException {
-    String name = ObjectMeta.name(node);
-    Optional<ObjectValue> existing = Optional.ofNullable(leases.remove(name));
+  private void renew(Node node, Instant now, TypedClient client) throws SpiException {
+    String name = node.name();
+    Optional<Lease> existing = Optional.ofNullable(leases.remove(name));
     if (existing.isEmpty()) {
-      existing = client.fetch(LEASES, new ObjectKey(NAMESPACE, name), "");
+      existing = client.fetch(Lease.TYPE, new ObjectKey(NAMESPACE, name));
     }
-    ObjectValue spec =
-        ObjectValue.builder()
-            .put("holderIdentity", name)
-            .put("leaseDurationSeconds", DURATION_SECONDS)
-            .put("renewTime", Timestamps.micros(now))
-            .build();
+    var spec =
+        new LeaseSpec()
+            .withHolderIdentity(name)
+            .withLeaseDurationSeconds(DURATION_SECONDS)
+            .withRenewTime(now);
     try {
-      ObjectValue written =
+      Lease written =
           existing.isPresent()
-              ? client.update(LEASES, "", existing.get().with("spec", spec))
-              : client.create(LEASES, NAMESPACE, newLease(node, spec));
+              ? client.update(existing.get().withSpec(spec))
+              : client.create(NAMESPACE, newLease(node, spec));
       leases.put(name, written);
     } catch (ControllerClient.ApiFailure e) {
       // Someone deleted the Lease: the next attempt creates it.
@@ -128,29 +122,16 @@ final class NodeLeases {
     }
   }
 
-  private static ObjectValue newLease(ObjectValue node, ObjectValue spec) {
-    String name = ObjectMeta.name(node);
-    ObjectValue owner =
-        new OwnerReference(
-                NODE,
-                name,
-                ObjectMeta.uid(node),
-                /* isController= */ false,
-                /* blocksDeletion= */ false)
-            .toValue()
-            .without("controller")
-            .without("blockOwnerDeletion");
-    return ObjectValue.builder()
-        .put("apiVersion", LEASES.apiVersion())
-        .put("kind", "Lease")
-        .put(
-            "metadata",
-            ObjectValue.builder()
-                .put("name", name)
-                .put("ownerReferences", ListValue.of(owner))
-                .build())
-        .put("spec", spec)
-        .build();
+  private static Lease newLease(Node node, LeaseSpec spec) {
+    var owner =
+        new OwnerReference()
+            .withApiVersion("v1")
+            .withKind("Node")
+            .withName(node.name())
+            .withUid(node.uid());
+    return new Lease()
+        .withMetadata(new ObjectMeta().withName(node.name()).withOwnerReferences(List.of(owner)))
+        .withSpec(spec);
   }
 
   /// Forgets the Lease of a node that is gone.

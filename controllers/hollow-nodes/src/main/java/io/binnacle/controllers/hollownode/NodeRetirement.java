@@ -1,15 +1,16 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.kinds.pod.Taint;
+import static io.binnacle.kinds.pod.Taint.NO_EXECUTE;
+import static io.binnacle.kinds.pod.Taint.NO_SCHEDULE;
+
+import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Taint;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -23,31 +24,25 @@ final class NodeRetirement {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRetirement.class);
   private static final String TAINT = "binnacle.io/real-nodes-joined";
   private static final String REASON = "HollowNodeRetired";
-  private static final Value NO_PODS = Value.of("0");
 
   private NodeRetirement() {}
 
-  static boolean isRetired(ObjectValue node) {
-    return Taint.of(node).stream().anyMatch(taint -> taint.key().equals(TAINT));
+  static boolean isRetired(Node node) {
+    return node.spec().taints().anyMatch(taint -> taint.key().equals(TAINT));
   }
 
   /// Taints a node and reports why. Also removes its OS labels: DaemonSets such as kube-proxy
   /// tolerate every taint, but select nodes by those labels.
-  static void retire(ObjectValue node, String realNode, ControllerClient client)
-      throws SpiException {
-    List<Value> taints = new ArrayList<>(node.items("spec", "taints"));
-    for (String effect : List.of(Taint.NO_SCHEDULE, Taint.NO_EXECUTE)) {
-      taints.add(ObjectValue.builder().put("key", TAINT).put("effect", effect).build());
+  static void retire(Node node, String realNode, TypedClient client) throws SpiException {
+    List<Taint> taints = new ArrayList<>(node.spec().taints());
+    for (String effect : List.of(NO_SCHEDULE, NO_EXECUTE)) {
+      taints.add(new Taint().withKey(TAINT).withEffect(effect));
     }
-    ObjectValue labels =
-        ObjectMeta.labels(node).without("kubernetes.io/os").without("beta.kubernetes.io/os");
-    var _ =
-        client.update(
-            Nodes.RESOURCE,
-            "",
-            node.withAt(new ListValue(taints), "spec", "taints")
-                .withAt(labels, "metadata", "labels"));
-    String name = ObjectMeta.name(node);
+    client.update(
+        node.withSpec(spec -> spec.withTaints(taints))
+            .withoutLabel("kubernetes.io/os")
+            .withoutLabel("beta.kubernetes.io/os"));
+    String name = node.name();
     client.recordEvent(
         Nodes.reference(node),
         EventType.WARNING,
@@ -65,23 +60,22 @@ final class NodeRetirement {
 
   /// Returns the node without room for pods, which also stops the scheduler from choosing it for
   /// pods that tolerate every taint.
-  static ObjectValue withoutRoom(ObjectValue node) {
-    return node.withAt(NO_PODS, "status", "allocatable", "pods");
+  static Node withoutRoom(Node node) {
+    return node.withStatus(
+        status -> status.withAllocatable(status.allocatable().with("pods", Quantity.ZERO)));
   }
 
   /// Deletes a pod that a retired node has started, so that its controller replaces it. A new pod
   /// stays pending, because its controller would create it on this node again and again.
-  ///
-  /// @param pod has its `apiVersion` and `kind`
-  static void turnAway(ObjectValue pod, ControllerClient client) throws SpiException {
-    if (!PodAdmission.isNew(pod)) {
-      client.delete(Pods.RESOURCE, ObjectMeta.key(pod), ObjectMeta.deleteOptions(pod));
+  static void turnAway(Pod pod, TypedClient client) throws SpiException {
+    if (!PodAdmission.isNew(pod) && !client.delete(pod)) {
+      return;
     }
     client.recordEvent(
         pod,
         EventType.WARNING,
         REASON,
         "The simulated node %s no longer runs pods, because a real node joined."
-            .formatted(Pods.node(pod)));
+            .formatted(pod.spec().nodeName()));
   }
 }

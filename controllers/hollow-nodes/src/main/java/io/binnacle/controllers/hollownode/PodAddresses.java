@@ -1,25 +1,26 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.controller.Informer;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodIP;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Assigns unique IP addresses to pods, as the network plugin of a node does. Thread-safe.
 final class PodAddresses {
-  private static final Function<ObjectValue, List<String>> POD_IP = PodAddresses::usedAddresses;
+  private static final Indexer<Pod> POD_IP = new Indexer<>(Pod.TYPE, PodAddresses::usedAddresses);
 
   private final List<AddressRange> pools;
-  private final Informer.Index podsByAddress;
+  private final TypedInformer.Index<Pod> podsByAddress;
 
   /// The assigned addresses by pod, which the informer may not have received yet.
   private final Map<ObjectKey, List<String>> assigned = new HashMap<>();
@@ -31,35 +32,35 @@ final class PodAddresses {
   private final Map<AddressRange, Long> lastPositions = new HashMap<>();
 
   /// @param pools the ranges for nodes without their own
-  PodAddresses(List<AddressRange> pools, Informer pods) {
+  PodAddresses(List<AddressRange> pools, TypedInformer<Pod> pods) {
     this.pools = pools;
     this.podsByAddress = pods.index(POD_IP);
   }
 
   /// Returns the addresses in a pod's status, the primary one first.
-  static List<String> of(ObjectValue pod) {
+  static List<String> of(Pod pod) {
     return Stream.concat(
-            pod.text("status", "podIP").stream(),
-            pod.objects("status", "podIPs").stream().flatMap(entry -> entry.text("ip").stream()))
+            Stream.of(pod.status().podIP()), pod.status().podIPs().stream().map(PodIP::ip))
+        .filter(ip -> !ip.isEmpty())
         .distinct()
         .toList();
   }
 
-  private static List<String> usedAddresses(ObjectValue pod) {
+  private static List<String> usedAddresses(Pod pod) {
     return Pods.hasEnded(pod) ? List.of() : of(pod);
   }
 
   /// Returns the addresses of a pod, one from each range of its node. Assigns them if it has none.
   ///
   /// @return empty when all addresses of a range are taken
-  synchronized List<String> assign(ObjectValue pod, ObjectValue node) {
-    ObjectKey key = ObjectMeta.key(pod);
+  synchronized List<String> assign(Pod pod, Node node) {
+    ObjectKey key = pod.key();
     List<String> existing = assigned.get(key);
     if (existing != null) {
       return existing;
     }
     List<AddressRange> own =
-        node.texts("spec", "podCIDRs").stream()
+        node.spec().podCIDRs().stream()
             .flatMap(range -> AddressRange.parse(range).stream())
             .toList();
     List<AddressRange> ranges = own.isEmpty() ? pools : own;

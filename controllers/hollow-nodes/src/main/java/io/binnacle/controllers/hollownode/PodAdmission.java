@@ -1,15 +1,12 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.HostPort;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.RequiredNodes;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.controllers.common.node.RequiredNodes;
+import io.binnacle.controllers.common.pod.HostPort;
 import io.binnacle.controllers.pod.Resources;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,27 +16,30 @@ import java.util.Optional;
 /// that name their node have not passed a scheduler.
 ///
 /// @param used what the node's other pods use
-record PodAdmission(Node node, AdmittedPods.Usage used) {
+record PodAdmission(ParsedNode node, AdmittedPods.Usage used) {
   private static final String OS_LABEL = "kubernetes.io/os";
 
   /// Why a node does not run a pod.
   record Rejection(String reason, String message) {
     /// Returns the pod as it has failed.
-    ObjectValue applyTo(ObjectValue pod, Instant now) {
-      return pod.withAt(Value.of(PodPhase.FAILED), "status", "phase")
-          .withAt(Value.of(reason), "status", "reason")
-          .withAt(Value.of("Pod was rejected: " + message), "status", "message")
-          .withAt(Value.of(Timestamps.seconds(now)), "status", "startTime")
-          .withAt(Value.of(ObjectMeta.generation(pod)), "status", "observedGeneration");
+    Pod applyTo(Pod pod, Instant now) {
+      return pod.withStatus(
+          pod.status()
+              .withPhase(PodPhase.FAILED)
+              .withReason(reason)
+              .withMessage("Pod was rejected: " + message)
+              .withStartTime(now)
+              .withObservedGeneration(pod.metadata().generation()));
     }
   }
 
   /// Whether the node has not yet reported on a pod.
-  static boolean isNew(ObjectValue pod) {
-    return pod.text("status", "startTime").isEmpty();
+  static boolean isNew(Pod pod) {
+    // This runs for each change of a pod, so it does not parse the time.
+    return pod.json().text("status", "startTime").isEmpty();
   }
 
-  Optional<Rejection> check(ObjectValue pod) {
+  Optional<Rejection> check(Pod pod) {
     return checkSystem(pod)
         .or(() -> checkResources(pod))
         .or(() -> checkAffinity(pod))
@@ -47,16 +47,18 @@ record PodAdmission(Node node, AdmittedPods.Usage used) {
         .or(() -> checkTaints(pod));
   }
 
-  private Optional<Rejection> checkSystem(ObjectValue pod) {
-    String system = node.labels().text(OS_LABEL).orElse("linux");
-    if (!ObjectMeta.labels(pod).text(OS_LABEL).orElse(system).equals(system)) {
+  private Optional<Rejection> checkSystem(Pod pod) {
+    String system = node.label(OS_LABEL).orElse("linux");
+    if (!pod.label(OS_LABEL).orElse(system).equals(system)) {
       return Optional.of(
           new Rejection(
               "PodOSSelectorNodeLabelDoesNotMatch",
               "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label"));
     }
-    return pod.text("spec", "os", "name")
-        .filter(name -> !name.equals(system))
+    return pod.spec()
+        .os()
+        .toOptional()
+        .filter(os -> !os.name().equals(system))
         .map(
             _ ->
                 new Rejection(
@@ -64,11 +66,11 @@ record PodAdmission(Node node, AdmittedPods.Usage used) {
                     "Failed to admit pod as the OS field doesn't match node OS"));
   }
 
-  Optional<Rejection> checkResources(ObjectValue pod) {
+  Optional<Rejection> checkResources(Pod pod) {
     if (used.pods() >= node.maxPods()) {
       return outOf("pods", 1, used.pods(), node.maxPods());
     }
-    Resources requested = Resources.requestedBy(pod);
+    Resources requested = Resources.requestedBy(pod.json());
     if (requested.equals(Resources.NONE)) {
       return Optional.empty();
     }
@@ -90,9 +92,11 @@ record PodAdmission(Node node, AdmittedPods.Usage used) {
   }
 
   /// Whether the scheduler has allocated devices for an extended resource.
-  private static boolean isProvidedByClaim(ObjectValue pod, String resource) {
-    return pod.objects("status", "extendedResourceClaimStatus", "requestMappings").stream()
-        .anyMatch(mapping -> mapping.hasTextAt(resource, "resourceName"));
+  private static boolean isProvidedByClaim(Pod pod, String resource) {
+    return pod.status()
+        .extendedResourceClaimStatus()
+        .requestMappings()
+        .anyMatch(mapping -> mapping.resourceName().equals(resource));
   }
 
   private static Optional<Rejection> outOf(String name, long requested, long used, long capacity) {
@@ -103,13 +107,13 @@ record PodAdmission(Node node, AdmittedPods.Usage used) {
                 .formatted(name, requested, used, capacity)));
   }
 
-  private Optional<Rejection> checkAffinity(ObjectValue pod) {
-    return RequiredNodes.of(pod).includes(node)
+  private Optional<Rejection> checkAffinity(Pod pod) {
+    return RequiredNodes.of(pod.spec()).includes(node)
         ? Optional.empty()
         : failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
   }
 
-  private Optional<Rejection> checkPorts(ObjectValue pod) {
+  private Optional<Rejection> checkPorts(Pod pod) {
     List<HostPort> wanted = HostPort.of(pod);
     boolean isTaken =
         used.ports().stream().anyMatch(port -> wanted.stream().anyMatch(port::conflictsWith));
@@ -118,9 +122,9 @@ record PodAdmission(Node node, AdmittedPods.Usage used) {
         : Optional.empty();
   }
 
-  private Optional<Rejection> checkTaints(ObjectValue pod) {
-    List<Taint> evicting = Taint.of(node.object(), Taint.NO_EXECUTE);
-    return Toleration.matching(evicting, Toleration.of(pod)).isPresent()
+  private Optional<Rejection> checkTaints(Pod pod) {
+    List<Taint> evicting = Taint.of(node.object().json(), Taint.NO_EXECUTE);
+    return Toleration.matching(evicting, Toleration.of(pod.json())).isPresent()
         ? Optional.empty()
         : failed("TaintToleration", "node(s) had taints that the pod didn't tolerate");
   }

@@ -2,13 +2,11 @@ package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.hollownode.PodPhase.SimulatedContainer;
 import io.binnacle.controllers.hollownode.PodRules.Role;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.Conditions.Condition;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodCondition;
+import io.binnacle.views.core.v1.PodReadinessGate;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +20,11 @@ import java.util.stream.Collectors;
 /// @param init the init containers, sidecars among them
 /// @param main the regular containers
 record PodConditions(
-    ObjectValue pod, String phase, List<SimulatedContainer> init, List<SimulatedContainer> main) {
+    Pod pod,
+    String phase,
+    List<SimulatedContainer> init,
+    List<SimulatedContainer> main,
+    Instant now) {
   private static final Set<String> KUBELET_CONDITIONS =
       Set.of(
           "PodReadyToStartContainers",
@@ -35,80 +37,63 @@ record PodConditions(
   /// Returns all conditions: first those that others have written, then the kubelet's.
   ///
   /// @param restartEnd when the containers may start again; empty unless the pod is restarting
-  ListValue update(boolean hasNetwork, Optional<Instant> restartEnd, Instant now) {
-    List<Value> conditions = new ArrayList<>();
-    for (ObjectValue condition : pod.objects("status", "conditions")) {
-      if (condition.text("type").filter(KUBELET_CONDITIONS::contains).isEmpty()) {
-        conditions.add(condition);
-      }
-    }
+  List<PodCondition> update(boolean hasNetwork, Optional<Instant> restartEnd) {
+    List<PodCondition> conditions = new ArrayList<>(pod.status().conditions());
+    conditions.removeIf(condition -> KUBELET_CONDITIONS.contains(condition.type()));
     boolean hasEnded = phase.equals(PodPhase.SUCCEEDED) || phase.equals(PodPhase.FAILED);
-    Condition containersReady = containersReady();
-    for (Condition condition :
-        List.of(
-            condition("PodReadyToStartContainers", hasNetwork && !hasEnded, "", ""),
-            initialized(),
-            ready(containersReady),
-            containersReady,
-            condition("PodScheduled", /* isTrue= */ true, "", ""))) {
-      conditions.add(toValue(condition, now));
-    }
+    PodCondition containersReady = containersReady();
+    conditions.add(condition("PodReadyToStartContainers", hasNetwork && !hasEnded, "", ""));
+    conditions.add(initialized());
+    conditions.add(ready(containersReady));
+    conditions.add(containersReady);
+    conditions.add(condition("PodScheduled", /* isTrue= */ true, "", ""));
     if (RestartAllContainers.isPossible(pod)) {
-      conditions.add(restarting(restartEnd, hasEnded ? containersReady.reason() : "", now));
+      conditions.add(restarting(restartEnd, hasEnded ? containersReady.reason() : ""));
     }
-    return new ListValue(conditions);
+    return conditions;
   }
 
   /// Each restart renews the time, even if the last one has only just ended.
   ///
   /// @param endReason why the pod has ended; empty if it has not
-  private ObjectValue restarting(Optional<Instant> restartEnd, String endReason, Instant now) {
+  private PodCondition restarting(Optional<Instant> restartEnd, String endReason) {
     if (restartEnd.isEmpty()) {
-      return toValue(new Condition(RestartAllContainers.CONDITION, "False", endReason, ""), now);
+      return condition(RestartAllContainers.CONDITION, /* isTrue= */ false, endReason, "");
     }
-    Condition started =
-        new Condition(
+    return condition(
             RestartAllContainers.CONDITION,
-            "True",
+            /* isTrue= */ true,
             "RestartAllContainersStarted",
-            "container exited with restart policy rule");
-    Instant start = restartEnd.get().minus(RestartAllContainers.PAUSE);
-    return toValue(started, now).with("lastTransitionTime", Value.of(Timestamps.seconds(start)));
-  }
-
-  private static Condition condition(String type, boolean isTrue, String reason, String message) {
-    return new Condition(type, isTrue ? "True" : "False", reason, message);
+            "container exited with restart policy rule")
+        .withLastTransitionTime(restartEnd.get().minus(RestartAllContainers.PAUSE));
   }
 
   /// Returns a condition as it is stored, with the time at which its status changed.
-  private ObjectValue toValue(Condition condition, Instant now) {
-    ObjectValue existing =
-        Conditions.find(pod, condition.type())
-            .filter(before -> before.hasTextAt(condition.status(), "status"))
+  private PodCondition condition(String type, boolean isTrue, String reason, String message) {
+    String status = isTrue ? Conditions.TRUE : Conditions.FALSE;
+    PodCondition condition =
+        pod.status()
+            .conditions()
+            .find(before -> before.type().equals(type))
+            .filter(before -> before.status().equals(status))
             .orElseGet(
                 () ->
-                    ObjectValue.builder()
-                        .put("type", condition.type())
-                        .put("status", condition.status())
-                        .put("lastTransitionTime", Timestamps.seconds(now))
-                        .build());
-    ObjectValue updated = existing;
-    if (ObjectMeta.generation(pod) > 0) {
-      updated = updated.with("observedGeneration", Value.of(ObjectMeta.generation(pod)));
-    }
-    updated = withText(updated, "reason", condition.reason());
-    return withText(updated, "message", condition.message());
+                    new PodCondition()
+                        .withType(type)
+                        .withStatus(status)
+                        .withLastTransitionTime(now));
+    long generation = pod.metadata().generation();
+    return (generation > 0 ? condition.withObservedGeneration(generation) : condition)
+        .withReason(reason)
+        .withMessage(message);
   }
 
-  private static ObjectValue withText(ObjectValue value, String field, String text) {
-    return text.isEmpty() ? value.without(field) : value.with(field, Value.of(text));
-  }
-
-  private Condition initialized() {
+  private PodCondition initialized() {
     if (phase.equals(PodPhase.SUCCEEDED)) {
       return condition("Initialized", /* isTrue= */ true, "PodCompleted", "");
     }
-    boolean hasStarted = main.stream().anyMatch(container -> container.status().has("containerID"));
+    boolean hasStarted =
+        main.stream().anyMatch(container -> !container.status().containerID().isEmpty());
     List<SimulatedContainer> incomplete =
         init.stream()
             .filter(container -> !container.simulation().allowsNextToStart(container.status()))
@@ -122,7 +107,7 @@ record PodConditions(
             "containers with incomplete status: " + names(incomplete));
   }
 
-  private Condition containersReady() {
+  private PodCondition containersReady() {
     if (phase.equals(PodPhase.SUCCEEDED)) {
       return condition("ContainersReady", /* isTrue= */ false, "PodCompleted", "");
     }
@@ -133,9 +118,9 @@ record PodConditions(
     init.stream()
         .filter(
             container ->
-                container.simulation().role() == Role.SIDECAR && !container.status().flag("ready"))
+                container.simulation().role() == Role.SIDECAR && !container.status().ready())
         .forEach(unready::add);
-    main.stream().filter(container -> !container.status().flag("ready")).forEach(unready::add);
+    main.stream().filter(container -> !container.status().ready()).forEach(unready::add);
     return unready.isEmpty()
         ? condition("ContainersReady", /* isTrue= */ true, "", "")
         : condition(
@@ -148,19 +133,19 @@ record PodConditions(
   /// Formats names as Go prints a list.
   private static String names(List<SimulatedContainer> containers) {
     return containers.stream()
-        .map(container -> container.status().text("name").orElse(""))
+        .map(container -> container.status().name())
         .collect(Collectors.joining(" ", "[", "]"));
   }
 
-  private Condition ready(Condition containersReady) {
+  private PodCondition ready(PodCondition containersReady) {
     if (!containersReady.status().equals("True")) {
-      return new Condition("Ready", "False", containersReady.reason(), containersReady.message());
+      return condition(
+          "Ready", /* isTrue= */ false, containersReady.reason(), containersReady.message());
     }
     List<String> missing = new ArrayList<>();
-    for (ObjectValue gate : pod.objects("spec", "readinessGates")) {
-      String type = gate.text("conditionType").orElse("");
-      Optional<String> status =
-          Conditions.find(pod, type).flatMap(condition -> condition.text("status"));
+    for (PodReadinessGate gate : pod.spec().readinessGates()) {
+      String type = gate.conditionType();
+      Optional<String> status = Conditions.find(pod, type).map(Condition::status);
       if (status.isEmpty()) {
         missing.add(
             "corresponding condition of pod readiness gate \"" + type + "\" does not exist.");

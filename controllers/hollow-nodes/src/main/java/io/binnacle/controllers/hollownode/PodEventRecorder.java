@@ -1,10 +1,9 @@
 package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.hollownode.KubeletEvents.Event;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -38,16 +37,16 @@ final class PodEventRecorder {
   ///
   /// @return when to call again, to repeat the lasting Events
   Optional<Instant> record(KubeletEvents events, Instant now, Consumer<Event> writer) {
-    ObjectValue pod = events.after();
+    Pod pod = events.after();
     List<Event> changes = events.changes();
     List<Event> lasting = events.lasting();
-    ObjectKey key = ObjectMeta.key(pod);
+    ObjectKey key = pod.key();
     write(changes, now, writer);
     if (lasting.isEmpty()) {
       forget(key);
       return Optional.empty();
     }
-    int hash = List.of(ObjectMeta.uid(pod), lasting).hashCode();
+    int hash = List.of(pod.uid(), lasting).hashCode();
     Report last = reports.get(key);
     if (last == null || last.hash() != hash || !last.repeat().isAfter(now) || !changes.isEmpty()) {
       write(lasting, now, writer);

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.ContainerStateTerminated;
+import io.binnacle.views.core.v1.ContainerStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,9 +13,9 @@ final class PodPhase {
   static final String FAILED = "Failed";
 
   /// A container and its status.
-  record SimulatedContainer(ContainerSimulation simulation, ObjectValue status) {
+  record SimulatedContainer(ContainerSimulation simulation, ContainerStatus status) {
     boolean isRunning() {
-      return status.object("state", "running").isPresent();
+      return status.state().running().isPresent();
     }
 
     /// Returns the exit code of the last run; empty if the container is running or has never run.
@@ -22,9 +23,11 @@ final class PodPhase {
       return isRunning()
           ? Optional.empty()
           : status
-              .integer("state", "terminated", "exitCode")
-              .or(() -> status.integer("lastState", "terminated", "exitCode"))
-              .map(Long::intValue);
+              .state()
+              .terminated()
+              .toOptional()
+              .or(() -> status.lastState().terminated().toOptional())
+              .map(ContainerStateTerminated::exitCode);
     }
 
     boolean isFinished() {
@@ -34,7 +37,7 @@ final class PodPhase {
 
     /// Whether it has just ended, and a rule demands a restart of the whole pod.
     boolean restartsPod() {
-      return status.object("state", "terminated").isPresent()
+      return status.state().terminated().isPresent()
           && exitCode()
               .filter(code -> RestartAllContainers.isCausedBy(simulation.spec(), code))
               .isPresent();

@@ -2,10 +2,8 @@ package io.binnacle.controllers.hollownode;
 
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.hollownode.kubelet.Processes.Outcome;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +29,7 @@ import java.util.Optional;
 ///
 /// An ended container is restarted by its restart policy: `duration: 5s` with `exit-code: 1` makes
 /// a crash loop.
-record PodRules(ObjectValue pod) {
+record PodRules(Pod pod) {
   private static final String PREFIX = "binnacle.io/";
   private static final String NEVER = "never";
   private static final String FOREVER = "forever";
@@ -93,12 +91,12 @@ record PodRules(ObjectValue pod) {
   /// Returns what is wrong with the annotations. Rules with wrong values do not apply.
   List<String> problems() {
     List<String> problems = new ArrayList<>();
-    ObjectValue annotations = pod.object("metadata", "annotations").orElse(ObjectValue.empty());
-    for (String name : annotations.names()) {
+
+    for (String name : pod.annotations().keySet()) {
       for (Rule rule : Rule.values()) {
         String annotation = PREFIX + rule.text;
         boolean isRule = name.equals(annotation) || name.startsWith(annotation + ".");
-        if (isRule && annotations.text(name).filter(rule::allows).isEmpty()) {
+        if (isRule && pod.annotation(name).filter(rule::allows).isEmpty()) {
           problems.add("the annotation " + name + " must be " + rule.expected);
         }
       }
@@ -107,12 +105,8 @@ record PodRules(ObjectValue pod) {
   }
 
   private Optional<String> find(Rule rule, String container, Role role) {
-    return ObjectMeta.annotation(pod, PREFIX + rule.text + "." + container)
-        .or(
-            () ->
-                role == Role.MAIN
-                    ? ObjectMeta.annotation(pod, PREFIX + rule.text)
-                    : Optional.empty())
+    return pod.annotation(PREFIX + rule.text + "." + container)
+        .or(() -> role == Role.MAIN ? pod.annotation(PREFIX + rule.text) : Optional.empty())
         .filter(rule::allows);
   }
 
@@ -150,13 +144,10 @@ record PodRules(ObjectValue pod) {
     if (role == Role.INIT) {
       return Optional.of(Duration.ZERO);
     }
-    boolean isOfJob =
-        OwnerReference.controllerOf(pod)
-            .filter(owner -> owner.kind().kind().equals("Job"))
-            .isPresent();
+    boolean isOfJob = pod.controllerRef().filter(owner -> owner.kind().equals("Job")).isPresent();
     boolean isHook =
-        HOOKS.stream().anyMatch(hook -> ObjectMeta.annotation(pod, hook).isPresent())
-            && !pod.hasTextAt("Always", "spec", "restartPolicy");
+        HOOKS.stream().anyMatch(hook -> pod.annotation(hook).isPresent())
+            && !pod.spec().restartPolicy().equals("Always");
     return role == Role.MAIN && (isOfJob || isHook)
         ? Optional.of(DURATION_OF_JOBS)
         : Optional.empty();

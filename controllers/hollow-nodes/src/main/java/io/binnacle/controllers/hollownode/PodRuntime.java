@@ -6,9 +6,10 @@ import io.binnacle.controllers.hollownode.reference.PodData;
 import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
-import io.binnacle.controllers.hollownode.reference.Volume;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.hollownode.reference.VolumeFiles;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Set;
 /// What one step of a [PodSimulation] needs from outside the pod: its ConfigMaps and Secrets, and
 /// its processes. Records what kept the pod from starting. Confined to one thread.
 final class PodRuntime {
-  private final ObjectValue pod;
+  private final Pod pod;
   private final boolean requiresReferences;
   private final PodData data;
   private final PodDataLimit ofCommands = new PodDataLimit();
@@ -28,7 +29,7 @@ final class PodRuntime {
   private boolean isBlocked;
 
   /// @param requiresReferences the cluster's setting, which an annotation of the pod overrides
-  PodRuntime(ObjectValue pod, boolean requiresReferences, Lookup objects, Processes processes) {
+  PodRuntime(Pod pod, boolean requiresReferences, Lookup objects, Processes processes) {
     this.pod = pod;
     this.requiresReferences = new PodRules(pod).requiresReferences().orElse(requiresReferences);
     Lookup recording =
@@ -42,26 +43,27 @@ final class PodRuntime {
 
   /// Returns whether all volumes can be mounted.
   boolean mountVolumes() {
-    mountErrors = requiresReferences ? Volume.mountErrors(pod, data) : List.of();
+    mountErrors = requiresReferences ? VolumeFiles.mountErrors(pod, data) : List.of();
     isBlocked |= !mountErrors.isEmpty();
     return mountErrors.isEmpty();
   }
 
   /// Returns why a container cannot be created.
-  Optional<String> configError(ObjectValue container) {
+  Optional<String> configError(Container container) {
     Optional<String> error =
         requiresReferences ? Environment.error(pod, container, data) : Optional.empty();
     isBlocked |= error.isPresent();
     return error;
   }
 
-  Optional<Processes.Outcome> outcome(ObjectValue container) {
+  Optional<Processes.Outcome> outcome(Container container) {
     return processes.outcome(pod, container, Instant.EPOCH, ofCommands);
   }
 
   /// Returns the exit code of a running container if an attached client has ended it.
-  Optional<Integer> exitCode(ObjectValue status) {
-    return status.text("containerID").flatMap(id -> processes.exitCode(ObjectMeta.key(pod), id));
+  Optional<Integer> exitCode(ContainerStatus status) {
+    String id = status.containerID();
+    return id.isEmpty() ? Optional.empty() : processes.exitCode(pod.key(), id);
   }
 
   /// Returns why [#mountVolumes] failed.

@@ -1,14 +1,15 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.hollownode.PodPhase.SimulatedContainer;
 import io.binnacle.controllers.hollownode.PodRules.Role;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.controllers.hollownode.kubelet.PodContainer;
+import io.binnacle.controllers.hollownode.kubelet.PodContainer.Kind;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.HostIP;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodIP;
+import io.binnacle.views.core.v1.PodStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,22 +26,14 @@ import java.util.stream.Stream;
 /// @param hostAddress the address of the node
 /// @param podAddresses the addresses of the pod; empty if none are available yet
 record PodSimulation(
-    ObjectValue pod,
-    String hostAddress,
-    List<String> podAddresses,
-    PodRuntime runtime,
-    Instant now) {
-  private static final String[] GRACE_PERIOD = {"metadata", "deletionGracePeriodSeconds"};
-  private static final String INIT_STATUSES = "initContainerStatuses";
-  private static final String STATUSES = "containerStatuses";
-  private static final String EPHEMERAL_STATUSES = "ephemeralContainerStatuses";
+    Pod pod, String hostAddress, List<String> podAddresses, PodRuntime runtime, Instant now) {
 
   /// The result of the simulation.
   ///
   /// @param pod the pod with its new status
   /// @param next when the status changes next without a change of the pod
   /// @param isOver whether the pod is being deleted and can be removed
-  record Step(ObjectValue pod, Optional<Instant> next, boolean isOver) {}
+  record Step(Pod pod, Optional<Instant> next, boolean isOver) {}
 
   /// A request to end the containers of a pod.
   private record Termination(Instant requested, Duration grace) {}
@@ -58,22 +51,21 @@ record PodSimulation(
 
   /// @param shortage why the node has no room for the pod's resize; empty if it has
   Step advance(Optional<String> shortage) {
-    ObjectValue granted = shortage.isPresent() ? AllocatedResources.granted(pod) : pod;
+    Pod granted = shortage.isPresent() ? AllocatedResources.granted(pod) : pod;
     Step step = new PodSimulation(granted, hostAddress, podAddresses, runtime, now).advance();
-    ObjectValue result = step.pod().with("spec", pod.object("spec").orElse(ObjectValue.empty()));
+    Pod result = step.pod().withSpec(pod.spec());
     return new Step(
         AllocatedResources.withCondition(result, shortage, now), step.next(), step.isOver());
   }
 
   private Step advance() {
-    boolean isOver = ObjectMeta.isBeingDeleted(pod) && gracePeriod() > 0;
+    boolean isOver = pod.isBeingDeleted() && gracePeriod() > 0;
     if (Pods.hasEnded(pod)) {
       return new Step(pod, Optional.empty(), isOver);
     }
-    Instant startTime = Timestamps.parse(pod.text("status", "startTime")).orElse(now);
+    Instant startTime = pod.status().startTime().orElse(now);
     Optional<Termination> deletion = deletion();
-    Optional<Instant> deadline =
-        pod.integer("spec", "activeDeadlineSeconds").map(startTime::plusSeconds);
+    Optional<Instant> deadline = pod.spec().activeDeadlineSeconds().map(startTime::plusSeconds);
     boolean isTooLate = deadline.filter(end -> !end.isAfter(now)).isPresent();
     if (deletion.isPresent() || isTooLate) {
       return terminate(startTime, deletion, isOver);
@@ -81,7 +73,7 @@ record PodSimulation(
     Instant networkTime = startTime.plus(new PodRules(pod).startDelay());
     // The kubelet mounts the volumes once, before it creates the sandbox that has the address.
     boolean hasVolumes =
-        pod.text("status", "podIP").isPresent() || hasStartedBefore() || runtime.mountVolumes();
+        !pod.status().podIP().isEmpty() || hasStartedBefore() || runtime.mountVolumes();
     boolean hasNetwork = hasVolumes && !podAddresses.isEmpty() && !networkTime.isAfter(now);
     List<SimulatedContainer> init = new ArrayList<>();
     List<Instant> changes = new ArrayList<>();
@@ -91,19 +83,19 @@ record PodSimulation(
     }
     Optional<Instant> restartEnd = RestartAllContainers.end(pod).filter(now::isBefore);
     boolean mayStart = hasNetwork && restartEnd.isEmpty();
-    for (ContainerSimulation container : initContainers()) {
-      SimulatedContainer simulated = simulate(container, INIT_STATUSES, mayStart, changes);
+    for (SimulatedContainer container : before(Kind.INIT)) {
+      SimulatedContainer simulated = simulate(container, mayStart, changes);
       init.add(simulated);
-      mayStart &= container.allowsNextToStart(simulated.status());
+      mayStart &= container.simulation().allowsNextToStart(simulated.status());
     }
     mayStart |= hasNetwork && isPastInitialization();
     List<SimulatedContainer> main = new ArrayList<>();
-    for (ContainerSimulation container : containers("containers", Role.MAIN)) {
-      main.add(simulate(container, STATUSES, mayStart, changes));
+    for (SimulatedContainer container : before(Kind.MAIN)) {
+      main.add(simulate(container, mayStart, changes));
     }
     List<SimulatedContainer> ephemeral = new ArrayList<>();
-    for (ContainerSimulation container : containers("ephemeralContainers", Role.EPHEMERAL)) {
-      ephemeral.add(simulate(container, EPHEMERAL_STATUSES, hasNetwork, changes));
+    for (SimulatedContainer container : before(Kind.EPHEMERAL)) {
+      ephemeral.add(simulate(container, hasNetwork, changes));
     }
     if (Stream.concat(init.stream(), main.stream()).anyMatch(SimulatedContainer::restartsPod)) {
       init = removeAll(init);
@@ -118,59 +110,54 @@ record PodSimulation(
       ephemeral = stopAll(ephemeral, Duration.ZERO);
       changes.clear();
     }
-    ObjectValue status =
+    PodStatus status =
         status(startTime, phase, hasNetwork, new Containers(init, main, ephemeral, restartEnd));
     return new Step(
-        pod.with("status", status), changes.stream().min(Instant::compareTo), /* isOver= */ false);
+        pod.withStatus(status), changes.stream().min(Instant::compareTo), /* isOver= */ false);
   }
 
   /// Returns the `deletionGracePeriodSeconds`, which can exceed the range of an `int`.
   private long gracePeriod() {
-    return pod.integer(GRACE_PERIOD).orElse(0L);
+    return pod.metadata().deletionGracePeriodSeconds().orElse(0L);
   }
 
   private Optional<Termination> deletion() {
     long grace = gracePeriod();
-    return Timestamps.parse(pod.text("metadata", "deletionTimestamp"))
+    return pod.metadata()
+        .deletionTimestamp()
         .map(end -> new Termination(end.minusSeconds(grace), Duration.ofSeconds(grace)));
   }
 
-  private List<ContainerSimulation> initContainers() {
-    return pod.objects("spec", "initContainers").stream()
-        .map(
-            spec ->
-                ContainerSimulation.of(
-                    pod,
-                    spec,
-                    spec.hasTextAt("Always", "restartPolicy") ? Role.SIDECAR : Role.INIT,
-                    runtime))
-        .toList();
-  }
-
-  private List<ContainerSimulation> containers(String field, Role role) {
-    return pod.objects("spec", field).stream()
-        .map(spec -> ContainerSimulation.of(pod, spec, role, runtime))
-        .toList();
-  }
-
-  private ObjectValue statusBefore(ContainerSimulation container, String field) {
-    Optional<String> name = container.spec().text("name");
-    boolean waitsForInit = !pod.objects("spec", "initContainers").isEmpty();
-    return pod.objects("status", field).stream()
-        .filter(status -> status.text("name").equals(name))
-        .findFirst()
-        .orElseGet(
-            () -> container.initialStatus(waitsForInit ? "PodInitializing" : "ContainerCreating"));
+  /// Returns the containers of a kind with their previous status.
+  private List<SimulatedContainer> before(Kind kind) {
+    String reason = pod.spec().initContainers().isEmpty() ? "ContainerCreating" : "PodInitializing";
+    List<SimulatedContainer> containers = new ArrayList<>();
+    for (PodContainer container : PodContainer.of(pod, kind)) {
+      Role role =
+          switch (kind) {
+            case INIT -> container.isSidecar() ? Role.SIDECAR : Role.INIT;
+            case MAIN -> Role.MAIN;
+            case EPHEMERAL -> Role.EPHEMERAL;
+          };
+      ContainerSimulation simulation = ContainerSimulation.of(pod, container.spec(), role, runtime);
+      ContainerStatus status = container.status();
+      containers.add(
+          new SimulatedContainer(
+              simulation, status.isPresent() ? status : simulation.initialStatus(reason)));
+    }
+    return containers;
   }
 
   private boolean hasStartedBefore() {
-    return pod.objects("status", STATUSES).stream().anyMatch(status -> status.has("containerID"));
+    return pod.status().containerStatuses().anyMatch(status -> !status.containerID().isEmpty());
   }
 
   /// Whether the regular containers no longer depend on the init containers.
   private boolean isPastInitialization() {
-    return pod.objects("status", STATUSES).stream()
-        .anyMatch(status -> status.has("containerID") && !RestartAllContainers.isAwaitedBy(status));
+    return pod.status()
+        .containerStatuses()
+        .anyMatch(
+            status -> !status.containerID().isEmpty() && !RestartAllContainers.isAwaitedBy(status));
   }
 
   private static List<SimulatedContainer> removeAll(List<SimulatedContainer> containers) {
@@ -183,10 +170,11 @@ record PodSimulation(
   }
 
   private SimulatedContainer simulate(
-      ContainerSimulation container, String field, boolean mayStart, List<Instant> changes) {
-    ObjectValue status = container.advance(statusBefore(container, field), mayStart, now);
-    container.nextChange(status, mayStart).ifPresent(changes::add);
-    return new SimulatedContainer(container, status);
+      SimulatedContainer before, boolean mayStart, List<Instant> changes) {
+    ContainerSimulation simulation = before.simulation();
+    ContainerStatus status = simulation.advance(before.status(), mayStart, now);
+    simulation.nextChange(status, mayStart).ifPresent(changes::add);
+    return new SimulatedContainer(simulation, status);
   }
 
   private List<SimulatedContainer> stopAll(List<SimulatedContainer> containers, Duration grace) {
@@ -206,14 +194,10 @@ record PodSimulation(
             () ->
                 new Termination(
                     now,
-                    Duration.ofSeconds(
-                        FieldValues.number(pod, "spec", "terminationGracePeriodSeconds"))));
+                    Duration.ofSeconds(pod.spec().terminationGracePeriodSeconds().orElse(0L))));
     Containers before =
         new Containers(
-            statusesBefore(initContainers(), INIT_STATUSES),
-            statusesBefore(containers("containers", Role.MAIN), STATUSES),
-            statusesBefore(containers("ephemeralContainers", Role.EPHEMERAL), EPHEMERAL_STATUSES),
-            Optional.empty());
+            before(Kind.INIT), before(Kind.MAIN), before(Kind.EPHEMERAL), Optional.empty());
     Optional<Instant> end =
         before
             .all()
@@ -239,67 +223,51 @@ record PodSimulation(
             stopAll(before.ephemeral(), termination.grace()),
             Optional.empty());
     String phase = deletion.isPresent() ? PodPhase.ofEnded(after.main()) : PodPhase.FAILED;
-    ObjectValue status = status(startTime, phase, /* hasNetwork= */ false, after);
+    PodStatus status = status(startTime, phase, /* hasNetwork= */ false, after);
     if (deletion.isEmpty()) {
       status =
           status
-              .with("reason", Value.of("DeadlineExceeded"))
-              .with(
-                  "message",
-                  Value.of("Pod was active on the node longer than the specified deadline"));
+              .withReason("DeadlineExceeded")
+              .withMessage("Pod was active on the node longer than the specified deadline");
     }
-    return new Step(pod.with("status", status), Optional.empty(), isOver);
+    return new Step(pod.withStatus(status), Optional.empty(), isOver);
   }
 
-  private List<SimulatedContainer> statusesBefore(
-      List<ContainerSimulation> containers, String field) {
-    return containers.stream()
-        .map(container -> new SimulatedContainer(container, statusBefore(container, field)))
-        .toList();
-  }
-
-  private ObjectValue status(
+  private PodStatus status(
       Instant startTime, String phase, boolean hasNetwork, Containers containers) {
-    ObjectValue status =
-        pod.object("status")
-            .orElse(ObjectValue.empty())
-            .with("phase", Value.of(phase))
-            .with("startTime", Value.of(Timestamps.seconds(startTime)))
-            .with("hostIP", Value.of(hostAddress))
-            .with("hostIPs", ListValue.of(ObjectValue.of("ip", Value.of(hostAddress))))
-            .with(
-                "conditions",
-                new PodConditions(pod, phase, containers.init(), containers.main())
-                    .update(hasNetwork, containers.restartEnd(), now));
-    if (ObjectMeta.generation(pod) > 0) {
-      status = status.with("observedGeneration", Value.of(ObjectMeta.generation(pod)));
+    PodStatus status =
+        pod.status()
+            .withPhase(phase)
+            .withStartTime(startTime)
+            .withHostIP(hostAddress)
+            .withHostIPs(List.of(new HostIP().withIp(hostAddress)))
+            .withConditions(
+                new PodConditions(pod, phase, containers.init(), containers.main(), now)
+                    .update(hasNetwork, containers.restartEnd()));
+    if (pod.metadata().generation() > 0) {
+      status = status.withObservedGeneration(pod.metadata().generation());
     }
-    if (hasNetwork && status.text("podIP").isEmpty()) {
-      List<Value> entries =
-          podAddresses.stream().<Value>map(ip -> ObjectValue.of("ip", Value.of(ip))).toList();
+    if (hasNetwork && status.podIP().isEmpty()) {
       status =
           status
-              .with("podIP", Value.of(podAddresses.getFirst()))
-              .with("podIPs", new ListValue(entries));
+              .withPodIP(podAddresses.getFirst())
+              .withPodIPs(podAddresses.stream().map(new PodIP()::withIp).toList());
     }
-    status = withStatuses(AllocatedResources.ofPod(pod, status), INIT_STATUSES, containers.init());
+    status = AllocatedResources.ofPod(pod, status);
+    if (!containers.init().isEmpty()) {
+      status = status.withInitContainerStatuses(statuses(containers.init()).toList());
+    }
     status =
-        withStatuses(
-            status,
-            STATUSES,
-            containers.main().stream()
-                .sorted(
-                    Comparator.comparing(container -> container.status().text("name").orElse("")))
+        status.withContainerStatuses(
+            statuses(containers.main())
+                .sorted(Comparator.comparing(ContainerStatus::name))
                 .toList());
-    return withStatuses(status, EPHEMERAL_STATUSES, containers.ephemeral());
+    return containers.ephemeral().isEmpty()
+        ? status
+        : status.withEphemeralContainerStatuses(statuses(containers.ephemeral()).toList());
   }
 
-  private static ObjectValue withStatuses(
-      ObjectValue status, String field, List<SimulatedContainer> containers) {
-    return containers.isEmpty()
-        ? status
-        : status.with(
-            field,
-            new ListValue(containers.stream().<Value>map(SimulatedContainer::status).toList()));
+  private static Stream<ContainerStatus> statuses(List<SimulatedContainer> containers) {
+    return containers.stream().map(SimulatedContainer::status);
   }
 }

@@ -1,9 +1,13 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerRestartRule;
+import io.binnacle.views.core.v1.ContainerState;
+import io.binnacle.views.core.v1.ContainerStateTerminated;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,50 +28,50 @@ final class RestartAllContainers {
   private RestartAllContainers() {}
 
   /// Whether any container of the pod has a rule with the action.
-  static boolean isPossible(ObjectValue pod) {
-    return Stream.of("initContainers", "containers")
-        .flatMap(field -> pod.objects("spec", field).stream())
-        .flatMap(container -> container.objects("restartPolicyRules").stream())
+  static boolean isPossible(Pod pod) {
+    return Stream.concat(pod.spec().initContainers().stream(), pod.spec().containers().stream())
+        .flatMap(container -> container.restartPolicyRules().stream())
         .anyMatch(RestartAllContainers::hasAction);
   }
 
-  static boolean isCausedBy(ObjectValue container, int exitCode) {
+  static boolean isCausedBy(Container container, int exitCode) {
     return RestartPolicy.ruleFor(container, exitCode)
         .filter(RestartAllContainers::hasAction)
         .isPresent();
   }
 
-  private static boolean hasAction(ObjectValue rule) {
-    return rule.hasTextAt("RestartAllContainers", "action");
+  private static boolean hasAction(ContainerRestartRule rule) {
+    return rule.action().equals("RestartAllContainers");
   }
 
   /// Returns when the containers start again; empty if the pod is not restarting.
-  static Optional<Instant> end(ObjectValue pod) {
+  static Optional<Instant> end(Pod pod) {
     return Conditions.find(pod, CONDITION)
-        .filter(condition -> condition.hasTextAt("True", "status"))
-        .flatMap(condition -> Timestamps.parse(condition.text("lastTransitionTime")))
+        .filter(condition -> condition.status().equals(Conditions.TRUE))
+        .flatMap(Condition::lastTransitionTime)
         .map(start -> start.plus(PAUSE));
   }
 
   /// Whether a container was removed and has not started again.
-  static boolean isAwaitedBy(ObjectValue status) {
-    return status.hasTextAt(REASON, "lastState", "terminated", "reason")
-        && status.object("state", "waiting").isPresent();
+  static boolean isAwaitedBy(ContainerStatus status) {
+    return status.lastState().terminated().reason().equals(REASON)
+        && status.state().waiting().isPresent();
   }
 
   /// Returns the status of a container after its removal; the same if it has never run.
-  static ObjectValue removed(ObjectValue status) {
-    if (!status.has("containerID")) {
+  static ContainerStatus removed(ContainerStatus status) {
+    if (status.containerID().isEmpty()) {
       return status;
     }
-    ObjectValue why = ObjectValue.builder().put("reason", REASON).put("message", MESSAGE).build();
+    var run =
+        new ContainerStateTerminated()
+            .withReason(REASON)
+            .withMessage(MESSAGE)
+            .withExitCode(ContainerSimulation.KILLED);
     return status
-        .with("state", ObjectValue.of("waiting", why))
-        .with(
-            "lastState",
-            ObjectValue.of(
-                "terminated", why.with("exitCode", Value.of(ContainerSimulation.KILLED))))
-        .with("ready", Value.of(false))
-        .with("started", Value.of(false));
+        .withState(ContainerSimulation.waiting(REASON, MESSAGE))
+        .withLastState(new ContainerState().withTerminated(run))
+        .withReady(false)
+        .withStarted(false);
   }
 }

@@ -1,7 +1,8 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerRestartRule;
+import io.binnacle.views.core.v1.PodSpec;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -16,12 +17,12 @@ final class RestartPolicy {
   ///
   /// @param container the container in the `spec` of the pod; its own policy and rules override the
   ///   policy of the pod
-  static boolean restarts(ObjectValue podSpec, ObjectValue container, int exitCode) {
-    Optional<String> containerPolicy = container.text("restartPolicy");
+  static boolean restarts(PodSpec podSpec, Container container, int exitCode) {
+    Optional<String> containerPolicy = container.restartPolicy();
     if (containerPolicy.isPresent() && ruleFor(container, exitCode).isPresent()) {
       return true;
     }
-    return switch (containerPolicy.or(() -> podSpec.text("restartPolicy")).orElse("Always")) {
+    return switch (containerPolicy.orElse(podSpec.restartPolicy())) {
       case "Never" -> false;
       case "OnFailure" -> exitCode != 0;
       default -> true;
@@ -29,14 +30,14 @@ final class RestartPolicy {
   }
 
   /// Returns the first rule of the container that matches the exit code.
-  static Optional<ObjectValue> ruleFor(ObjectValue container, int exitCode) {
-    return container.objects("restartPolicyRules").stream()
-        .filter(rule -> rule.object("exitCodes").isPresent())
-        .filter(
+  static Optional<ContainerRestartRule> ruleFor(Container container, int exitCode) {
+    return container
+        .restartPolicyRules()
+        .find(
             rule ->
-                rule.items("exitCodes", "values").contains(Value.of(exitCode))
-                    == rule.hasTextAt("In", "exitCodes", "operator"))
-        .findFirst();
+                rule.exitCodes().isPresent()
+                    && rule.exitCodes().values().contains(exitCode)
+                        == rule.exitCodes().operator().equals("In"));
   }
 
   /// Returns how long after its end a container is restarted: immediately for the first time, then

@@ -4,7 +4,8 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Node;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,22 +22,24 @@ class ExportedNodesTest {
             directory,
             Map.of("hollow-nodes", TestCluster.parse("{count: 1, yield-to-real-nodes: true}")))) {
       eventually(
-          "the default node exists", () -> cluster.find(HollowNode.NODES, "hollow-0").isPresent());
+          "the default node exists",
+          () -> cluster.find(Node.TYPE.resource(), "hollow-0").isPresent());
       var _ =
           cluster.create(
-              HollowNode.NODES,
+              Node.TYPE.resource(),
               """
               metadata:
                 name: hollow-2
                 annotations: {binnacle.io/hollow: "true", binnacle.io/exported: "true"}
               """);
       eventually(
-          "the default node is gone", () -> cluster.find(HollowNode.NODES, "hollow-0").isEmpty());
+          "the default node is gone",
+          () -> cluster.find(Node.TYPE.resource(), "hollow-0").isEmpty());
       remains(
           "only the exported node exists",
           () ->
-              cluster.list(HollowNode.NODES).stream()
-                  .map(ObjectMeta::name)
+              cluster.list(Node.TYPE.resource()).stream()
+                  .map(it -> AnyObject.of(it).name())
                   .toList()
                   .equals(List.of("hollow-2")));
     }

@@ -5,16 +5,18 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +43,7 @@ class HollowNodesControllerTest {
                 "hollow-nodes",
                 TestCluster.parse(
                     "{count: 2, zones: [a, b], labels: {disk: ssd}, capacity: {gpu: '2'}}")));
-    eventually("the nodes exist", () -> cluster.list(HollowNode.NODES).size() == 2);
+    eventually("the nodes exist", () -> cluster.list(Node.TYPE.resource()).size() == 2);
   }
 
   @AfterAll
@@ -52,7 +54,7 @@ class HollowNodesControllerTest {
   private static void createPod(String name, String metadata, String spec) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: %s, %s}
             spec: {nodeName: hollow-0, containers: [{name: main, image: nginx}], %s}
@@ -61,26 +63,27 @@ class HollowNodesControllerTest {
   }
 
   private static String phase(String pod) {
-    return Pods.phase(cluster.get(Pods.RESOURCE, pod));
+    return Pod.of(cluster.get(Pod.TYPE.resource(), pod)).status().phase();
   }
 
   private static void remainsAsItIs(String pod) {
-    ObjectValue before = cluster.get(Pods.RESOURCE, pod);
-    remains("nobody writes " + pod, () -> cluster.get(Pods.RESOURCE, pod).equals(before));
+    ObjectValue before = cluster.get(Pod.TYPE.resource(), pod);
+    remains("nobody writes " + pod, () -> cluster.get(Pod.TYPE.resource(), pod).equals(before));
   }
 
   @Test
   void nodesAreLikeThoseOfKubelets() {
-    ObjectValue node = cluster.get(HollowNode.NODES, "hollow-1");
-    assertThat(Conditions.isTrue(node, "Ready")).isTrue();
+    ObjectValue node = cluster.get(Node.TYPE.resource(), "hollow-1");
+    assertThat(Conditions.isTrue(AnyObject.of(node), "Ready")).isTrue();
     assertThat(node.texts("status", "declaredFeatures"))
         .containsExactly(
             "ExtendWebSocketsToKubelet",
             "InPlacePodLevelResourcesVerticalScaling",
             "InPlacePodVerticalScalingInitContainers",
             "RestartAllContainersOnContainerExits");
-    assertThat(ObjectMeta.labels(node).text("topology.kubernetes.io/zone")).contains("b");
-    assertThat(ObjectMeta.labels(node).text("disk")).contains("ssd");
+    assertThat(AnyObject.of(node).labels().json().text("topology.kubernetes.io/zone"))
+        .contains("b");
+    assertThat(AnyObject.of(node).labels().json().text("disk")).contains("ssd");
     assertThat(node.text("status", "allocatable", "gpu")).contains("2");
     assertThat(node.text("status", "allocatable", "cpu")).contains("32");
     assertThat(node.text("status", "nodeInfo", "kubeletVersion")).contains("v1.36.3");
@@ -92,7 +95,8 @@ class HollowNodesControllerTest {
                 .fetch(LEASES, new ObjectKey("kube-node-lease", "hollow-1"), "")
                 .flatMap(lease -> lease.text("spec", "holderIdentity"))
                 .equals(Optional.of("hollow-1")));
-    remains("nobody writes the node", () -> cluster.get(HollowNode.NODES, "hollow-1").equals(node));
+    remains(
+        "nobody writes the node", () -> cluster.get(Node.TYPE.resource(), "hollow-1").equals(node));
   }
 
   @Test
@@ -114,9 +118,9 @@ class HollowNodesControllerTest {
   @Test
   void aPodRunsUntilItIsDeleted() {
     createPod("web", "", "");
-    eventually("it is ready", () -> Pods.isReady(cluster.get(Pods.RESOURCE, "web")));
-    ObjectValue pod = cluster.get(Pods.RESOURCE, "web");
-    assertThat(Pods.phase(pod)).isEqualTo("Running");
+    eventually("it is ready", () -> Pods.isReady(Pod.of(cluster.get(Pod.TYPE.resource(), "web"))));
+    ObjectValue pod = cluster.get(Pod.TYPE.resource(), "web");
+    assertThat(Pod.of(pod).status().phase()).isEqualTo("Running");
     assertThat(pod.text("status", "podIP"))
         .hasValueSatisfying(ip -> assertThat(ip).startsWith("10."));
     assertThat(pod.text("status", "qosClass")).contains("BestEffort");
@@ -125,15 +129,15 @@ class HollowNodesControllerTest {
     assertThat(container.object("state", "running")).isPresent();
     remainsAsItIs("web");
 
-    cluster.delete(Pods.RESOURCE, "web", "");
-    eventually("it is gone", () -> cluster.find(Pods.RESOURCE, "web").isEmpty());
+    cluster.delete(Pod.TYPE.resource(), "web", "");
+    eventually("it is gone", () -> cluster.find(Pod.TYPE.resource(), "web").isEmpty());
   }
 
   @Test
   void aPodInTheNetworkOfItsNodeHasAnAddressThatEndpointsMayHave() {
     createPod("exporter", "", "hostNetwork: true");
     eventually("it runs", () -> phase("exporter").equals("Running"));
-    ObjectValue pod = cluster.get(Pods.RESOURCE, "exporter");
+    ObjectValue pod = cluster.get(Pod.TYPE.resource(), "exporter");
     assertThat(pod.text("status", "hostIP")).contains("127.0.0.1");
     assertThat(pod.text("status", "podIP"))
         .hasValueSatisfying(ip -> assertThat(ip).startsWith("10."));
@@ -145,7 +149,7 @@ class HollowNodesControllerTest {
     cluster.withoutWaiting(() -> names.forEach(name -> createPod(name, "", "")));
     eventually("they run", () -> names.stream().allMatch(name -> phase(name).equals("Running")));
     assertThat(names)
-        .extracting(name -> cluster.get(Pods.RESOURCE, name).text("status", "podIP"))
+        .extracting(name -> cluster.get(Pod.TYPE.resource(), name).text("status", "podIP"))
         .doesNotHaveDuplicates();
   }
 
@@ -167,7 +171,7 @@ class HollowNodesControllerTest {
         "it waits for its second restart",
         () -> {
           List<ObjectValue> statuses =
-              cluster.get(Pods.RESOURCE, "crash").objects("status", "containerStatuses");
+              cluster.get(Pod.TYPE.resource(), "crash").objects("status", "containerStatuses");
           return !statuses.isEmpty()
               && statuses.getFirst().integer("restartCount").equals(Optional.of(1L))
               && statuses
@@ -185,30 +189,30 @@ class HollowNodesControllerTest {
 
   @Test
   void theNumberOfNodesIsKept() {
-    String uid = ObjectMeta.uid(cluster.get(HollowNode.NODES, "hollow-1"));
-    cluster.delete(HollowNode.NODES, "hollow-1", "");
+    String uid = AnyObject.of(cluster.get(Node.TYPE.resource(), "hollow-1")).uid();
+    cluster.delete(Node.TYPE.resource(), "hollow-1", "");
     var _ =
         cluster.create(
-            HollowNode.NODES,
+            Node.TYPE.resource(),
             "metadata: {name: hollow-2, annotations: {binnacle.io/hollow: 'true'}}");
     eventually(
         "the deleted node is back",
         () ->
             cluster
-                .find(HollowNode.NODES, "hollow-1")
-                .filter(node -> !ObjectMeta.uid(node).equals(uid))
+                .find(Node.TYPE.resource(), "hollow-1")
+                .filter(node -> !AnyObject.of(node).uid().equals(uid))
                 .isPresent());
     eventually(
         "the node that is too many is gone",
-        () -> cluster.find(HollowNode.NODES, "hollow-2").isEmpty());
+        () -> cluster.find(Node.TYPE.resource(), "hollow-2").isEmpty());
   }
 
   @Test
   void aPodOfANodeThatJoinsStartsToLive() {
-    var _ = cluster.create(HollowNode.NODES, "metadata: {name: joining}");
+    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: joining}");
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: early}
             spec: {nodeName: joining, containers: [{name: main, image: nginx}]}
@@ -216,15 +220,16 @@ class HollowNodesControllerTest {
     remains("nobody runs the pod", () -> phase("early").equals("Pending"));
     var _ =
         cluster.patch(
-            HollowNode.NODES,
+            Node.TYPE.resource(),
             "joining",
             "",
             "metadata: {annotations: {binnacle.io/hollow: 'true'}}");
     eventually("the pod runs", () -> phase("early").equals("Running"));
     eventually(
         "the node is ready",
-        () -> Conditions.isTrue(cluster.get(HollowNode.NODES, "joining"), "Ready"));
-    cluster.delete(Pods.RESOURCE, "early", "gracePeriodSeconds: 0");
-    cluster.delete(HollowNode.NODES, "joining", "");
+        () ->
+            Conditions.isTrue(AnyObject.of(cluster.get(Node.TYPE.resource(), "joining")), "Ready"));
+    cluster.delete(Pod.TYPE.resource(), "early", "gracePeriodSeconds: 0");
+    cluster.delete(Node.TYPE.resource(), "joining", "");
   }
 }

@@ -6,10 +6,14 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.hollownode.kubelet.PodContainer;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -38,7 +42,7 @@ class MissingReferencesTest {
         TestCluster.start(
             directory,
             Map.of("hollow-nodes", TestCluster.parse("{count: 1, require-references: true}")));
-    eventually("the node exists", () -> cluster.list(HollowNode.NODES).size() == 1);
+    eventually("the node exists", () -> cluster.list(Node.TYPE.resource()).size() == 1);
     var _ = cluster.create(CONFIG_MAPS, "{metadata: {name: cm}, binaryData: {bin: eA==}}");
     var _ = cluster.create(SECRETS, "metadata: {name: s}");
   }
@@ -51,7 +55,7 @@ class MissingReferencesTest {
   private static void createPod(String metadata, String container, String spec) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: %s}
             spec: {nodeName: hollow-0, containers: [{name: main, image: 'app:1', %s}], %s}
@@ -60,7 +64,7 @@ class MissingReferencesTest {
   }
 
   private static ObjectValue pod(String name) {
-    return cluster.get(Pods.RESOURCE, name);
+    return cluster.get(Pod.TYPE.resource(), name);
   }
 
   /// Waits until the first container of a pod waits for a reason, and returns the message.
@@ -70,12 +74,12 @@ class MissingReferencesTest {
   }
 
   private static ObjectValue waiting(String name) {
-    ObjectValue status = ContainerState.of(pod(name)).getFirst().status();
+    ObjectValue status = PodContainer.inStartOrder(Pod.of(pod(name))).getFirst().status().json();
     return status.object("state", "waiting").orElse(ObjectValue.empty());
   }
 
   private static void awaitReady(String name) {
-    eventually(name + " is ready", () -> Pods.isReady(pod(name)));
+    eventually(name + " is ready", () -> Pods.isReady(Pod.of(pod(name))));
   }
 
   private static List<String> events(String name) {
@@ -111,7 +115,7 @@ class MissingReferencesTest {
   void aMissingVariableIsAConfigurationError(String name, String container, String message) {
     createPod(name, container, "");
     assertThat(awaitWaiting(name, "CreateContainerConfigError")).isEqualTo(message);
-    assertThat(Pods.phase(pod(name))).isEqualTo("Pending");
+    assertThat(Pod.of(pod(name)).status().phase()).isEqualTo("Pending");
     assertThat(pod(name).text("status", "podIP")).isPresent();
     assertThat(awaitEvent(name, "Warning Failed"))
         .contains("Error: " + message)
@@ -134,7 +138,7 @@ class MissingReferencesTest {
         .contains("MountVolume.SetUp failed for volume \"v\" : " + message + " (");
     assertThat(awaitWaiting(name, "ContainerCreating")).isEmpty();
     assertThat(pod(name).text("status", "podIP")).isEmpty();
-    assertThat(Conditions.isTrue(pod(name), "PodReadyToStartContainers")).isFalse();
+    assertThat(Conditions.isTrue(AnyObject.of(pod(name)), "PodReadyToStartContainers")).isFalse();
   }
 
   @Test
@@ -181,8 +185,9 @@ class MissingReferencesTest {
 
     cluster.delete(SECRETS, "late", "");
     cluster.delete(CONFIG_MAPS, "late", "");
-    var _ = cluster.patch(Pods.RESOURCE, "late", "", "metadata: {labels: {reconciled: again}}");
-    remains("the pod is ready", () -> Pods.isReady(pod("late")));
+    var _ =
+        cluster.patch(Pod.TYPE.resource(), "late", "", "metadata: {labels: {reconciled: again}}");
+    remains("the pod is ready", () -> Pods.isReady(Pod.of(pod("late"))));
   }
 
   @Test
@@ -196,7 +201,7 @@ class MissingReferencesTest {
     cluster.delete(SECRETS, "gone", "");
     cluster.advance(Duration.ofSeconds(6));
     assertThat(awaitWaiting("restart", "CreateContainerConfigError")).contains("\"gone\"");
-    assertThat(Pods.phase(pod("restart"))).isEqualTo("Running");
+    assertThat(Pod.of(pod("restart")).status().phase()).isEqualTo("Running");
   }
 
   @Test
@@ -204,7 +209,7 @@ class MissingReferencesTest {
     createPod("anyway", "envFrom: [{secretRef: {name: none}}]", "");
     var _ = awaitWaiting("anyway", "CreateContainerConfigError");
     String optOut = "metadata: {annotations: {binnacle.io/require-references: 'false'}}";
-    var _ = cluster.patch(Pods.RESOURCE, "anyway", "", optOut);
+    var _ = cluster.patch(Pod.TYPE.resource(), "anyway", "", optOut);
     awaitReady("anyway");
   }
 
@@ -212,10 +217,10 @@ class MissingReferencesTest {
   void aHealthyPodHasEachEventOnce() {
     createPod("healthy, annotations: {binnacle.io/termination-delay: 5s}", "", "");
     awaitReady("healthy");
-    cluster.delete(Pods.RESOURCE, "healthy", "");
+    cluster.delete(Pod.TYPE.resource(), "healthy", "");
     var _ = awaitEvent("healthy", "Normal Killing");
     cluster.advance(Duration.ofSeconds(6));
-    eventually("it is gone", () -> cluster.find(Pods.RESOURCE, "healthy").isEmpty());
+    eventually("it is gone", () -> cluster.find(Pod.TYPE.resource(), "healthy").isEmpty());
     assertThat(events("healthy"))
         .containsExactlyInAnyOrder(
             "Normal Pulled x1 Container image \"app:1\" already present on machine and can be"

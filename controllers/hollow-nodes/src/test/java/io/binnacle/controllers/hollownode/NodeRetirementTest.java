@@ -6,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -42,13 +43,13 @@ class NodeRetirementTest {
                 Query.parse("fieldManager=" + manager),
                 "application/json",
                 () -> node));
-    eventually(name + " exists", () -> cluster.find(Nodes.RESOURCE, name).isPresent());
+    eventually(name + " exists", () -> cluster.find(Node.TYPE.resource(), name).isPresent());
   }
 
   private static void createPod(TestCluster cluster, String name) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: %s}
             spec:
@@ -84,33 +85,36 @@ class NodeRetirementTest {
           cluster.create(
               SERVICES, "{metadata: {name: lb}, spec: {type: LoadBalancer, ports: [{port: 80}]}}");
       createPod(cluster, "old");
-      eventually("the pod is ready", () -> Pods.isReady(cluster.get(Pods.RESOURCE, "old")));
-      assertThat(Taint.of(cluster.get(Nodes.RESOURCE, "hollow-0"))).isEmpty();
+      eventually(
+          "the pod is ready", () -> Pods.isReady(Pod.of(cluster.get(Pod.TYPE.resource(), "old"))));
+      assertThat(Taint.of(cluster.get(Node.TYPE.resource(), "hollow-0"))).isEmpty();
 
       createNode(cluster, "real", "kubelet", "containerd://2.1.0");
 
-      eventually("the pod is gone", () -> cluster.find(Pods.RESOURCE, "old").isEmpty());
+      eventually("the pod is gone", () -> cluster.find(Pod.TYPE.resource(), "old").isEmpty());
       eventually(
           "the node has no room",
           () ->
               cluster
-                  .get(Nodes.RESOURCE, "hollow-0")
+                  .get(Node.TYPE.resource(), "hollow-0")
                   .hasTextAt("0", "status", "allocatable", "pods"));
-      ObjectValue node = cluster.get(Nodes.RESOURCE, "hollow-0");
+      ObjectValue node = cluster.get(Node.TYPE.resource(), "hollow-0");
       assertThat(Taint.of(node))
           .containsExactly(
               new Taint("binnacle.io/real-nodes-joined", "", "NoSchedule"),
               new Taint("binnacle.io/real-nodes-joined", "", "NoExecute"));
-      assertThat(ObjectMeta.labels(node).has("kubernetes.io/os")).isFalse();
+      assertThat(AnyObject.of(node).labels().json().has("kubernetes.io/os")).isFalse();
       awaitEvent(cluster, "hollow-0", "HollowNodeRetired");
       awaitEvent(cluster, "lb", "SimulatedLoadBalancer");
 
       createPod(cluster, "new");
       awaitEvent(cluster, "new", "HollowNodeRetired");
-      assertThat(Pods.phase(cluster.get(Pods.RESOURCE, "new"))).isEqualTo("Pending");
+      assertThat(Pod.of(cluster.get(Pod.TYPE.resource(), "new")).status().phase())
+          .isEqualTo("Pending");
 
-      cluster.delete(Nodes.RESOURCE, "hollow-0", "");
-      remains("the node stays deleted", () -> cluster.find(Nodes.RESOURCE, "hollow-0").isEmpty());
+      cluster.delete(Node.TYPE.resource(), "hollow-0", "");
+      remains(
+          "the node stays deleted", () -> cluster.find(Node.TYPE.resource(), "hollow-0").isEmpty());
     }
   }
 
@@ -128,7 +132,7 @@ class NodeRetirementTest {
           () -> cluster.get(ingresses, "web").items("status", "loadBalancer", "ingress").isEmpty();
       TestCluster.remains("it has no address", waits);
 
-      cluster.delete(Nodes.RESOURCE, "real", "");
+      cluster.delete(Node.TYPE.resource(), "real", "");
 
       eventually("it has an address", () -> !TestCluster.call(waits));
     }

@@ -3,9 +3,11 @@ package io.binnacle.controllers.hollownode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,23 +25,23 @@ class PodAdmissionTest {
           status: {allocatable: {cpu: "2", memory: 1Gi, pods: "2", example.com/gpu: "1"}}
           """);
 
-  private static final ObjectValue RUNNING =
-      other("{phase: Running, startTime: '2026-01-01T00:00:00Z'}");
+  private static final Pod RUNNING = other("{phase: Running, startTime: '2026-01-01T00:00:00Z'}");
 
-  private static ObjectValue other(String status) {
-    return TestCluster.parse(
-        """
+  private static Pod other(String status) {
+    return Pod.of(
+        TestCluster.parse(
+            """
         spec: {containers: [{resources: {requests: {cpu: 1500m}}, ports: [{hostPort: 80}]}]}
         status: %s
         """
-            .formatted(status));
+                .formatted(status)));
   }
 
-  private static String verdict(ObjectValue node, List<ObjectValue> others, String pod) {
+  private static String verdict(ObjectValue node, List<Pod> others, String pod) {
     AdmittedPods admitted = new AdmittedPods();
     others.forEach(other -> admitted.update(Optional.empty(), Optional.of(other)));
-    return new PodAdmission(Node.of(node), admitted.on(""))
-        .check(TestCluster.parse(pod))
+    return new PodAdmission(ParsedNode.of(Node.of(node)), admitted.on(""))
+        .check(Pod.of(TestCluster.parse(pod)))
         .map(rejection -> rejection.reason() + ": " + rejection.message())
         .orElse("admitted");
   }
@@ -56,7 +58,7 @@ class PodAdmissionTest {
     admitted.update(Optional.of(RUNNING), Optional.of(RUNNING));
     assertThat(admitted.on("")).isEqualTo(one);
 
-    ObjectValue ended = other("{phase: Failed, startTime: '2026-01-01T00:00:00Z'}");
+    Pod ended = other("{phase: Failed, startTime: '2026-01-01T00:00:00Z'}");
     admitted.update(Optional.of(RUNNING), Optional.of(ended));
     admitted.update(Optional.of(ended), Optional.empty());
     assertThat(admitted.on("")).isEqualTo(none);
@@ -86,8 +88,8 @@ class PodAdmissionTest {
 
   @Test
   void onlyPodsThatRunTakeRoom() {
-    ObjectValue ended = other("{phase: Failed, startTime: '2026-01-01T00:00:00Z'}");
-    ObjectValue waiting = other("{phase: Pending}");
+    Pod ended = other("{phase: Failed, startTime: '2026-01-01T00:00:00Z'}");
+    Pod waiting = other("{phase: Pending}");
 
     assertThat(verdict(NODE, List.of(RUNNING, ended, waiting), "spec: {}")).isEqualTo("admitted");
     assertThat(verdict(NODE, List.of(RUNNING, RUNNING), "spec: {}")).startsWith("OutOfpods: ");
@@ -109,17 +111,18 @@ class PodAdmissionTest {
         TestCluster.start(directory, Map.of("hollow-nodes", TestCluster.parse("{count: 1}")))) {
       var _ =
           cluster.create(
-              Pods.RESOURCE,
+              Pod.TYPE.resource(),
               """
               metadata: {name: foreign}
               spec: {nodeName: hollow-0, os: {name: windows}, containers: [{name: a, image: b}]}
               """);
 
       TestCluster.eventually(
-          "the pod has failed", () -> Pods.hasEnded(cluster.get(Pods.RESOURCE, "foreign")));
+          "the pod has failed",
+          () -> Pods.hasEnded(Pod.of(cluster.get(Pod.TYPE.resource(), "foreign"))));
 
-      ObjectValue pod = cluster.get(Pods.RESOURCE, "foreign");
-      assertThat(Pods.phase(pod)).isEqualTo("Failed");
+      ObjectValue pod = cluster.get(Pod.TYPE.resource(), "foreign");
+      assertThat(Pod.of(pod).status().phase()).isEqualTo("Failed");
       assertThat(pod.text("status", "reason")).contains("PodOSNotSupported");
       assertThat(pod.text("status", "message").orElseThrow()).startsWith("Pod was rejected: ");
     }

@@ -3,7 +3,7 @@ package io.binnacle.controllers.hollownode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +12,17 @@ import org.junit.jupiter.api.Test;
 
 class PodEventRecorderTest {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-  private static final ObjectValue NEW =
-      TestCluster.parse("{metadata: {name: a}, spec: {containers: [{name: main, image: a}]}}");
+  private static final Pod NEW =
+      Pod.of(
+          TestCluster.parse("{metadata: {name: a}, spec: {containers: [{name: main, image: a}]}}"));
   private static final KubeletEvents STARTED =
       new KubeletEvents(
           NEW,
-          NEW.with(
-              "status", TestCluster.parse("containerStatuses: [{name: main, containerID: a}]")),
+          Pod.of(
+              NEW.json()
+                  .with(
+                      "status",
+                      TestCluster.parse("containerStatuses: [{name: main, containerID: a}]"))),
           List.of());
   private static final KubeletEvents WAITING = new KubeletEvents(NEW, NEW, List.of("no volume"));
 

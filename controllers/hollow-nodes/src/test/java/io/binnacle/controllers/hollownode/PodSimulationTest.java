@@ -3,16 +3,18 @@ package io.binnacle.controllers.hollownode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +38,10 @@ class PodSimulationTest {
   private static PodSimulation.Step at(int second, ObjectValue pod) {
     ReferencedObjects objects = new ReferencedObjects(_ -> Optional.empty(), 0);
     PodRuntime runtime =
-        new PodRuntime(pod, false, objects.current(), new Processes(false, objects, _ -> {}));
+        new PodRuntime(
+            Pod.of(pod), false, objects.current(), new Processes(false, objects, _ -> {}));
     return new PodSimulation(
-            pod, "10.0.0.1", List.of("10.1.0.2"), runtime, START.plusSeconds(second))
+            Pod.of(pod), "10.0.0.1", List.of("10.1.0.2"), runtime, START.plusSeconds(second))
         .advance(Optional.empty());
   }
 
@@ -52,12 +55,14 @@ class PodSimulationTest {
     int second = 0;
     for (int i = 0; i < changes; i++) {
       PodSimulation.Step step = at(second, current);
-      current = step.pod();
-      story.append(second).append(' ').append(Pods.phase(current));
+      current = step.pod().json();
+      story.append(second).append(' ').append(Pod.of(current).status().phase());
       for (String field : List.of("initContainerStatuses", "containerStatuses")) {
         current.objects("status", field).forEach(status -> story.append(' ').append(state(status)));
       }
-      assertThat(at(second, current).pod()).as("it does not change twice").isEqualTo(current);
+      assertThat(at(second, current).pod().json())
+          .as("it does not change twice")
+          .isEqualTo(current);
       if (step.next().isEmpty()) {
         return story.toString();
       }
@@ -68,13 +73,13 @@ class PodSimulationTest {
   }
 
   private static String state(ObjectValue status) {
-    String restarts = "/" + FieldValues.number(status, "restartCount");
+    String restarts = "/" + status.integer("restartCount").orElse(0L);
     if (status.object("state", "running").isPresent()) {
       return (status.flag("ready") ? "ready" : "runs") + restarts;
     }
     return status
             .text("state", "waiting", "reason")
-            .orElseGet(() -> "exit" + FieldValues.number(status, "state", "terminated", "exitCode"))
+            .orElseGet(() -> "exit" + status.integer("state", "terminated", "exitCode").orElse(0L))
         + restarts;
   }
 
@@ -129,8 +134,9 @@ class PodSimulationTest {
             "0 Pending ready/0 PodInitializing/0 PodInitializing/0,"
                 + " 2 Running exit0/0 ready/0 ready/0, 7 Running gone/0 gone/0 gone/0,"
                 + " 8 Running ready/1 gone/0 gone/0, 10 Running exit0/1 ready/1 ready/1, ...");
-    ObjectValue restarting = at(7, at(2, at(0, pod).pod()).pod()).pod();
-    assertThat(Conditions.isTrue(restarting, RestartAllContainers.CONDITION)).isTrue();
+    ObjectValue restarting = at(7, at(2, at(0, pod).pod().json()).pod().json()).pod().json();
+    assertThat(Conditions.isTrue(AnyObject.of(restarting), RestartAllContainers.CONDITION))
+        .isTrue();
     assertThat(Conditions.isTrue(at(8, restarting).pod(), RestartAllContainers.CONDITION))
         .isFalse();
   }
@@ -161,7 +167,8 @@ class PodSimulationTest {
                 pod(
                     "binnacle.io/termination-delay: " + delay,
                     "containers: [{name: main, image: nginx}]"))
-            .pod();
+            .pod()
+            .json();
     ObjectValue deleted =
         running
             .withAt(new TextValue("2026-01-01T00:01:30Z"), "metadata", "deletionTimestamp")
@@ -169,17 +176,19 @@ class PodSimulationTest {
     if (end > 0) {
       assertThat(at(60, deleted))
           .isEqualTo(
-              new PodSimulation.Step(deleted, Optional.of(START.plusSeconds(60 + end)), false));
+              new PodSimulation.Step(
+                  Pod.of(deleted), Optional.of(START.plusSeconds(60 + end)), false));
     }
     PodSimulation.Step last = at(60 + end, deleted);
     assertThat(last.isOver()).isTrue();
     assertThat(
             last.pod()
+                .json()
                 .objects("status", "containerStatuses")
                 .getFirst()
                 .integer("state", "terminated", "exitCode"))
         .contains((long) exitCode);
-    assertThat(Pods.phase(last.pod())).isEqualTo(exitCode == 0 ? "Succeeded" : "Failed");
+    assertThat(last.pod().status().phase()).isEqualTo(exitCode == 0 ? "Succeeded" : "Failed");
   }
 
   @Test
@@ -190,12 +199,17 @@ class PodSimulationTest {
                 pod(
                     "",
                     "readinessGates: [{conditionType: lb}], containers: [{name: main, image: a}]"))
-            .pod();
-    assertThat(Conditions.find(pod, "Ready").flatMap(ready -> ready.text("message")))
+            .pod()
+            .json();
+    assertThat(
+            Conditions.find(AnyObject.of(pod), "Ready")
+                .map(Condition::json)
+                .flatMap(ready -> ready.text("message")))
         .contains("corresponding condition of pod readiness gate \"lb\" does not exist.");
-    assertThat(Conditions.isTrue(pod, "ContainersReady")).isTrue();
+    assertThat(Conditions.isTrue(AnyObject.of(pod), "ContainersReady")).isTrue();
 
-    ObjectValue open = Conditions.with(pod, new Conditions.Condition("lb", "True", "", ""), START);
+    ObjectValue open =
+        Conditions.with(Pod.of(pod), Conditions.of("lb", "True", "", ""), START).json();
     assertThat(Pods.isReady(at(1, open).pod())).isTrue();
   }
 
@@ -203,7 +217,8 @@ class PodSimulationTest {
   void resourcesFollowTheSpecification() {
     ObjectValue small =
         at(0, pod("", "containers: [{name: main, image: a, resources: {requests: {cpu: 1}}}]"))
-            .pod();
+            .pod()
+            .json();
     ObjectValue resized =
         TestCluster.parse(
                 "spec: {containers: [{name: main, image: a, resources: {requests: {cpu: 2}}}]}")
@@ -212,6 +227,7 @@ class PodSimulationTest {
     assertThat(
             at(1, resized)
                 .pod()
+                .json()
                 .objects("status", "containerStatuses")
                 .getFirst()
                 .integer("allocatedResources", "cpu"))
@@ -222,16 +238,16 @@ class PodSimulationTest {
   private static ObjectValue changed(ObjectValue pod, String spec) {
     return pod("", spec)
         .with("metadata", pod.object("metadata").orElseThrow())
-        .withAt(Value.of(ObjectMeta.generation(pod) + 1), "metadata", "generation")
+        .withAt(Value.of(Pod.of(pod).metadata().generation() + 1), "metadata", "generation")
         .with("status", pod.object("status").orElseThrow());
   }
 
   private static ObjectValue firstStatus(ObjectValue pod) {
-    return ContainerState.of(pod).getFirst().status();
+    return PodContainer.inStartOrder(Pod.of(pod)).getFirst().status().json();
   }
 
   private static List<String> events(ObjectValue before, ObjectValue after) {
-    return new KubeletEvents(before, after, List.of())
+    return new KubeletEvents(Pod.of(before), Pod.of(after), List.of())
         .changes().stream().map(event -> event.reason() + ": " + event.message()).toList();
   }
 
@@ -247,17 +263,17 @@ class PodSimulationTest {
           resources: {limits: {cpu: %d}}, containers: [{name: c, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}] # Container c resize requires restart
           """)
   void eachChangeRestartsTheContainerAtOnce(String spec, String message) {
-    ObjectValue pod = at(0, pod("", spec.formatted(1))).pod();
+    ObjectValue pod = at(0, pod("", spec.formatted(1))).pod().json();
     for (int restarts = 1; restarts <= 2; restarts++) {
       ObjectValue before = changed(pod, spec.formatted(restarts + 1));
-      pod = at(restarts, before).pod();
+      pod = at(restarts, before).pod().json();
 
       assertThat(state(firstStatus(pod))).isEqualTo("ready/" + restarts);
       assertThat(firstStatus(pod).text("lastState", "terminated", "containerID"))
           .isEqualTo(firstStatus(before).text("containerID"))
           .isNotEqualTo(firstStatus(pod).text("containerID"));
       assertThat(events(before, pod)).contains("Killing: " + message);
-      assertThat(at(restarts, pod).pod()).isEqualTo(pod);
+      assertThat(at(restarts, pod).pod().json()).isEqualTo(pod);
     }
   }
 
@@ -270,8 +286,8 @@ class PodSimulationTest {
         "containers: [{name: c}, {name: other, image: 'a:%d'}]"
       })
   void otherChangesRestartNothing(String spec) {
-    ObjectValue before = at(0, pod("", spec.formatted(1))).pod();
-    ObjectValue after = at(1, changed(before, spec.formatted(2))).pod();
+    ObjectValue before = at(0, pod("", spec.formatted(1))).pod().json();
+    ObjectValue after = at(1, changed(before, spec.formatted(2))).pod().json();
     assertThat(firstStatus(after).get("state")).isEqualTo(firstStatus(before).get("state"));
     assertThat(firstStatus(after).integer("restartCount")).contains(0L);
   }
@@ -281,11 +297,11 @@ class PodSimulationTest {
     String spec = "containers: [{name: c, image: 'example.com/a:%d'}]";
     ObjectValue pod = pod("binnacle.io/duration: 5s", spec.formatted(1));
     for (int second = 0; second <= 10; second += 5) {
-      pod = at(second, pod).pod();
+      pod = at(second, pod).pod().json();
     }
     assertThat(state(firstStatus(pod))).isEqualTo("CrashLoopBackOff/1");
 
-    ObjectValue status = firstStatus(at(11, changed(pod, spec.formatted(2))).pod());
+    ObjectValue status = firstStatus(at(11, changed(pod, spec.formatted(2))).pod().json());
 
     assertThat(state(status)).isEqualTo("ready/2");
     assertThat(status.text("image")).contains("example.com/a:2");
@@ -293,21 +309,23 @@ class PodSimulationTest {
 
   @Test
   void aCopiedPodKeepsRunningIfItsRuntimeNamedTheImageDifferently() {
-    ObjectValue pod = at(0, pod("", "containers: [{name: c, image: a}]")).pod();
+    ObjectValue pod = at(0, pod("", "containers: [{name: c, image: a}]")).pod().json();
     ListValue copied = ListValue.of(firstStatus(pod).with("image", Value.of("sha256:0123")));
-    assertThat(state(firstStatus(at(1, pod.withAt(copied, "status", "containerStatuses")).pod())))
+    assertThat(
+            state(
+                firstStatus(at(1, pod.withAt(copied, "status", "containerStatuses")).pod().json())))
         .isEqualTo("ready/0");
   }
 
   @Test
   void aResizeHasTheEventsOfAKubelet() {
     String spec = "containers: [{name: c, resources: {requests: {cpu: %dm}}}]";
-    ObjectValue before = changed(at(0, pod("", spec.formatted(1))).pod(), spec.formatted(2));
+    ObjectValue before = changed(at(0, pod("", spec.formatted(1))).pod().json(), spec.formatted(2));
     String summary =
         """
         {"containers":[{"name":"c","resources":{"requests":{"cpu":"2m"}}}],"generation":2}\
         """;
-    assertThat(events(before, at(1, before).pod()))
+    assertThat(events(before, at(1, before).pod().json()))
         .containsExactly(
             "ResizeStarted: Pod resize started: " + summary,
             "ResizeCompleted: Pod resize completed: " + summary);
@@ -324,15 +342,17 @@ class PodSimulationTest {
       })
   void aDebugContainerWithAClientRunsItsCommand(String spec, String state) {
     String debugger = "ephemeralContainers: [{name: d, stdin: true, %s}]".formatted(spec);
-    ObjectValue pod = at(0, pod("", "containers: [{name: c}], " + debugger)).pod();
-    assertThat(state(ContainerState.of(pod).getLast().status())).isEqualTo(state);
-    assertThat(Pods.isReady(pod)).isTrue();
+    ObjectValue pod = at(0, pod("", "containers: [{name: c}], " + debugger)).pod().json();
+    assertThat(state(PodContainer.inStartOrder(Pod.of(pod)).getLast().status().json()))
+        .isEqualTo(state);
+    assertThat(Pods.isReady(Pod.of(pod))).isTrue();
   }
 
   @Test
   void wrongRulesAreNamed() {
     assertThat(
-            new PodRules(pod("binnacle.io/duration: soon, binnacle.io/exit-code.main: '1'", ""))
+            new PodRules(
+                    Pod.of(pod("binnacle.io/duration: soon, binnacle.io/exit-code.main: '1'", "")))
                 .problems())
         .containsExactly("the annotation binnacle.io/duration must be a duration or forever");
   }

@@ -5,11 +5,13 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.Condition;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,32 +42,32 @@ class ResizeTest {
 
   @AfterEach
   void deleteAll() {
-    cluster.list(Pods.RESOURCE).forEach(pod -> delete(ObjectMeta.name(pod)));
+    cluster.list(Pod.TYPE.resource()).forEach(pod -> delete(AnyObject.of(pod).name()));
   }
 
   private static void run(String name, String spec) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             "{metadata: {name: %s}, spec: {nodeName: hollow-0, %s}}".formatted(name, spec));
-    eventually(name + " is ready", () -> Pods.isReady(pod(name)));
+    eventually(name + " is ready", () -> Pods.isReady(Pod.of(pod(name))));
   }
 
   private static void delete(String name) {
-    cluster.delete(Pods.RESOURCE, name, "");
-    eventually(name + " is gone", () -> cluster.find(Pods.RESOURCE, name).isEmpty());
+    cluster.delete(Pod.TYPE.resource(), name, "");
+    eventually(name + " is gone", () -> cluster.find(Pod.TYPE.resource(), name).isEmpty());
   }
 
   private static void resize(String name, String spec) {
-    var _ = cluster.patch(Pods.RESOURCE, name, "resize", "spec: {" + spec + "}");
-    long generation = ObjectMeta.generation(pod(name));
+    var _ = cluster.patch(Pod.TYPE.resource(), name, "resize", "spec: {" + spec + "}");
+    long generation = Pod.of(pod(name)).metadata().generation();
     eventually(
         "the node has seen it",
         () -> pod(name).integer("status", "observedGeneration").orElseThrow() == generation);
   }
 
   private static ObjectValue pod(String name) {
-    return cluster.get(Pods.RESOURCE, name);
+    return cluster.get(Pod.TYPE.resource(), name);
   }
 
   private static String allocated(String name) {
@@ -80,7 +82,10 @@ class ResizeTest {
 
     resize("a", CONTAINER.formatted(25));
 
-    ObjectValue pending = Conditions.find(pod("a"), "PodResizePending").orElseThrow();
+    ObjectValue pending =
+        Conditions.find(AnyObject.of(pod("a")), "PodResizePending")
+            .map(Condition::json)
+            .orElseThrow();
     assertThat(pending.text("reason")).contains("Deferred");
     assertThat(pending.text("message"))
         .contains(
@@ -98,7 +103,7 @@ class ResizeTest {
     delete("b");
 
     eventually("it is granted", () -> allocated("a").equals("25"));
-    assertThat(AllocatedResources.isDeferred(pod("a"))).isFalse();
+    assertThat(AllocatedResources.isDeferred(Pod.of(pod("a")))).isFalse();
   }
 
   @Test
@@ -125,10 +130,10 @@ class ResizeTest {
     assertThat(pod("a").text("status", "resources", "requests", "cpu")).contains("3");
 
     resize("a", POD_LEVEL.formatted(25));
-    assertThat(AllocatedResources.isDeferred(pod("a"))).isTrue();
+    assertThat(AllocatedResources.isDeferred(Pod.of(pod("a")))).isTrue();
     assertThat(pod("a").text("status", "allocatedResources", "cpu")).contains("3");
 
     resize("a", POD_LEVEL.formatted(3));
-    assertThat(AllocatedResources.isDeferred(pod("a"))).isFalse();
+    assertThat(AllocatedResources.isDeferred(Pod.of(pod("a")))).isFalse();
   }
 }

@@ -1,24 +1,23 @@
 package io.binnacle.controllers.hollownode.ingress;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.controllers.common.node.RealNodes;
 import io.binnacle.controllers.manifest.Manifests;
 import io.binnacle.controllers.manifest.RoleOwner;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.RealNodes;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.networking.v1.Ingress;
+import io.binnacle.views.networking.v1.IngressLoadBalancerIngress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +25,10 @@ import java.util.Optional;
 /// Gives an address to each Ingress that has none, whatever its class is: an ingress controller
 /// that is installed on hollow nodes does not run. Does nothing while the cluster has a real node,
 /// on which one can run.
-public final class HollowIngressController implements Controller, RoleOwner {
-  static final GroupVersionResource INGRESSES =
-      new GroupVersionResource("networking.k8s.io", "v1", "ingresses");
-  private static final String[] ADDRESSES = {"status", "loadBalancer", "ingress"};
+public final class HollowIngressController implements TypedController, RoleOwner {
 
-  private final ListValue addresses;
-  private final Informer ingresses;
+  private final List<IngressLoadBalancerIngress> addresses;
+  private final TypedInformer<Ingress> ingresses;
   private final RealNodes realNodes;
 
   /// The settings of the controller.
@@ -49,9 +45,9 @@ public final class HollowIngressController implements Controller, RoleOwner {
                     SpiException.misconfigured(
                         "address must be an IP address such as 198.51.100.1, not "
                             + settings.address()));
-    this.addresses = ListValue.of(ObjectValue.of("ip", Value.of(address.toString())));
-    this.ingresses = context.informer(INGRESSES);
-    this.realNodes = new RealNodes(context.informer(Nodes.RESOURCE));
+    this.addresses = List.of(new IngressLoadBalancerIngress().withIp(address.toString()));
+    this.ingresses = TypedInformer.of(context, Ingress.TYPE);
+    this.realNodes = new RealNodes(TypedInformer.of(context, Node.TYPE));
   }
 
   @Override
@@ -67,26 +63,29 @@ public final class HollowIngressController implements Controller, RoleOwner {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(INGRESSES, (_, after) -> after.map(ObjectMeta::key).stream().toList()),
-        new ChangeTrigger(Nodes.RESOURCE, this::affectedByNode));
+        Triggers.onChange(Ingress.TYPE, (_, after) -> after.map(Ingress::key).stream().toList()),
+        Triggers.onChange(Node.TYPE, this::affectedByNode));
   }
 
-  private List<ObjectKey> affectedByNode(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private List<ObjectKey> affectedByNode(Optional<Node> before, Optional<Node> after) {
     return after.isEmpty() && before.filter(RealNodes::isReal).isPresent()
-        ? ingresses.list("").stream().map(ObjectMeta::key).toList()
+        ? ingresses.list().stream().map(Ingress::key).toList()
         : List.of();
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> waiting =
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<Ingress> waiting =
         ingresses
             .get(key)
-            .filter(ingress -> ingress.items(ADDRESSES).isEmpty())
-            .filter(ingress -> !ObjectMeta.isBeingDeleted(ingress));
+            .filter(ingress -> ingress.status().loadBalancer().ingress().isEmpty())
+            .filter(ingress -> !ingress.isBeingDeleted());
     if (waiting.isPresent() && realNodes.any().isEmpty()) {
-      var _ = client.update(INGRESSES, "status", waiting.get().withAt(addresses, ADDRESSES));
+      client.updateStatus(
+          waiting
+              .get()
+              .withStatus(
+                  status -> status.withLoadBalancer(balancer -> balancer.withIngress(addresses))));
     }
     return new Result.Done();
   }

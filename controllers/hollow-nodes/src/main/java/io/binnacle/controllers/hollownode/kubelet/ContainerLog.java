@@ -2,9 +2,7 @@ package io.binnacle.controllers.hollownode.kubelet;
 
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.hollownode.reference.PodDataLimit;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.ContainerState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,12 +25,8 @@ record ContainerLog(
   /// @param state `state` or `lastState` in the status of the container
   /// @return empty if there was no such run
   static Optional<ContainerLog> of(
-      Container container, ObjectValue status, String state, Processes processes) {
-    Optional<Instant> start =
-        Timestamps.parse(
-            status
-                .text(state, "running", "startedAt")
-                .or(() -> status.text(state, "terminated", "startedAt")));
+      PodContainer container, ContainerState state, Processes processes) {
+    Optional<Instant> start = state.running().startedAt().or(() -> state.terminated().startedAt());
     return start.map(
         time ->
             new ContainerLog(
@@ -42,7 +36,7 @@ record ContainerLog(
                     .annotation("log-interval-seconds")
                     .filter(seconds -> seconds.matches("[1-9]\\d{0,5}"))
                     .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds))),
-                Timestamps.parse(status.text(state, "terminated", "finishedAt"))));
+                state.terminated().finishedAt()));
   }
 
   private static List<String> lines(String text) {
@@ -50,7 +44,7 @@ record ContainerLog(
     return text.lines().toList();
   }
 
-  private static String text(Container container, Instant start, Processes processes) {
+  private static String text(PodContainer container, Instant start, Processes processes) {
     return container
         .annotation("logs")
         .or(
@@ -65,9 +59,7 @@ record ContainerLog(
             () ->
                 "container %s of pod %s/%s has started (simulated by a hollow node: the image does not run)"
                     .formatted(
-                        container.name(),
-                        ObjectMeta.namespace(container.pod()),
-                        ObjectMeta.name(container.pod())));
+                        container.name(), container.pod().namespace(), container.pod().name()));
   }
 
   /// Returns how many lines the log has at a given time.

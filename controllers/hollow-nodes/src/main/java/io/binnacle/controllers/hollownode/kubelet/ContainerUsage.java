@@ -1,7 +1,5 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.kinds.pod.SimulatedUsage;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,19 +35,17 @@ public final class ContainerUsage {
   }
 
   /// Returns the usage of a container; empty if it is not running.
-  Optional<Sample> sample(Container container) {
-    return Timestamps.parse(
-            container.status().flatMap(status -> status.text("state", "running", "startedAt")))
-        .map(start -> sample(container, start));
+  Optional<Sample> sample(PodContainer container) {
+    return container.status().state().running().startedAt().map(start -> sample(container, start));
   }
 
-  private Sample sample(Container container, Instant start) {
+  private Sample sample(PodContainer container, Instant start) {
     Instant now = clock.instant();
     SimulatedUsage usage =
-        SimulatedUsage.ofContainer(container.pod(), container.spec(), container.isMain());
+        SimulatedUsage.ofContainer(
+            container.pod().json(), container.spec().json(), container.isMain());
     double cpu = usage.cpu().doubleValue();
-    String id =
-        ObjectMeta.uid(container.pod()) + "/" + container.name() + "/" + start.getEpochSecond();
+    String id = container.pod().uid() + "/" + container.name() + "/" + start.getEpochSecond();
     return new Sample(now, start, cpu, cpuSeconds(id, start, now, cpu), usage.memory().longValue());
   }
 

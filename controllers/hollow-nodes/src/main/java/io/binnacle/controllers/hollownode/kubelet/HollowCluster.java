@@ -1,7 +1,8 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,12 +10,12 @@ import java.util.Optional;
 public interface HollowCluster {
 
   /// Returns the hollow nodes whose kubelet listens at a port.
-  List<ObjectValue> nodesAt(int port);
+  List<Node> nodesAt(int port);
 
   /// Returns a pod if it is on a hollow node.
-  Optional<ObjectValue> pod(ObjectKey key);
+  Optional<Pod> pod(ObjectKey key);
 
-  List<ObjectValue> podsOn(String node);
+  List<Pod> podsOn(String node);
 
   /// Returns the simulated processes of the pods.
   Processes processes();

@@ -5,8 +5,6 @@ import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.HttpRequest;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.model.ObjectKey;
@@ -14,6 +12,8 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -43,9 +43,9 @@ public final class HollowKubelet implements RequestHandler {
   public void handle(HttpExchange exchange) throws IOException, InterruptedException {
     HttpRequest request = exchange.request();
     List<String> path = List.of(request.path().substring(1).split("/", -1));
-    List<ObjectValue> nodes = addressedNodes(exchange);
+    List<Node> nodes = addressedNodes(exchange);
     boolean isPortForward = path.size() >= 3 && path.getFirst().equals("portForward");
-    Optional<ObjectValue> pod =
+    Optional<Pod> pod =
         isPortForward || path.size() >= 4
             ? cluster.pod(new ObjectKey(path.get(1), path.get(2)))
             : Optional.empty();
@@ -56,7 +56,10 @@ public final class HollowKubelet implements RequestHandler {
         return;
       }
       Optional<String> refusal =
-          access.refusal(user.get(), request, pod.map(Pods::node).orElseGet(() -> nameOf(nodes)));
+          access.refusal(
+              user.get(),
+              request,
+              pod.map(found -> found.spec().nodeName()).orElseGet(() -> nameOf(nodes)));
       if (refusal.isPresent()) {
         exchange.respond(403, PLAIN, refusal.get());
         return;
@@ -66,7 +69,7 @@ public final class HollowKubelet implements RequestHandler {
       return;
     }
     // `nodes/NAME/proxy` connects as the API server, which may access the pods of every node.
-    Optional<ObjectValue> ownPod = pod.filter(found -> isOnAny(found, nodes));
+    Optional<Pod> ownPod = pod.filter(found -> isOnAny(found, nodes));
     if (isPortForward) {
       forwardPorts(exchange, ownPod);
     } else if (path.size() >= 4) {
@@ -78,24 +81,24 @@ public final class HollowKubelet implements RequestHandler {
 
   /// Returns the nodes at the port, or only the one for which the API server's proxy has authorized
   /// its user.
-  private List<ObjectValue> addressedNodes(HttpExchange exchange) {
+  private List<Node> addressedNodes(HttpExchange exchange) {
     Optional<String> proxied = exchange.request().header(KubeletHost.NODE_HEADER);
     return cluster.nodesAt(exchange.port()).stream()
-        .filter(node -> proxied.map(ObjectMeta.name(node)::equals).orElse(true))
+        .filter(node -> proxied.map(node.name()::equals).orElse(true))
         .toList();
   }
 
-  private static boolean isOnAny(ObjectValue pod, List<ObjectValue> nodes) {
-    return nodes.stream().map(ObjectMeta::name).anyMatch(Pods.node(pod)::equals);
+  private static boolean isOnAny(Pod pod, List<Node> nodes) {
+    return nodes.stream().map(Node::name).anyMatch(pod.spec().nodeName()::equals);
   }
 
   /// Returns the name of the node that a request is about. If several nodes share the port, returns
   /// an empty name, which stands for all nodes.
-  private static String nameOf(List<ObjectValue> nodes) {
-    return nodes.size() == 1 ? ObjectMeta.name(nodes.getFirst()) : "";
+  private static String nameOf(List<Node> nodes) {
+    return nodes.size() == 1 ? nodes.getFirst().name() : "";
   }
 
-  private void answerAboutNodes(HttpExchange exchange, List<ObjectValue> nodes) throws IOException {
+  private void answerAboutNodes(HttpExchange exchange, List<Node> nodes) throws IOException {
     String path = exchange.request().path();
     if (path.equals("/healthz")) {
       exchange.respond(200, PLAIN, "ok");
@@ -105,8 +108,7 @@ public final class HollowKubelet implements RequestHandler {
       exchange.respond(404, PLAIN, "404 page not found\n");
       return;
     }
-    List<ObjectValue> pods =
-        nodes.stream().flatMap(node -> cluster.podsOn(ObjectMeta.name(node)).stream()).toList();
+    List<Pod> pods = nodes.stream().flatMap(node -> cluster.podsOn(node.name()).stream()).toList();
     switch (path) {
       case "/pods", "/pods/" -> exchange.respond(200, JSON, JsonWriter.text(podList(pods)));
       case "/metrics" -> exchange.respond(200, METRICS, statistics(nodes, pods).kubeletMetrics());
@@ -120,22 +122,21 @@ public final class HollowKubelet implements RequestHandler {
     }
   }
 
-  private NodeStatistics statistics(List<ObjectValue> nodes, List<ObjectValue> pods) {
+  private NodeStatistics statistics(List<Node> nodes, List<Pod> pods) {
     usage.forgetOld();
     return new NodeStatistics(nodes, pods, usage, clock.instant());
   }
 
-  private static ObjectValue podList(List<ObjectValue> pods) {
+  private static ObjectValue podList(List<Pod> pods) {
     return ObjectValue.builder()
         .put("kind", "PodList")
         .put("apiVersion", "v1")
         .put("metadata", ObjectValue.empty())
-        .put("items", new ListValue(List.<Value>copyOf(pods)))
+        .put("items", new ListValue(pods.stream().<Value>map(Pod::json).toList()))
         .build();
   }
 
-  private static void forwardPorts(HttpExchange exchange, Optional<ObjectValue> pod)
-      throws IOException {
+  private static void forwardPorts(HttpExchange exchange, Optional<Pod> pod) throws IOException {
     if (pod.isEmpty()) {
       exchange.respond(404, PLAIN, "pod does not exist");
     } else {
@@ -145,8 +146,7 @@ public final class HollowKubelet implements RequestHandler {
 
   /// Answers `/OPERATION/NAMESPACE/POD/CONTAINER`; the uid of the pod may come before the
   /// container.
-  private void answerAboutContainer(
-      HttpExchange exchange, List<String> path, Optional<ObjectValue> pod)
+  private void answerAboutContainer(HttpExchange exchange, List<String> path, Optional<Pod> pod)
       throws IOException, InterruptedException {
     String operation = path.getFirst();
     String name = path.getLast();
@@ -163,7 +163,7 @@ public final class HollowKubelet implements RequestHandler {
               : "pod does not exist");
       return;
     }
-    Optional<Container> container = Container.find(pod.get(), name);
+    Optional<PodContainer> container = PodContainer.find(pod.get(), name);
     if (operation.equals("containerLogs")) {
       if (container.isEmpty()) {
         exchange.respond(
@@ -175,7 +175,7 @@ public final class HollowKubelet implements RequestHandler {
       sessions.run(pod.get(), exchange, () -> log.serve(container.get()));
       return;
     }
-    if (container.filter(Container::isRunning).isEmpty()) {
+    if (container.filter(PodContainer::isRunning).isEmpty()) {
       exchange.respond(500, PLAIN, "container not found (\"" + name + "\")");
       return;
     }
@@ -185,9 +185,9 @@ public final class HollowKubelet implements RequestHandler {
         pod.get(), exchange, () -> stream.serve(container.get(), operation.equals("attach")));
   }
 
-  private Optional<Container> findAgain(Container container) {
+  private Optional<PodContainer> findAgain(PodContainer container) {
     return cluster
-        .pod(ObjectMeta.key(container.pod()))
-        .flatMap(pod -> Container.find(pod, container.name()));
+        .pod(container.pod().key())
+        .flatMap(pod -> PodContainer.find(pod, container.name()));
   }
 }

@@ -2,21 +2,19 @@ package io.binnacle.controllers.hollownode.kubelet;
 
 import io.binnacle.controllers.hollownode.https.HttpRequest;
 import io.binnacle.controllers.hollownode.tls.ClientCertificateAuthenticator;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
+import io.binnacle.views.authentication.v1.TokenReview;
+import io.binnacle.views.authentication.v1.TokenReviewStatus;
+import io.binnacle.views.authorization.v1.ResourceAttributes;
+import io.binnacle.views.authorization.v1.SubjectAccessReview;
+import io.binnacle.views.authorization.v1.SubjectAccessReviewSpec;
+import io.binnacle.views.client.TypedClient;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -27,11 +25,8 @@ import java.util.stream.Stream;
 /// @param certificates has the CAs in the server's own files. Their published copy in a ConfigMap
 ///   is no substitute, since users may be allowed to edit it.
 public record KubeletAccess(
-    ControllerClient client, Supplier<ClientCertificateAuthenticator> certificates, Clock clock) {
-  private static final GroupVersionResource TOKEN_REVIEWS =
-      new GroupVersionResource("authentication.k8s.io", "v1", "tokenreviews");
-  private static final GroupVersionResource ACCESS_REVIEWS =
-      new GroupVersionResource("authorization.k8s.io", "v1", "subjectaccessreviews");
+    TypedClient client, Supplier<ClientCertificateAuthenticator> certificates, Clock clock) {
+
   private static final String BEARER = "bearer ";
 
   /// Trusts the cluster CA and the CAs in `clientCaFile`, and follows changes of their files.
@@ -43,7 +38,7 @@ public record KubeletAccess(
                 clientCaFile.stream())
             .toList();
     return new KubeletAccess(
-        context.client(),
+        new TypedClient(context.client()),
         context.watchFiles(files, () -> ClientCertificateAuthenticator.read(files)),
         context.clock());
   }
@@ -67,34 +62,12 @@ public record KubeletAccess(
   }
 
   private Optional<UserInfo> review(String token) throws SpiException {
-    ObjectValue review =
-        client.create(
-            TOKEN_REVIEWS, "", object(TOKEN_REVIEWS, "TokenReview", text("token", token)));
-    if (!review.flag("status", "authenticated")) {
-      return Optional.empty();
-    }
-    ObjectValue user = review.object("status", "user").orElse(ObjectValue.empty());
-    ObjectValue attributes = user.object("extra").orElse(ObjectValue.empty());
-    Map<String, List<String>> extra = new HashMap<>();
-    attributes.names().forEach(name -> extra.put(name, attributes.texts(name)));
-    return Optional.of(
-        new UserInfo(
-            user.text("username").orElse(""),
-            user.text("uid").orElse(""),
-            user.texts("groups"),
-            extra));
-  }
-
-  private static ObjectValue text(String field, String value) {
-    return ObjectValue.of(field, new TextValue(value));
-  }
-
-  private static ObjectValue object(GroupVersionResource resource, String kind, ObjectValue spec) {
-    return ObjectValue.builder()
-        .put("apiVersion", resource.apiVersion())
-        .put("kind", kind)
-        .put("spec", spec)
-        .build();
+    TokenReviewStatus status =
+        client.create(new TokenReview().withSpec(spec -> spec.withToken(token))).status();
+    var user = status.user();
+    return status.authenticated()
+        ? Optional.of(new UserInfo(user.username(), user.uid(), user.groups(), user.extra()))
+        : Optional.empty();
   }
 
   /// Returns why a user may not make a request; empty if they may.
@@ -141,27 +114,20 @@ public record KubeletAccess(
 
   private boolean isAllowed(UserInfo user, String verb, String subresource, String node)
       throws SpiException {
-    ObjectValue.Builder extra = ObjectValue.builder();
-    user.extra()
-        .forEach((name, values) -> extra.put(name, new ListValue(FieldValues.listOf(values))));
-    ObjectValue spec =
-        ObjectValue.builder()
-            .put("user", user.name())
-            .put("uid", user.uid())
-            .put("groups", new ListValue(FieldValues.listOf(user.groups())))
-            .put("extra", extra.build())
-            .put(
-                "resourceAttributes",
-                ObjectValue.builder()
-                    .put("verb", verb)
-                    .put("version", "v1")
-                    .put("resource", "nodes")
-                    .put("subresource", subresource)
-                    .put("name", node)
-                    .build())
-            .build();
-    return client
-        .create(ACCESS_REVIEWS, "", object(ACCESS_REVIEWS, "SubjectAccessReview", spec))
-        .flag("status", "allowed");
+    var attributes =
+        new ResourceAttributes()
+            .withVerb(verb)
+            .withVersion("v1")
+            .withResource("nodes")
+            .withSubresource(subresource)
+            .withName(node);
+    var spec =
+        new SubjectAccessReviewSpec()
+            .withUser(user.name())
+            .withUid(user.uid())
+            .withGroups(user.groups())
+            .withExtra(user.extra())
+            .withResourceAttributes(attributes);
+    return client.create(new SubjectAccessReview().withSpec(spec)).status().allowed();
   }
 }

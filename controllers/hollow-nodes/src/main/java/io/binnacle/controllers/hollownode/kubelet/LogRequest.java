@@ -4,9 +4,8 @@ import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.HttpRequest;
 import io.binnacle.controllers.hollownode.kubelet.ContainerLog.Line;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.ContainerStatus;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,19 +20,19 @@ import java.util.function.Supplier;
 /// @param current looks the container up again, since its status changes while a client follows
 record LogRequest(
     HttpExchange exchange,
-    Supplier<Optional<Container>> current,
+    Supplier<Optional<PodContainer>> current,
     Processes processes,
     Clock clock) {
   private static final String PLAIN = "text/plain";
   private static final Duration FOLLOW_INTERVAL = Duration.ofMillis(250);
 
-  void serve(Container container) throws IOException {
+  void serve(PodContainer container) throws IOException {
     HttpRequest request = exchange.request();
-    String state = request.flag("previous") ? "lastState" : "state";
+    boolean isPrevious = request.flag("previous");
     RequestMemory.Scope lines = RequestMemory.current().scope();
-    Optional<ContainerLog> log = logOf(container, state);
+    Optional<ContainerLog> log = logOf(container, isPrevious);
     if (log.isEmpty()) {
-      exchange.respond(400, PLAIN, unavailableMessage(container, state));
+      exchange.respond(400, PLAIN, unavailableMessage(container, isPrevious));
       return;
     }
     try (OutputStream output = exchange.respondInParts(PLAIN)) {
@@ -44,27 +43,23 @@ record LogRequest(
   }
 
   /// Returns the log of a container. If it waits for its restart, returns the log of its last run.
-  private Optional<ContainerLog> logOf(Container container, String state) {
-    Optional<ObjectValue> status = container.status();
-    return status
-        .flatMap(present -> ContainerLog.of(container, present, state, processes))
-        .or(
-            () ->
-                status.flatMap(
-                    present -> ContainerLog.of(container, present, "lastState", processes)));
+  private Optional<ContainerLog> logOf(PodContainer container, boolean isPrevious) {
+    ContainerStatus status = container.status();
+    Optional<ContainerLog> latest =
+        isPrevious ? Optional.empty() : ContainerLog.of(container, status.state(), processes);
+    return latest.or(() -> ContainerLog.of(container, status.lastState(), processes));
   }
 
-  private static String unavailableMessage(Container container, String state) {
+  private static String unavailableMessage(PodContainer container, boolean isPrevious) {
     String name =
-        "container \"%s\" in pod \"%s\""
-            .formatted(container.name(), ObjectMeta.name(container.pod()));
-    if (container.status().isEmpty()) {
+        "container \"%s\" in pod \"%s\"".formatted(container.name(), container.pod().name());
+    if (!container.status().isPresent()) {
       return name + " is not available";
     }
-    if (state.equals("lastState")) {
+    if (isPrevious) {
       return "previous terminated " + name + " not found";
     }
-    String reason = container.status().get().text("state", "waiting", "reason").orElse("");
+    String reason = container.status().state().waiting().reason();
     return name
         + " is waiting to start: "
         + switch (reason) {
@@ -76,10 +71,7 @@ record LogRequest(
 
   /// @param lines the memory of the log, which is released whenever the log is read again
   private void write(
-      ContainerLog first,
-      Optional<String> containerId,
-      OutputStream output,
-      RequestMemory.Scope lines)
+      ContainerLog first, String containerId, OutputStream output, RequestMemory.Scope lines)
       throws IOException {
     HttpRequest request = exchange.request();
     ContainerLog log = first;
@@ -106,7 +98,7 @@ record LogRequest(
           current
               .get()
               .filter(container -> container.id().equals(containerId))
-              .flatMap(container -> logOf(container, "state"));
+              .flatMap(container -> logOf(container, /* isPrevious= */ false));
       if (later.isEmpty()) {
         return;
       }

@@ -4,13 +4,14 @@ import static io.binnacle.controllers.hollownode.kubelet.MetricFamily.counter;
 import static io.binnacle.controllers.hollownode.kubelet.MetricFamily.gauge;
 
 import io.binnacle.controllers.hollownode.kubelet.ContainerUsage.Sample;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.kinds.pod.SimulatedUsage;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,23 +22,22 @@ import java.util.Map;
 /// Reports the resource usage of a node and its pods in the two formats of kubelets: Prometheus
 /// metrics and `/stats/summary`.
 final class NodeStatistics {
-  private final ObjectValue node;
+  private final Node node;
   private final int nodesAtPort;
   private final ContainerUsage usage;
   private final Instant now;
-  private final Map<ObjectValue, Map<String, Sample>> pods = new LinkedHashMap<>();
+  private final Map<Pod, Map<String, Sample>> pods = new LinkedHashMap<>();
 
   /// @param nodes the nodes that share the port of the kubelet; their usage is divided evenly among
   ///   them
-  NodeStatistics(
-      List<ObjectValue> nodes, List<ObjectValue> podsOfNodes, ContainerUsage usage, Instant now) {
+  NodeStatistics(List<Node> nodes, List<Pod> podsOfNodes, ContainerUsage usage, Instant now) {
     this.node = nodes.getFirst();
     this.nodesAtPort = nodes.size();
     this.usage = usage;
     this.now = now;
-    for (ObjectValue pod : podsOfNodes) {
+    for (Pod pod : podsOfNodes) {
       Map<String, Sample> containers = new LinkedHashMap<>();
-      for (Container container : Container.of(pod)) {
+      for (PodContainer container : PodContainer.all(pod)) {
         usage.sample(container).ifPresent(sample -> containers.put(container.name(), sample));
       }
       if (!containers.isEmpty()) {
@@ -52,7 +52,7 @@ final class NodeStatistics {
   }
 
   private Sample sumOfNode() {
-    Instant start = ObjectMeta.created(node).orElse(now);
+    Instant start = node.metadata().creationTimestamp().orElse(now);
     double cpu = SimulatedUsage.IDLE_NODE.cpu().doubleValue();
     long memory = SimulatedUsage.IDLE_NODE.memory().longValue();
     for (Map<String, Sample> containers : pods.values()) {
@@ -60,7 +60,7 @@ final class NodeStatistics {
       memory += sumOfPod(containers).memory() / nodesAtPort;
     }
     // Not the sum over the containers, which would decrease when a container ends.
-    double seconds = usage.cpuSeconds(ObjectMeta.uid(node), start, now, cpu);
+    double seconds = usage.cpuSeconds(node.uid(), start, now, cpu);
     return new Sample(now, start, cpu, seconds, memory);
   }
 
@@ -116,10 +116,10 @@ final class NodeStatistics {
             .add(Map.of(), 0));
   }
 
-  private static Map<String, String> labels(ObjectValue pod, Map<String, String> more) {
+  private static Map<String, String> labels(Pod pod, Map<String, String> more) {
     Map<String, String> labels = new HashMap<>(more);
-    labels.put("namespace", ObjectMeta.namespace(pod));
-    labels.put("pod", ObjectMeta.name(pod));
+    labels.put("namespace", pod.namespace());
+    labels.put("pod", pod.name());
     return labels;
   }
 
@@ -161,7 +161,7 @@ final class NodeStatistics {
     cgroups.put(Map.of("id", "/"), sumOfNode());
     pods.forEach(
         (pod, samples) -> {
-          for (Container container : Container.of(pod)) {
+          for (PodContainer container : PodContainer.all(pod)) {
             Sample sample = samples.get(container.name());
             if (sample != null) {
               cgroups.put(cgroupLabels(container), sample);
@@ -171,34 +171,30 @@ final class NodeStatistics {
     return cgroups;
   }
 
-  private static Map<String, String> cgroupLabels(Container container) {
-    String id = container.id().orElse("").replaceFirst(".*://", "");
+  private static Map<String, String> cgroupLabels(PodContainer container) {
+    String id = container.id().replaceFirst(".*://", "");
     return labels(
         container.pod(),
         Map.of(
             "container",
             container.name(),
             "id",
-            "/kubepods/pod" + ObjectMeta.uid(container.pod()) + "/" + id,
+            "/kubepods/pod" + container.pod().uid() + "/" + id,
             "image",
-            container.spec().text("image").orElse(""),
+            container.spec().image(),
             "name",
             id));
   }
 
   private double capacity(String resource) {
-    return node.text("status", "capacity", resource)
-        .flatMap(Quantity::parse)
-        .orElse(Quantity.ZERO)
-        .amount()
-        .doubleValue();
+    return node.status().capacity().getOrDefault(resource, Quantity.ZERO).amount().doubleValue();
   }
 
   /// Returns the text of `/metrics`: those of a kubelet's own metrics that a hollow node has.
   String kubeletMetrics() {
     return MetricFamily.text(
         gauge("kubelet_node_name", "[ALPHA] The node's name. The count is always 1.")
-            .add(Map.of("node", ObjectMeta.name(node)), 1),
+            .add(Map.of("node", node.name()), 1),
         gauge("kubelet_running_containers", "[ALPHA] Number of containers currently running")
             .add(
                 Map.of("container_state", "running"),
@@ -217,16 +213,16 @@ final class NodeStatistics {
               (name, sample) -> containerStats.add(stats("name", Value.of(name), sample)));
           ObjectValue reference =
               ObjectValue.builder()
-                  .put("name", ObjectMeta.name(pod))
-                  .put("namespace", ObjectMeta.namespace(pod))
-                  .put("uid", ObjectMeta.uid(pod))
+                  .put("name", pod.name())
+                  .put("namespace", pod.namespace())
+                  .put("uid", pod.uid())
                   .build();
           podStats.add(
               stats("podRef", reference, sumOfPod(containers))
                   .with("containers", new ListValue(containerStats)));
         });
     return ObjectValue.builder()
-        .put("node", stats("nodeName", Value.of(ObjectMeta.name(node)), sumOfNode()))
+        .put("node", stats("nodeName", Value.of(node.name()), sumOfNode()))
         .put("pods", new ListValue(podStats))
         .build();
   }

@@ -2,9 +2,7 @@ package io.binnacle.controllers.hollownode.kubelet;
 
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.WebSocket;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -29,11 +27,11 @@ record PortForwardRequest(HttpExchange exchange) {
   private static final int MAX_PORT = 65_535;
   private static final Duration IDLE_TIMEOUT = Duration.ofHours(4);
 
-  void serve(ObjectValue pod) throws IOException {
+  void serve(Pod pod) throws IOException {
     Optional<String> protocol = exchange.request().webSocketProtocol(List.of(TUNNEL, CHANNELS));
     String explanation =
         "Pod %s/%s is simulated: it is on the Binnacle hollow node %s, which runs no containers.\n"
-            .formatted(ObjectMeta.namespace(pod), ObjectMeta.name(pod), Pods.node(pod));
+            .formatted(pod.namespace(), pod.name(), pod.spec().nodeName());
     if (protocol.isEmpty()) {
       exchange.respond(
           400,

@@ -6,9 +6,9 @@ import io.binnacle.controllers.hollownode.reference.Environment;
 import io.binnacle.controllers.hollownode.reference.PodData;
 import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Pod;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class Processes {
   /// @param start the time that `date` prints
   /// @param limit if the command needs more, it is not simulated
   public Optional<Outcome> outcome(
-      ObjectValue pod, ObjectValue container, Instant start, PodDataLimit limit) {
+      Pod pod, Container container, Instant start, PodDataLimit limit) {
     boolean hasClient = endsWithClient(pod, container);
     if (!hasClient && !(runsCommands && mayFinish(pod, container))) {
       return Optional.empty();
@@ -66,38 +66,30 @@ public final class Processes {
         run(pod, container, command.isEmpty() && hasClient ? SHELL : command, start, limit);
     // The client waits for the end, even of a program that the shell does not know. For
     // `kubectl debug`, such a program is usually another shell, so the client gets this one.
-    return hasClient && outcome.isEmpty() && !Container.isEphemeral(pod, container)
+    return hasClient && outcome.isEmpty() && !PodContainer.isEphemeral(pod, container)
         ? Optional.of(new Outcome("", Optional.of(Duration.ZERO), 0, /* readsInput= */ false))
         : outcome;
   }
 
-  private static boolean mayFinish(ObjectValue pod, ObjectValue container) {
-    return Container.isEphemeral(pod, container)
-        || container
-            .text("restartPolicy")
-            .or(() -> pod.text("spec", "restartPolicy"))
-            .filter(policy -> !policy.equals("Always"))
-            .isPresent();
+  private static boolean mayFinish(Pod pod, Container container) {
+    String policy = container.restartPolicy().orElse(pod.spec().restartPolicy());
+    return PodContainer.isEphemeral(pod, container)
+        || !(policy.isEmpty() || policy.equals("Always"));
   }
 
-  private static boolean endsWithClient(ObjectValue pod, ObjectValue container) {
-    return container.flag("stdin")
-        && (Container.isEphemeral(pod, container)
-            || (container.flag("stdinOnce") && mayFinish(pod, container)));
+  private static boolean endsWithClient(Pod pod, Container container) {
+    return container.stdin()
+        && (PodContainer.isEphemeral(pod, container)
+            || (container.stdinOnce() && mayFinish(pod, container)));
   }
 
   /// The image's entrypoint is unknown, so `args` alone count as a command, as in busybox.
-  private static List<String> command(ObjectValue container) {
-    return Stream.concat(container.texts("command").stream(), container.texts("args").stream())
-        .toList();
+  private static List<String> command(Container container) {
+    return Stream.concat(container.command().stream(), container.args().stream()).toList();
   }
 
   private Optional<Outcome> run(
-      ObjectValue pod,
-      ObjectValue container,
-      List<String> command,
-      Instant start,
-      PodDataLimit limit) {
+      Pod pod, Container container, List<String> command, Instant start, PodDataLimit limit) {
     if (command.isEmpty() || !Shell.knows(command.getFirst())) {
       return Optional.empty();
     }
@@ -108,8 +100,8 @@ public final class Processes {
       Shell shell = shellWith(atStart, pod, container, Clock.fixed(start, ZoneOffset.UTC));
       int code = shell.start(expand(pod, container, command, atStart), console).orElse(0);
       // The input of a terminal never ends, so `cat` with `tty` keeps a container running.
-      if (console.wasRead() && (container.flag("stdin") || container.flag("tty"))) {
-        return Optional.of(new Outcome("", Optional.empty(), 0, container.flag("stdin")));
+      if (console.wasRead() && (container.stdin() || container.tty())) {
+        return Optional.of(new Outcome("", Optional.empty(), 0, container.stdin()));
       }
       return shell.isFaithful()
           ? Optional.of(
@@ -121,17 +113,17 @@ public final class Processes {
   }
 
   private static List<String> expand(
-      ObjectValue pod, ObjectValue container, List<String> command, PodData data) {
+      Pod pod, Container container, List<String> command, PodData data) {
     Environment environment = new Environment(pod, container, data);
     return command.stream().map(environment::expand).toList();
   }
 
-  private PodData atStart(ObjectValue pod, ObjectValue container) {
+  private PodData atStart(Pod pod, Container container) {
     return new PodData(objects.atStart(pod, container), new PodDataLimit());
   }
 
   /// Returns a shell with the variables and files of a container.
-  Shell shell(ObjectValue pod, ObjectValue container, Clock clock) {
+  Shell shell(Pod pod, Container container, Clock clock) {
     return new Shell(
         new Environment(pod, container, atStart(pod, container)).variables(),
         () -> objects.files(pod, container),
@@ -139,7 +131,7 @@ public final class Processes {
   }
 
   /// Whether a client that attaches with input gets a process that reads it.
-  boolean takesInput(Container container, Instant now) {
+  boolean takesInput(PodContainer container, Instant now) {
     return !endsWithClient(container.pod(), container.spec())
         || outcome(container.pod(), container.spec(), now, new PodDataLimit())
             .map(Outcome::readsInput)
@@ -147,9 +139,9 @@ public final class Processes {
   }
 
   /// Connects a client to the process of a container until that process exits.
-  void attach(Container container, Console console, Clock clock) throws IOException {
-    ObjectValue pod = container.pod();
-    ObjectValue spec = container.spec();
+  void attach(PodContainer container, Console console, Clock clock) throws IOException {
+    Pod pod = container.pod();
+    Container spec = container.spec();
     int code = 0;
     try {
       boolean runsOwnCommand =
@@ -164,23 +156,20 @@ public final class Processes {
               .orElse(0);
     } finally {
       if (container.mayRunCommand() && endsWithClient(pod, spec)) {
-        exits
-            .computeIfAbsent(ObjectMeta.key(pod), _ -> new ConcurrentHashMap<>())
-            .put(container.id().orElse(""), code);
-        onExit.accept(ObjectMeta.key(pod));
+        exits.computeIfAbsent(pod.key(), _ -> new ConcurrentHashMap<>()).put(container.id(), code);
+        onExit.accept(pod.key());
       }
     }
   }
 
   /// The real process may be no shell. Permission to attach must then not reveal the Secrets that
   /// only `exec` could read.
-  private static Shell shellWithoutObjects(ObjectValue pod, ObjectValue container, Clock clock) {
+  private static Shell shellWithoutObjects(Pod pod, Container container, Clock clock) {
     return shellWith(new PodData(_ -> Optional.empty(), new PodDataLimit()), pod, container, clock);
   }
 
   /// Returns a shell whose variables and files all come from the same objects.
-  private static Shell shellWith(
-      PodData objects, ObjectValue pod, ObjectValue container, Clock clock) {
+  private static Shell shellWith(PodData objects, Pod pod, Container container, Clock clock) {
     return new Shell(
         new Environment(pod, container, objects).variables(),
         () -> new ContainerFiles(pod, container, objects, objects),

@@ -5,8 +5,7 @@ import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.io.IOException;
 
 /// Runs the requests for logs, `exec` and `attach` within the memory budget. The API server makes
@@ -21,9 +20,9 @@ record SessionMemory(MemoryBudget budget) {
     void serve() throws IOException;
   }
 
-  void run(ObjectValue pod, HttpExchange exchange, Session session) throws IOException {
-    try (RequestMemory memory = budget.open("pods in " + ObjectMeta.namespace(pod), 0)) {
-      memory.reserveAtOnce(SESSION_BYTES + HeapSize.of(pod, Long.MAX_VALUE));
+  void run(Pod pod, HttpExchange exchange, Session session) throws IOException {
+    try (RequestMemory memory = budget.open("pods in " + pod.namespace(), 0)) {
+      memory.reserveAtOnce(SESSION_BYTES + HeapSize.of(pod.json(), Long.MAX_VALUE));
       memory.during(
           () -> {
             session.serve();

@@ -22,14 +22,14 @@ import java.util.function.Supplier;
 /// @param current looks the container up again, since its status changes while a client is attached
 record StreamRequest(
     HttpExchange exchange,
-    Supplier<Optional<Container>> current,
+    Supplier<Optional<PodContainer>> current,
     Processes processes,
     Clock clock) {
   private static final List<String> PROTOCOLS = List.of("v5.channel.k8s.io", "v4.channel.k8s.io");
   private static final Duration IDLE_TIMEOUT = Duration.ofHours(4);
   private static final Duration FOLLOW_INTERVAL = Duration.ofMillis(250);
 
-  void serve(Container container, boolean isAttachment) throws IOException {
+  void serve(PodContainer container, boolean isAttachment) throws IOException {
     HttpRequest request = exchange.request();
     Optional<String> protocol = request.webSocketProtocol(PROTOCOLS);
     if (protocol.isEmpty()) {
@@ -52,7 +52,7 @@ record StreamRequest(
     }
   }
 
-  private ObjectValue attach(Container container, RemoteConsole console) throws IOException {
+  private ObjectValue attach(PodContainer container, RemoteConsole console) throws IOException {
     if (exchange.request().flag("input") && processes.takesInput(container, clock.instant())) {
       processes.attach(container, console, clock);
     } else {
@@ -62,7 +62,7 @@ record StreamRequest(
     return status(0);
   }
 
-  private ObjectValue exec(Container container, RemoteConsole console) throws IOException {
+  private ObjectValue exec(PodContainer container, RemoteConsole console) throws IOException {
     List<String> command = exchange.request().parameters("command");
     return processes
         .shell(container.pod(), container.spec(), clock)
@@ -72,7 +72,7 @@ record StreamRequest(
   }
 
   /// Shows what the container writes from now on, until it ends.
-  private void follow(Container container, RemoteConsole console) throws IOException {
+  private void follow(PodContainer container, RemoteConsole console) throws IOException {
     RequestMemory.Scope lines = RequestMemory.current().scope();
     Optional<ContainerLog> log = log(container);
     long next = log.map(existing -> existing.count(clock.instant())).orElse(0L);
@@ -89,10 +89,8 @@ record StreamRequest(
     }
   }
 
-  private Optional<ContainerLog> log(Container container) {
-    return container
-        .status()
-        .flatMap(status -> ContainerLog.of(container, status, "state", processes));
+  private Optional<ContainerLog> log(PodContainer container) {
+    return ContainerLog.of(container, container.status().state(), processes);
   }
 
   /// Returns the `Status` that tells the client how a command has ended.

@@ -1,7 +1,10 @@
 package io.binnacle.controllers.hollownode.reference;
 
-import io.binnacle.controllers.hollownode.reference.Volume.File;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.hollownode.reference.VolumeFiles.File;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Volume;
+import io.binnacle.views.core.v1.VolumeMount;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -29,51 +32,48 @@ public final class ContainerFiles {
   /// @param atStart the objects when the container started, since a `subPath` gets no updates
   /// @param current the objects now, with the same limit
   /// @throws PodDataLimit.Exceeded if the files are too many or too large
-  public ContainerFiles(ObjectValue pod, ObjectValue container, PodData atStart, PodData current) {
+  public ContainerFiles(Pod pod, Container container, PodData atStart, PodData current) {
     this.limit = current.limit();
     // The files belong to root, and the kubelet lets the fsGroup read them.
     this.readsAllFiles =
-        isRoot(pod, container) || pod.integer("spec", "securityContext", "fsGroup").isPresent();
+        isRoot(pod, container) || pod.spec().securityContext().fsGroup().isPresent();
     byte[] hostname = (Environment.hostname(pod) + "\n").getBytes(StandardCharsets.UTF_8);
     files.put("/etc/hostname", new File(hostname, READABLE_BY_ALL));
     Environment environment = new Environment(pod, container, atStart);
-    Map<String, ObjectValue> volumes = new HashMap<>();
-    pod.objects("spec", "volumes").forEach(each -> volumes.put(each.text("name").orElse(""), each));
+    Map<String, Volume> volumes = new HashMap<>();
+    pod.spec().volumes().forEach(each -> volumes.put(each.name(), each));
     // Outer mounts come first, since a mount hides what is below its mount point.
-    for (ObjectValue mount :
-        container.objects("volumeMounts").stream()
+    for (VolumeMount mount :
+        container.volumeMounts().stream()
             .sorted(Comparator.comparing(ContainerFiles::mountPoint))
             .toList()) {
       String subPath =
-          mount
-              .text("subPathExpr")
-              .map(environment::expand)
-              .or(() -> mount.text("subPath"))
-              .orElse("");
-      ObjectValue volume = volumes.get(mount.text("name").orElse(""));
+          mount.subPathExpr().isEmpty() ? mount.subPath() : environment.expand(mount.subPathExpr());
+      Volume volume = volumes.get(mount.name());
       if (volume != null) {
         PodData data = subPath.isEmpty() ? current : atStart;
-        mount(new Volume(pod, volume, data), normalize(subPath), mountPoint(mount));
+        mount(new VolumeFiles(pod, volume, data), normalize(subPath), mountPoint(mount));
       }
     }
   }
 
-  private static boolean isRoot(ObjectValue pod, ObjectValue container) {
+  private static boolean isRoot(Pod pod, Container container) {
     return container
-        .integer("securityContext", "runAsUser")
-        .or(() -> pod.integer("spec", "securityContext", "runAsUser"))
+        .securityContext()
+        .runAsUser()
+        .or(() -> pod.spec().securityContext().runAsUser())
         .map(user -> user == 0)
         .orElseGet(
             () ->
-                !container.flag("securityContext", "runAsNonRoot")
-                    && !pod.flag("spec", "securityContext", "runAsNonRoot"));
+                !container.securityContext().runAsNonRoot().orElse(false)
+                    && !pod.spec().securityContext().runAsNonRoot().orElse(false));
   }
 
-  private static String mountPoint(ObjectValue mount) {
-    return normalize(mount.text("mountPath").orElse(""));
+  private static String mountPoint(VolumeMount mount) {
+    return normalize(mount.mountPath());
   }
 
-  private void mount(Volume volume, String subPath, String mountPoint) {
+  private void mount(VolumeFiles volume, String subPath, String mountPoint) {
     files.remove(mountPoint);
     // The character after the slash is `0`.
     files.subMap(mountPoint + "/", mountPoint + "0").clear();

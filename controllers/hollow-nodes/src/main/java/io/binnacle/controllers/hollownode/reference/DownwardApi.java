@@ -3,6 +3,10 @@ package io.binnacle.controllers.hollownode.reference;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.EnvVarSource;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.ResourceFieldSelector;
 import java.math.RoundingMode;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -19,16 +23,11 @@ final class DownwardApi {
   ///
   /// @param source a `valueFrom`, or an item of a `downwardAPI` volume
   static Optional<String> value(
-      ObjectValue pod, ObjectValue container, ObjectValue source, PodDataLimit limit) {
+      Pod pod, Container container, EnvVarSource source, PodDataLimit limit) {
     Optional<String> value =
-        source
-            .text("fieldRef", "fieldPath")
-            .map(path -> field(pod, path))
-            .or(
-                () ->
-                    source
-                        .object("resourceFieldRef")
-                        .flatMap(ref -> resource(pod, container, ref)));
+        source.fieldRef().isPresent()
+            ? Optional.of(field(pod.json(), source.fieldRef().fieldPath()))
+            : source.resourceFieldRef().toOptional().flatMap(ref -> resource(pod, container, ref));
     value.ifPresent(text -> limit.spend(text.length()));
     return value;
   }
@@ -57,22 +56,18 @@ final class DownwardApi {
         .collect(Collectors.joining("\n"));
   }
 
-  private static Optional<String> resource(ObjectValue pod, ObjectValue own, ObjectValue selector) {
-    ObjectValue container =
-        pod.objects("spec", "containers").stream()
-            .filter(each -> each.text("name").equals(selector.text("containerName")))
-            .findFirst()
+  private static Optional<String> resource(Pod pod, Container own, ResourceFieldSelector selector) {
+    Container container =
+        pod.spec()
+            .containers()
+            .find(each -> each.name().equals(selector.containerName()))
             .orElse(own);
-    String resource = selector.text("resource").orElse("");
-    Quantity divisor =
-        selector
-            .text("divisor")
-            .flatMap(Quantity::parse)
-            .filter(quantity -> !quantity.isZero())
-            .orElse(Quantity.of(1));
+    String resource = selector.resource();
+    Quantity divisor = selector.divisor().isZero() ? Quantity.of(1) : selector.divisor();
     return container
-        .object("resources")
-        .flatMap(resources -> resources.text(resource.split("\\.", 2)))
+        .resources()
+        .json()
+        .text(resource.split("\\.", 2))
         .flatMap(Quantity::parse)
         .map(each -> each.amount().divide(divisor.amount(), 0, RoundingMode.CEILING).toString())
         .or(() -> resource.startsWith("requests.") ? Optional.of("0") : Optional.empty());

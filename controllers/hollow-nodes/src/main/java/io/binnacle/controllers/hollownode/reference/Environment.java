@@ -1,8 +1,11 @@
 package io.binnacle.controllers.hollownode.reference;
 
 import io.binnacle.controllers.hollownode.reference.Reference.Use;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.EnvFromSource;
+import io.binnacle.views.core.v1.EnvVar;
+import io.binnacle.views.core.v1.EnvVarSource;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,8 +23,8 @@ public final class Environment {
   /// are. Without it, a few variables that each repeat the one before could take all memory.
   private static final long MAX_EXPANDED = 1 << 21;
 
-  private final ObjectValue pod;
-  private final ObjectValue container;
+  private final Pod pod;
+  private final Container container;
   private final PodData data;
   private final IdentityHashMap<byte[], String> decoded = new IdentityHashMap<>();
   private final Map<String, String> configured = new LinkedHashMap<>();
@@ -32,22 +35,23 @@ public final class Environment {
   ///
   /// @param container the container in the `spec` of the pod
   /// @throws PodDataLimit.Exceeded if the variables are too many or too large
-  public Environment(ObjectValue pod, ObjectValue container, PodData data) {
+  public Environment(Pod pod, Container container, PodData data) {
     this.pod = pod;
     this.container = container;
     this.data = data;
-    container.objects("envFrom").forEach(this::addAll);
-    for (ObjectValue variable : container.objects("env")) {
+    container.envFrom().forEach(this::addAll);
+    for (EnvVar variable : container.env()) {
       variable
-          .object("valueFrom")
+          .valueFrom()
+          .toOptional()
           .map(this::valueFrom)
-          .orElseGet(() -> Optional.of(expand(variable.text("value").orElse(""))))
-          .ifPresent(value -> put("", variable.text("name").orElse(""), value));
+          .orElseGet(() -> Optional.of(expand(variable.value())))
+          .ifPresent(value -> put("", variable.name(), value));
     }
   }
 
   /// Returns the message of the `CreateContainerConfigError` of a container, if it has one.
-  public static Optional<String> error(ObjectValue pod, ObjectValue container, PodData data) {
+  public static Optional<String> error(Pod pod, Container container, PodData data) {
     try {
       return uses(pod, container).isEmpty()
           ? Optional.empty()
@@ -57,13 +61,17 @@ public final class Environment {
     }
   }
 
-  static List<Use> uses(ObjectValue pod, ObjectValue container) {
+  static List<Use> uses(Pod pod, Container container) {
     return Stream.concat(
-            container.objects("envFrom").stream().map(source -> Use.in(pod, source, "Ref")),
-            container.objects("env").stream()
-                .map(each -> each.object("valueFrom").flatMap(from -> Use.in(pod, from, "KeyRef"))))
+            container.envFrom().stream()
+                .map(source -> Use.in(pod, source.configMapRef(), source.secretRef())),
+            container.env().stream().map(each -> use(pod, each.valueFrom())))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  private static Optional<Use> use(Pod pod, EnvVarSource source) {
+    return Use.in(pod, source.configMapKeyRef(), source.secretKeyRef());
   }
 
   /// Returns the variables of the container runtime, then those of the pod.
@@ -76,13 +84,13 @@ public final class Environment {
     return Collections.unmodifiableMap(variables);
   }
 
-  static String hostname(ObjectValue pod) {
-    return pod.text("spec", "hostname").orElseGet(() -> ObjectMeta.name(pod));
+  static String hostname(Pod pod) {
+    return pod.spec().hostname().isEmpty() ? pod.name() : pod.spec().hostname();
   }
 
-  private void addAll(ObjectValue source) {
-    String prefix = source.text("prefix").orElse("");
-    Use.in(pod, source, "Ref")
+  private void addAll(EnvFromSource source) {
+    String prefix = source.prefix();
+    Use.in(pod, source.configMapRef(), source.secretRef())
         .flatMap(this::dataOf)
         .orElse(Map.of())
         .forEach((key, value) -> put(prefix, key, text(value)));
@@ -93,12 +101,12 @@ public final class Environment {
     configured.put(prefix + name, value);
   }
 
-  private Optional<String> valueFrom(ObjectValue source) {
-    Optional<Use> use = Use.in(pod, source, "KeyRef");
+  private Optional<String> valueFrom(EnvVarSource source) {
+    Optional<Use> use = use(pod, source);
     if (use.isEmpty()) {
       return DownwardApi.value(pod, container, source, data.limit());
     }
-    String key = use.get().selector().text("key").orElse("");
+    String key = use.get().key();
     Optional<Map<String, byte[]>> values = dataOf(use.get());
     if (values.isPresent() && !values.get().containsKey(key) && !use.get().isOptional()) {
       errors.add(use.get().reference().noKeyForVariable(key));

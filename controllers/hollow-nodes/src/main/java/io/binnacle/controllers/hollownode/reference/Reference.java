@@ -1,8 +1,13 @@
 package io.binnacle.controllers.hollownode.reference;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.View;
+import io.binnacle.views.core.v1.ConfigMapKeySelector;
+import io.binnacle.views.core.v1.ConfigMapProjection;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.SecretVolumeSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -16,15 +21,14 @@ public record Reference(Kind kind, ObjectKey key) {
 
   /// The kinds of objects, with the kubelet's words for them.
   public enum Kind {
-    CONFIG_MAP("configMap", "configmap", "ConfigMap"),
-    SECRET("secret", "secret", "Secret");
+    CONFIG_MAP("configmap", "ConfigMap"),
+    SECRET("secret", "Secret");
 
-    private final String field;
     private final String resource;
     private final String title;
 
-    Kind(String field, String resource, String title) {
-      this.field = field;
+    Kind(String resource, String title) {
+
       this.resource = resource;
       this.title = title;
     }
@@ -39,33 +43,37 @@ public record Reference(Kind kind, ObjectKey key) {
   /// A place in a pod that uses an object.
   ///
   /// @param selector the object's name with `optional`, and `key` or `items`
-  record Use(Reference reference, ObjectValue selector) {
+  record Use(Reference reference, ConfigMapProjection selector) {
 
-    /// Finds the selector in an entry of `envFrom`, a `valueFrom`, a volume or a projection.
-    ///
-    /// @param suffix what follows `configMap` or `secret` in the name of the field
-    static Optional<Use> in(ObjectValue pod, ObjectValue source, String suffix) {
-      for (Kind kind : Kind.values()) {
-        Optional<ObjectValue> selector = source.object(kind.field + suffix);
-        if (selector.isPresent()) {
-          String name =
-              selector.get().text("name").or(() -> selector.get().text("secretName")).orElse("");
-          ObjectKey key = new ObjectKey(ObjectMeta.namespace(pod), name);
-          return Optional.of(new Use(new Reference(kind, key), selector.get()));
-        }
+    /// Returns the use in an entry of `envFrom`, a `valueFrom`, a volume or a projection, each of
+    /// which has a selector for either kind.
+    static Optional<Use> in(Pod pod, View<?> configMap, View<?> secret) {
+      if (!configMap.isPresent() && !secret.isPresent()) {
+        return Optional.empty();
       }
-      return Optional.empty();
+      Kind kind = configMap.isPresent() ? Kind.CONFIG_MAP : Kind.SECRET;
+      var selector = ConfigMapProjection.of((configMap.isPresent() ? configMap : secret).json());
+      String name =
+          selector.name().isEmpty()
+              ? SecretVolumeSource.of(secret.json()).secretName()
+              : selector.name();
+      return Optional.of(
+          new Use(new Reference(kind, new ObjectKey(pod.namespace(), name)), selector));
     }
 
     /// Returns the uses in the environment and the volumes of a container.
-    static List<Use> of(ObjectValue pod, ObjectValue container) {
+    static List<Use> of(Pod pod, Container container) {
       List<Use> uses = new ArrayList<>(Environment.uses(pod, container));
-      uses.addAll(Volume.uses(pod, container));
+      uses.addAll(VolumeFiles.uses(pod, container));
       return uses;
     }
 
     boolean isOptional() {
-      return selector.flag("optional");
+      return selector.optional().orElse(false);
+    }
+
+    String key() {
+      return ConfigMapKeySelector.of(selector.json()).key();
     }
   }
 

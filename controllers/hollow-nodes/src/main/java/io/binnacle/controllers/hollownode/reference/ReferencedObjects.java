@@ -2,9 +2,10 @@ package io.binnacle.controllers.hollownode.reference;
 
 import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
 import io.binnacle.controllers.hollownode.reference.Reference.Use;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Pod;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ public final class ReferencedObjects {
   }
 
   /// Returns the objects as they were when a container last started; as they are now if unknown.
-  public Lookup atStart(ObjectValue pod, ObjectValue container) {
+  public Lookup atStart(Pod pod, Container container) {
     Map<Reference, Optional<ObjectValue>> objects =
         run(pod, container).map(Run::objects).orElse(Map.of());
     return reference ->
@@ -43,7 +44,7 @@ public final class ReferencedObjects {
   }
 
   /// Returns the files of a container. Those of a deleted object stay.
-  public ContainerFiles files(ObjectValue pod, ObjectValue container) {
+  public ContainerFiles files(Pod pod, Container container) {
     Lookup atStart = atStart(pod, container);
     Lookup latest = each -> current.find(each).or(() -> atStart.find(each));
     PodDataLimit limit = new PodDataLimit();
@@ -51,14 +52,14 @@ public final class ReferencedObjects {
         pod, container, new PodData(atStart, limit), new PodData(latest, limit));
   }
 
-  private Optional<Run> run(ObjectValue pod, ObjectValue container) {
-    return Optional.ofNullable(runs.get(ObjectMeta.key(pod)))
-        .map(byName -> byName.get(container.text("name").orElse("")))
-        .filter(run -> run.podUid().equals(ObjectMeta.uid(pod)));
+  private Optional<Run> run(Pod pod, Container container) {
+    return Optional.ofNullable(runs.get(pod.key()))
+        .map(byName -> byName.get(container.name()))
+        .filter(run -> run.podUid().equals(pod.uid()));
   }
 
   /// Keeps the current objects of a container that has started, unless this run already has them.
-  public void remember(ObjectValue pod, ObjectValue container, long restarts) {
+  public void remember(Pod pod, Container container, long restarts) {
     List<Use> uses = Use.of(pod, container);
     if (uses.isEmpty()
         || run(pod, container).filter(run -> run.restarts() == restarts).isPresent()) {
@@ -80,12 +81,9 @@ public final class ReferencedObjects {
         objects.put(use.reference(), copy);
       }
     }
-    Map<String, Run> byName = new HashMap<>(runs.getOrDefault(ObjectMeta.key(pod), Map.of()));
-    Run replaced =
-        byName.put(
-            container.text("name").orElse(""),
-            new Run(ObjectMeta.uid(pod), restarts, Map.copyOf(objects)));
-    runs.put(ObjectMeta.key(pod), Map.copyOf(byName));
+    Map<String, Run> byName = new HashMap<>(runs.getOrDefault(pod.key(), Map.of()));
+    Run replaced = byName.put(container.name(), new Run(pod.uid(), restarts, Map.copyOf(objects)));
+    runs.put(pod.key(), Map.copyOf(byName));
     Optional.ofNullable(replaced).ifPresent(this::release);
   }
 

@@ -2,9 +2,9 @@ package io.binnacle.controllers.hollownode.ingress;
 
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
-import static io.binnacle.controllers.hollownode.ingress.HollowIngressController.INGRESSES;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.views.networking.v1.Ingress;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class HollowIngressControllerTest {
     try (TestCluster cluster = TestCluster.start(directory, "hollow-ingress-controller")) {
       var _ =
           cluster.create(
-              INGRESSES,
+              Ingress.TYPE.resource(),
               """
               metadata: {name: web}
               spec:
@@ -27,7 +27,7 @@ class HollowIngressControllerTest {
 
       var _ =
           cluster.patch(
-              INGRESSES,
+              Ingress.TYPE.resource(),
               "web",
               "status",
               "status: {loadBalancer: {ingress: [{hostname: lb.test}]}}");
@@ -38,7 +38,7 @@ class HollowIngressControllerTest {
 
   private static boolean hasAddress(TestCluster cluster, String address) {
     return cluster
-        .get(INGRESSES, "web")
+        .get(Ingress.TYPE.resource(), "web")
         .objects("status", "loadBalancer", "ingress")
         .equals(List.of(TestCluster.parse(address)));
   }

@@ -4,14 +4,15 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.hollownode.tls.ClientCertificates;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.tls.Pki;
+import io.binnacle.views.core.v1.Pod;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class HollowKubeletTest {
     eventually("the nodes exist", () -> cluster.list(NODES).size() == 2);
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata:
               name: web
@@ -50,7 +51,7 @@ class HollowKubeletTest {
               containers:
               - {name: main, image: nginx, env: [{name: COLOR, value: deep blue}]}
             """);
-    eventually("the pod runs", () -> Pods.isReady(cluster.get(Pods.RESOURCE, "web")));
+    eventually("the pod runs", () -> Pods.isReady(Pod.of(cluster.get(Pod.TYPE.resource(), "web"))));
     kubelet = KubeletClient.of(port("hollow-0"), directory.resolve("pki"));
   }
 

@@ -8,10 +8,11 @@ import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.hollownode.kubelet.Processes.Outcome;
 import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.Pod;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,9 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ProcessesTest {
-  private static final ObjectValue POD =
-      TestCluster.parse(
-          """
+  private static final Pod POD =
+      Pod.of(
+          TestCluster.parse(
+              """
           metadata: {name: web, namespace: default, uid: u, labels: {app: shop}}
           spec:
             securityContext: {runAsUser: 1000}
@@ -64,8 +66,8 @@ class ProcessesTest {
                     - {key: word, path: d/word}
                     - {key: word, path: d/root-only, mode: 256}
                     - {key: word, path: hidden/word}
-          """);
-  private static final ObjectValue MAIN = POD.objects("spec", "containers").getFirst();
+          """));
+  private static final Container MAIN = POD.spec().containers().getFirst();
 
   private final Map<String, ObjectValue> stored =
       new HashMap<>(
@@ -125,7 +127,7 @@ class ProcessesTest {
   @Test
   void aContainerSeesCurrentValuesIfThereWasNoRoomToRememberThem() throws Exception {
     String large = "x".repeat(300_000);
-    ObjectValue other = POD.withAt(Value.of("other"), "metadata", "name");
+    Pod other = POD.withName("other");
     stored.put("colors", TestCluster.parse("data: {sky: red, large: %s}".formatted(large)));
     objects.remember(other, MAIN, 0);
     stored.put("colors", TestCluster.parse("data: {sky: blue, large: %s}".formatted(large)));
@@ -147,9 +149,12 @@ class ProcessesTest {
             .mapToObj("{name: all, mountPath: /m%d}"::formatted)
             .collect(joining(", "));
     stored.put("colors", TestCluster.parse("data: {" + keys + "}"));
-    ObjectValue reader =
-        TestCluster.parse(
-            "{name: reader, restartPolicy: Never, command: [ls], volumeMounts: [" + mounts + "]}");
+    Container reader =
+        Container.of(
+            TestCluster.parse(
+                "{name: reader, restartPolicy: Never, command: [ls], volumeMounts: ["
+                    + mounts
+                    + "]}"));
 
     assertThatExceptionOfType(PodDataLimit.Exceeded.class)
         .isThrownBy(() -> objects.files(POD, reader));
@@ -158,14 +163,15 @@ class ProcessesTest {
 
   @Test
   void theLogOfACommandKeepsTheFilesOfItsStart() {
-    ObjectValue reader =
-        TestCluster.parse(
-            """
+    Container reader =
+        Container.of(
+            TestCluster.parse(
+                """
             name: reader
             restartPolicy: Never
             command: [cat, /whole/word]
             volumeMounts: [{name: whole, mountPath: /whole}]
-            """);
+            """));
     objects.remember(POD, reader, 0);
     stored.put("login", TestCluster.parse("data: {word: bmV3}"));
 
@@ -174,17 +180,18 @@ class ProcessesTest {
         .contains("pw");
   }
 
-  private static Container container(String policy, String spec) {
-    return Container.of(
-            TestCluster.parse(
-                """
+  private static PodContainer container(String policy, String spec) {
+    return PodContainer.all(
+            Pod.of(
+                TestCluster.parse(
+                    """
                 metadata: {name: web, namespace: default}
                 spec:
                   restartPolicy: %s
                   containers: [{name: main, envFrom: [{secretRef: {name: login}}], %s}]
                 status: {containerStatuses: [{name: main, containerID: id}]}
                 """
-                    .formatted(policy, spec)))
+                        .formatted(policy, spec))))
         .getFirst();
   }
 
@@ -221,7 +228,7 @@ class ProcessesTest {
           """)
   void aCommandCountsOnlyIfTheShellKnowsAllOfIt(
       boolean runsCommands, String policy, String spec, String outcome) {
-    Container container = container(policy, spec);
+    PodContainer container = container(policy, spec);
     assertThat(
             new Processes(runsCommands, objects, exited::add)
                 .outcome(container.pod(), container.spec(), Instant.EPOCH, new PodDataLimit())
@@ -241,8 +248,8 @@ class ProcessesTest {
 
   @Test
   void aContainerEndsWithItsOnlyClient() throws Exception {
-    Container container = container("Never", "stdin: true, stdinOnce: true");
-    ObjectKey key = ObjectMeta.key(container.pod());
+    PodContainer container = container("Never", "stdin: true, stdinOnce: true");
+    ObjectKey key = container.pod().key();
     assertThat(attach(container, "exit 7")).isEmpty();
     assertThat(exited).containsExactly(key);
     assertThat(processes.exitCode(key, "id")).contains(7);
@@ -250,25 +257,28 @@ class ProcessesTest {
 
   @Test
   void aDebugContainerHasALogAndEndsWithItsShell() throws Exception {
-    ObjectValue pod =
-        TestCluster.parse(
-            """
+    Pod pod =
+        Pod.of(
+            TestCluster.parse(
+                """
             metadata: {name: web, namespace: default}
             spec:
               restartPolicy: Always
               ephemeralContainers: [{name: echo, command: [echo, hi]}, {name: shell, stdin: true}]
             status: {ephemeralContainerStatuses: [{name: shell, containerID: id}]}
-            """);
-    ObjectValue status = TestCluster.parse("state: {running: {startedAt: '2026-01-01T00:00:00Z'}}");
+            """));
+    ContainerStatus status =
+        ContainerStatus.of(
+            TestCluster.parse("state: {running: {startedAt: '2026-01-01T00:00:00Z'}}"));
 
-    assertThat(ContainerLog.of(Container.of(pod).getFirst(), status, "state", processes))
+    assertThat(ContainerLog.of(PodContainer.all(pod).getFirst(), status.state(), processes))
         .map(ContainerLog::text)
         .contains(List.of("hi"));
-    assertThat(attach(Container.of(pod).getLast(), "exit 7")).isEmpty();
-    assertThat(processes.exitCode(ObjectMeta.key(pod), "id")).contains(7);
+    assertThat(attach(PodContainer.all(pod).getLast(), "exit 7")).isEmpty();
+    assertThat(processes.exitCode(pod.key(), "id")).contains(7);
   }
 
-  private String attach(Container container, String line) throws IOException {
+  private String attach(PodContainer container, String line) throws IOException {
     RecordingConsole output = new RecordingConsole();
     processes.attach(
         container, new Typing(new ArrayDeque<>(List.of(line)), output), Clock.systemUTC());

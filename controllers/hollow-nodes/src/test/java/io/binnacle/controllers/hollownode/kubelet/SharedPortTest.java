@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.views.core.v1.Pod;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
@@ -31,9 +32,9 @@ class SharedPortTest {
         cluster.create(NODES, "metadata: {name: other, annotations: {binnacle.io/hollow: 'true'}}");
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             "{metadata: {name: web}, spec: {nodeName: other, containers: [{name: c, image: i}]}}");
-    eventually("the pod runs", () -> Pods.isReady(cluster.get(Pods.RESOURCE, "web")));
+    eventually("the pod runs", () -> Pods.isReady(Pod.of(cluster.get(Pod.TYPE.resource(), "web"))));
     eventually("both nodes exist", () -> cluster.list(NODES).size() == 2);
   }
 

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -15,6 +14,8 @@ import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ class HollowMetricsTest {
     createPod("elsewhere", "real", "{}");
     cluster.runPod("elsewhere");
     for (String pod : List.of("web", "odd")) {
-      eventually("the pod runs", () -> Pods.isReady(cluster.get(Pods.RESOURCE, pod)));
+      eventually("the pod runs", () -> Pods.isReady(Pod.of(cluster.get(Pod.TYPE.resource(), pod))));
     }
   }
 
@@ -66,7 +67,7 @@ class HollowMetricsTest {
   private static void createPod(String name, String node, String annotations) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: %1$s, labels: {app: %1$s}, annotations: %3$s}
             spec:
@@ -122,7 +123,9 @@ class HollowMetricsTest {
     ObjectValue list = get(API + target, JSON);
 
     assertThat(list.text("apiVersion")).contains("metrics.k8s.io/v1beta1");
-    assertThat(String.join(" ", list.objects("items").stream().map(ObjectMeta::name).toList()))
+    assertThat(
+            String.join(
+                " ", list.objects("items").stream().map(it -> AnyObject.of(it).name()).toList()))
         .isEqualTo(names);
   }
 
@@ -169,7 +172,7 @@ class HollowMetricsTest {
     return get("/apis", JSON + ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList")
         .objects("items")
         .stream()
-        .filter(group -> ObjectMeta.name(group).equals("metrics.k8s.io"))
+        .filter(group -> AnyObject.of(group).name().equals("metrics.k8s.io"))
         .flatMap(group -> group.objects("versions").stream())
         .reduce(
             (_, _) -> {
@@ -199,7 +202,7 @@ class HollowMetricsTest {
     eventually("it has yielded", () -> send("GET", API + "/nodes", JSON).status() == 503);
     eventually("discovery follows", () -> discoveredVersion().hasTextAt("Stale", "freshness"));
 
-    cluster.client().delete(API_SERVICES, ObjectMeta.key(apiService), ObjectValue.empty());
+    cluster.client().delete(API_SERVICES, AnyObject.of(apiService).key(), ObjectValue.empty());
     eventually("it is back", () -> send("GET", API + "/nodes", JSON).status() == 200);
     eventually("discovery follows", () -> discoveredVersion().objects("resources").size() == 2);
   }

@@ -2,7 +2,14 @@ package io.binnacle.controllers.hollownode.reference;
 
 import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.controllers.hollownode.reference.Reference.Use;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.DownwardAPIVolumeFile;
+import io.binnacle.views.core.v1.EnvVarSource;
+import io.binnacle.views.core.v1.KeyToPath;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Volume;
+import io.binnacle.views.core.v1.VolumeMount;
+import io.binnacle.views.core.v1.VolumeProjection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -16,8 +23,8 @@ import java.util.stream.Stream;
 
 /// The files of a `configMap`, `secret`, `downwardAPI` or `projected` volume. Volumes of other
 /// types are empty. Confined to one thread.
-public final class Volume {
-  private static final long DEFAULT_MODE = 0644;
+public final class VolumeFiles {
+  private static final int DEFAULT_MODE = 0644;
 
   /// The volume that admission adds to nearly every pod. It is neither checked nor remembered, so
   /// that pods without references of their own cost nothing.
@@ -29,7 +36,7 @@ public final class Volume {
   private final Map<String, File> files = new TreeMap<>();
   private final Set<String> errors = new LinkedHashSet<>();
   private final PodData data;
-  private final long defaultMode;
+  private final int defaultMode;
 
   /// The content and the permission bits of a file.
   @SuppressWarnings("ArrayRecordComponent") // Never changed or compared.
@@ -37,37 +44,41 @@ public final class Volume {
 
   /// @param volume the volume in the `spec` of the pod
   /// @throws PodDataLimit.Exceeded if the files are too many or too large
-  Volume(ObjectValue pod, ObjectValue volume, PodData data) {
+  VolumeFiles(Pod pod, Volume volume, PodData data) {
     this.data = data;
     this.defaultMode =
-        volume.names().stream()
-            .flatMap(type -> volume.integer(type, "defaultMode").stream())
-            .findFirst()
+        volume
+            .configMap()
+            .defaultMode()
+            .or(volume.secret()::defaultMode)
+            .or(volume.downwardAPI()::defaultMode)
+            .or(volume.projected()::defaultMode)
             .orElse(DEFAULT_MODE);
-    for (ObjectValue source : sources(volume)) {
-      Use.in(pod, source, "").ifPresent(this::project);
-      for (ObjectValue item : source.objects("downwardAPI", "items")) {
-        DownwardApi.value(pod, ObjectValue.empty(), item, data.limit())
-            .ifPresent(value -> add(item, value.getBytes(StandardCharsets.UTF_8)));
+    for (VolumeProjection source : sources(volume)) {
+      Use.in(pod, source.configMap(), source.secret()).ifPresent(this::project);
+      for (DownwardAPIVolumeFile item : source.downwardAPI().items()) {
+        DownwardApi.value(pod, new Container(), EnvVarSource.of(item.json()), data.limit())
+            .ifPresent(
+                value -> add(item.path(), item.mode(), value.getBytes(StandardCharsets.UTF_8)));
       }
       source
-          .object("serviceAccountToken")
-          .ifPresent(token -> add(token, TOKEN.getBytes(StandardCharsets.UTF_8)));
+          .serviceAccountToken()
+          .toOptional()
+          .ifPresent(
+              token -> add(token.path(), Optional.empty(), TOKEN.getBytes(StandardCharsets.UTF_8)));
     }
   }
 
   /// Returns the message of the `FailedMount` Event for each volume that cannot be set up. Like the
   /// kubelet, ignores the volumes that no container mounts.
-  public static List<String> mountErrors(ObjectValue pod, PodData data) {
-    Stream<ObjectValue> containers =
-        Stream.of("initContainers", "containers")
-            .flatMap(field -> pod.objects("spec", field).stream());
+  public static List<String> mountErrors(Pod pod, PodData data) {
+    Stream<Container> containers =
+        Stream.concat(pod.spec().initContainers().stream(), pod.spec().containers().stream());
     List<String> messages = new ArrayList<>();
-    for (ObjectValue volume : neededBy(containers, pod)) {
-      String failure =
-          "MountVolume.SetUp failed for volume \"%s\" : ".formatted(volume.text("name").orElse(""));
+    for (Volume volume : neededBy(containers, pod)) {
+      String failure = "MountVolume.SetUp failed for volume \"%s\" : ".formatted(volume.name());
       try {
-        Set<String> errors = new Volume(pod, volume, data).errors;
+        Set<String> errors = new VolumeFiles(pod, volume, data).errors;
         if (!errors.isEmpty()) {
           messages.add(failure + AggregateError.message(errors));
         }
@@ -79,27 +90,28 @@ public final class Volume {
     return messages;
   }
 
-  static List<Use> uses(ObjectValue pod, ObjectValue container) {
+  static List<Use> uses(Pod pod, Container container) {
     return neededBy(Stream.of(container), pod).stream()
         .flatMap(volume -> sources(volume).stream())
-        .flatMap(source -> Use.in(pod, source, "").stream())
+        .flatMap(source -> Use.in(pod, source.configMap(), source.secret()).stream())
         .toList();
   }
 
-  private static List<ObjectValue> neededBy(Stream<ObjectValue> containers, ObjectValue pod) {
+  private static List<Volume> neededBy(Stream<Container> containers, Pod pod) {
     Set<String> mounted =
         containers
-            .flatMap(container -> container.objects("volumeMounts").stream())
-            .flatMap(mount -> mount.text("name").stream())
+            .flatMap(container -> container.volumeMounts().stream())
+            .map(VolumeMount::name)
             .filter(name -> !name.startsWith(API_ACCESS))
             .collect(Collectors.toSet());
-    return pod.objects("spec", "volumes").stream()
-        .filter(volume -> mounted.contains(volume.text("name").orElse("")))
-        .toList();
+    return pod.spec().volumes().stream().filter(volume -> mounted.contains(volume.name())).toList();
   }
 
-  private static List<ObjectValue> sources(ObjectValue volume) {
-    return volume.has("projected") ? volume.objects("projected", "sources") : List.of(volume);
+  private static List<VolumeProjection> sources(Volume volume) {
+    // The other types of volumes have the fields of a projection.
+    return volume.projected().isPresent()
+        ? volume.projected().sources()
+        : List.of(VolumeProjection.of(volume.json()));
   }
 
   /// Returns the files by their path in the volume.
@@ -114,15 +126,16 @@ public final class Volume {
       return;
     }
     Map<String, byte[]> values = object.get().files();
-    List<ObjectValue> items = use.selector().objects("items");
+    List<KeyToPath> items = use.selector().items();
     if (items.isEmpty()) {
       values.forEach((key, content) -> put(key, new File(content, defaultMode)));
     }
     List<String> missing = new ArrayList<>();
-    for (ObjectValue item : items) {
-      String key = item.text("key").orElse("");
+    for (KeyToPath item : items) {
+      String key = item.key();
       Optional.ofNullable(values.get(key))
-          .ifPresentOrElse(content -> add(item, content), () -> missing.add(key));
+          .ifPresentOrElse(
+              content -> add(item.path(), item.mode(), content), () -> missing.add(key));
     }
     if (!missing.isEmpty()) {
       fail(use, use.reference().noKeyForFile(missing.getFirst()));
@@ -135,8 +148,8 @@ public final class Volume {
     }
   }
 
-  private void add(ObjectValue item, byte[] content) {
-    put(item.text("path").orElse(""), new File(content, item.integer("mode").orElse(defaultMode)));
+  private void add(String path, Optional<Integer> mode, byte[] content) {
+    put(path, new File(content, mode.orElse(defaultMode)));
   }
 
   private void put(String path, File file) {

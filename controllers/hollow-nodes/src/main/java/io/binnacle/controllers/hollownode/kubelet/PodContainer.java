@@ -1,0 +1,128 @@
+package io.binnacle.controllers.hollownode.kubelet;
+
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.views.ListView;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.EphemeralContainer;
+import io.binnacle.views.core.v1.Pod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// A container of a pod, with its status.
+///
+/// @param status absent if the node has not reported on it
+public record PodContainer(Pod pod, Kind kind, Container spec, ContainerStatus status) {
+
+  /// The lists of containers that a pod has.
+  public enum Kind {
+    INIT("initContainers"),
+    MAIN("containers"),
+    /// Those that `kubectl debug` has added.
+    EPHEMERAL("ephemeralContainers");
+
+    private final String field;
+
+    Kind(String field) {
+      this.field = field;
+    }
+
+    private List<Container> specs(Pod pod) {
+      return switch (this) {
+        case INIT -> pod.spec().initContainers();
+        case MAIN -> pod.spec().containers();
+        case EPHEMERAL ->
+            pod.spec().ephemeralContainers().stream().map(it -> Container.of(it.json())).toList();
+      };
+    }
+
+    private ContainerStatus status(Pod pod, String name) {
+      ListView<ContainerStatus> statuses =
+          switch (this) {
+            case INIT -> pod.status().initContainerStatuses();
+            case MAIN -> pod.status().containerStatuses();
+            case EPHEMERAL -> pod.status().ephemeralContainerStatuses();
+          };
+      return statuses
+          .find(status -> status.name().equals(name))
+          .orElse(ContainerStatus.TYPE.zero());
+    }
+  }
+
+  /// Returns the containers of some kinds, in that order.
+  public static List<PodContainer> of(Pod pod, Kind... kinds) {
+    List<PodContainer> containers = new ArrayList<>();
+    for (Kind kind : kinds) {
+      for (Container spec : kind.specs(pod)) {
+        containers.add(new PodContainer(pod, kind, spec, kind.status(pod, spec.name())));
+      }
+    }
+    return containers;
+  }
+
+  public static List<PodContainer> inStartOrder(Pod pod) {
+    return of(pod, Kind.INIT, Kind.MAIN, Kind.EPHEMERAL);
+  }
+
+  /// Returns all containers, the regular ones first.
+  static List<PodContainer> all(Pod pod) {
+    return of(pod, Kind.MAIN, Kind.INIT, Kind.EPHEMERAL);
+  }
+
+  static Optional<PodContainer> find(Pod pod, String name) {
+    return all(pod).stream().filter(container -> container.name().equals(name)).findFirst();
+  }
+
+  public String name() {
+    return spec.name();
+  }
+
+  /// Returns the status of this container in another version of its pod.
+  public ContainerStatus statusIn(Pod other) {
+    return kind.status(other, name());
+  }
+
+  /// Returns how Events refer to the container, e.g. `spec.initContainers{setup}`.
+  public String fieldPath() {
+    return "spec." + kind.field + "{" + name() + "}";
+  }
+
+  boolean isMain() {
+    return kind == Kind.MAIN;
+  }
+
+  public boolean isSidecar() {
+    return kind == Kind.INIT && Pods.isSidecar(spec);
+  }
+
+  /// Whether its command may be simulated, unlike that of an init container.
+  boolean mayRunCommand() {
+    return kind != Kind.INIT;
+  }
+
+  static boolean isEphemeral(Pod pod, Container spec) {
+    return pod.spec().ephemeralContainers().contains(EphemeralContainer.of(spec.json()));
+  }
+
+  /// Returns the ID of the current run; empty if the container has never started.
+  public String id() {
+    return status.containerID();
+  }
+
+  public boolean hasStarted() {
+    return !id().isEmpty();
+  }
+
+  boolean isRunning() {
+    return status.state().running().isPresent();
+  }
+
+  /// Returns the value of an annotation of the pod for this container:
+  /// `binnacle.io/NAME.CONTAINER`, or else `binnacle.io/NAME` if the container is a regular one.
+  Optional<String> annotation(String name) {
+    String annotation = "binnacle.io/" + name;
+    return pod.annotation(annotation + "." + name())
+        .or(() -> isMain() ? pod.annotation(annotation) : Optional.empty());
+  }
+}
