@@ -75,5 +75,10 @@
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>hollow-nodes</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
