@@ -86,5 +86,10 @@
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>controllers</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
