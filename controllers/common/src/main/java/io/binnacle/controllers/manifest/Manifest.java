@@ -1,6 +1,5 @@
 package io.binnacle.controllers.manifest;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -8,7 +7,9 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.meta.v1.DeleteOptions;
+import io.binnacle.views.meta.v1.Preconditions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,7 +54,7 @@ public record Manifest(ObjectValue object) {
         (before, after) ->
             after
                 .or(() -> before)
-                .map(ObjectMeta::key)
+                .map(object -> AnyObject.of(object).key())
                 .filter(keys::contains)
                 .filter(_ -> !before.map(Manifest::content).equals(after.map(Manifest::content)))
                 .stream()
@@ -68,7 +69,7 @@ public record Manifest(ObjectValue object) {
   }
 
   public ObjectKey key() {
-    return ObjectMeta.key(object);
+    return AnyObject.of(object).key();
   }
 
   public boolean exists(ControllerClient client) throws ApiFailure {
@@ -78,7 +79,7 @@ public record Manifest(ObjectValue object) {
   /// Creates the object, or restores the fields that the manifest sets. Other fields stay, and so
   /// does `spec.replicas`, which administrators and autoscalers change.
   public void apply(ControllerClient client) throws ApiFailure {
-    ObjectValue desired = object.withAt(Value.of("true"), "metadata", "annotations", MANAGED);
+    ObjectValue desired = AnyObject.of(object).withAnnotation(MANAGED, "true").json();
     Optional<ObjectValue> existing = client.fetch(resource(), key(), "");
     if (existing.isPresent()) {
       if (!isManaged(existing.get())) {
@@ -103,9 +104,10 @@ public record Manifest(ObjectValue object) {
     Optional<ObjectValue> existing =
         client
             .fetch(resource(), key(), "")
-            .filter(found -> isManaged(found) && !ObjectMeta.isBeingDeleted(found));
+            .filter(found -> isManaged(found) && !AnyObject.of(found).isBeingDeleted());
     if (existing.isPresent()) {
-      client.delete(resource(), key(), ObjectMeta.deleteOptions(existing.get()));
+      Preconditions sameObject = new Preconditions().withUid(AnyObject.of(existing.get()).uid());
+      client.delete(resource(), key(), new DeleteOptions().withPreconditions(sameObject).json());
       LOG.atInfo()
           .addKeyValue("kind", kind())
           .addKeyValue("object", key())
@@ -114,7 +116,7 @@ public record Manifest(ObjectValue object) {
   }
 
   private static boolean isManaged(ObjectValue existing) {
-    return existing.hasTextAt("true", "metadata", "annotations", MANAGED);
+    return AnyObject.of(existing).annotation(MANAGED).equals(Optional.of("true"));
   }
 
   private static ObjectValue copy(ObjectValue from, ObjectValue to, String... path) {

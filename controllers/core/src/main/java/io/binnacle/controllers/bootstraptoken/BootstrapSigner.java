@@ -1,91 +1,80 @@
 package io.binnacle.controllers.bootstraptoken;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ConfigMap;
+import io.binnacle.views.core.v1.Secret;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Signs the public ConfigMap `cluster-info` with each bootstrap token, so that new nodes can
 /// verify the configuration of the cluster.
-public final class BootstrapSigner implements Controller {
-  private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
+public final class BootstrapSigner implements TypedController {
   private static final ObjectKey CLUSTER_INFO = new ObjectKey("kube-public", "cluster-info");
   private static final String SIGNATURE_PREFIX = "jws-kubeconfig-";
 
-  private final Informer configMaps;
-  private final Informer secrets;
+  private final TypedInformer<ConfigMap> configMaps;
+  private final TypedInformer<Secret> secrets;
   private final Clock clock;
 
   public BootstrapSigner(PluginContext context) {
-    this.configMaps = context.informer(CONFIG_MAPS);
-    this.secrets = context.informer(BootstrapTokenSecret.SECRETS);
+    this.configMaps = TypedInformer.of(context, ConfigMap.TYPE);
+    this.secrets = TypedInformer.of(context, Secret.TYPE);
     this.clock = context.clock();
   }
 
   @Override
-  public List<Trigger> triggers() {
+  public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new Trigger(
-            CONFIG_MAPS,
-            object ->
-                ObjectMeta.key(object).equals(CLUSTER_INFO) ? List.of(CLUSTER_INFO) : List.of()),
-        new Trigger(
-            BootstrapTokenSecret.SECRETS,
-            secret -> BootstrapTokenSecret.of(secret).map(_ -> CLUSTER_INFO).stream().toList()));
+        Triggers.of(
+            ConfigMap.TYPE,
+            object -> object.key().equals(CLUSTER_INFO) ? List.of(CLUSTER_INFO) : List.of()),
+        Triggers.of(
+            Secret.TYPE,
+            secret ->
+                BootstrapTokenSecret.of(secret.json()).map(_ -> CLUSTER_INFO).stream().toList()));
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> found = configMaps.get(key);
-    Optional<String> content = found.flatMap(info -> info.text("data", "kubeconfig"));
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<ConfigMap> found = configMaps.get(key);
+    Optional<String> content = found.flatMap(info -> info.data().find("kubeconfig"));
     if (found.isEmpty() || content.isEmpty()) {
       return new Result.Done();
     }
     Instant now = clock.instant();
     List<BootstrapTokenSecret> tokens =
         secrets.list("kube-system").stream()
-            .flatMap(secret -> BootstrapTokenSecret.of(secret).stream())
+            .flatMap(secret -> BootstrapTokenSecret.of(secret.json()).stream())
             .filter(token -> token.isForSigning(now))
             .toList();
-    ObjectValue before = found.get().object("data").orElse(ObjectValue.empty());
-    ObjectValue data = withoutSignatures(before);
+    Map<String, String> data = new LinkedHashMap<>(found.get().data());
+    data.keySet().removeIf(name -> name.startsWith(SIGNATURE_PREFIX));
     for (BootstrapTokenSecret token : tokens) {
-      data =
-          data.with(
-              SIGNATURE_PREFIX + token.id(),
-              Value.of(DetachedSignature.of(content.get(), token.id(), token.tokenSecret())));
+      data.put(
+          SIGNATURE_PREFIX + token.id(),
+          DetachedSignature.of(content.get(), token.id(), token.tokenSecret()));
     }
-    if (!data.equals(before)) {
-      var _ = client.update(CONFIG_MAPS, "", found.get().with("data", data));
+    if (!data.equals(found.get().data())) {
+      client.update(found.get().withData(data));
     }
     return tokens.stream()
         .flatMap(token -> token.expiration().stream())
         .min(Instant::compareTo)
         .<Result>map(end -> new Result.Again(Duration.between(now, end)))
         .orElseGet(Result.Done::new);
-  }
-
-  private static ObjectValue withoutSignatures(ObjectValue data) {
-    ObjectValue unsigned = data;
-    for (String name : data.names()) {
-      if (name.startsWith(SIGNATURE_PREFIX)) {
-        unsigned = unsigned.without(name);
-      }
-    }
-    return unsigned;
   }
 }

@@ -2,16 +2,19 @@ package io.binnacle.controllers.certificate;
 
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.GoUrl;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ConfigMap;
+import io.binnacle.views.core.v1.EndpointAddress;
+import io.binnacle.views.core.v1.Endpoints;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.networking.v1.ServiceCIDR;
 import io.binnacle.x509.PemBundle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +27,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,46 +37,46 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
 
   private static final ObjectKey ALLOW_LIST_MARKER =
       new ObjectKey("kube-system", "binnacle-serving-allow-list");
-  private static final Function<ObjectValue, List<String>> SERVICE_HOSTS = HostNames::ofService;
-  private static final Function<ObjectValue, List<String>> HOSTS = AddressOwnerLookup::hostsOf;
+  private static final Indexer<Service> SERVICE_HOSTS =
+      new Indexer<>(Service.TYPE, HostNames::ofService);
+  private static final Indexer<Node> HOSTS = new Indexer<>(Node.TYPE, AddressOwnerLookup::hostsOf);
 
-  private final Informer nodes;
-  private final Informer.Index nodesByHost;
-  private final Informer services;
-  private final Informer.Index servicesByHost;
-  private final Informer serviceCidrs;
-  private final Informer endpoints;
-  private final Informer configMaps;
+  private final TypedInformer<Node> nodes;
+  private final TypedInformer.Index<Node> nodesByHost;
+  private final TypedInformer<Service> services;
+  private final TypedInformer.Index<Service> servicesByHost;
+  private final TypedInformer<ServiceCIDR> serviceCidrs;
+  private final TypedInformer<Endpoints> endpoints;
+  private final TypedInformer<ConfigMap> configMaps;
   private final Optional<Path> servingCertificate;
   private final List<String> configuredServerHosts;
 
   AddressOwnerLookup(PluginContext context, List<String> configuredServerHosts) {
-    this.nodes = context.informer(Nodes.RESOURCE);
+    this.nodes = TypedInformer.of(context, Node.TYPE);
     this.nodesByHost = nodes.index(HOSTS);
-    this.services = context.informer(GroupVersionResource.core("services"));
+    this.services = TypedInformer.of(context, Service.TYPE);
     this.servicesByHost = services.index(SERVICE_HOSTS);
-    this.serviceCidrs =
-        context.informer(new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs"));
-    this.endpoints = context.informer(GroupVersionResource.core("endpoints"));
-    this.configMaps = context.informer(GroupVersionResource.core("configmaps"));
+    this.serviceCidrs = TypedInformer.of(context, ServiceCIDR.TYPE);
+    this.endpoints = TypedInformer.of(context, Endpoints.TYPE);
+    this.configMaps = TypedInformer.of(context, ConfigMap.TYPE);
     this.servingCertificate = context.serverKeys().map(keys -> keys.resolve("apiserver.crt"));
     this.configuredServerHosts = List.copyOf(configuredServerHosts);
   }
 
   @Override
-  public Optional<ObjectValue> node(String name) {
-    return nodes.get(new ObjectKey("", name));
+  public Optional<Node> node(String name) {
+    return nodes.get("", name);
   }
 
   @Override
   public List<String> nodesWith(String host) {
-    return nodesByHost.get(host).stream().map(ObjectMeta::name).toList();
+    return nodesByHost.get(host).stream().map(Node::name).toList();
   }
 
   @Override
   public List<Cidr> serviceRanges() {
-    return serviceCidrs.list("").stream()
-        .flatMap(serviceCidr -> serviceCidr.texts("spec", "cidrs").stream())
+    return serviceCidrs.list().stream()
+        .flatMap(serviceCidr -> serviceCidr.spec().cidrs().stream())
         .flatMap(range -> Cidr.parse(range).stream())
         .toList();
   }
@@ -85,13 +87,15 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
   }
 
   @Override
-  public List<ObjectValue> servicesWith(String host) {
+  public List<Service> servicesWith(String host) {
     return servicesByHost.get(host);
   }
 
   @Override
   public Optional<Instant> allowListStart() {
-    return configMaps.get(ALLOW_LIST_MARKER).flatMap(ObjectMeta::created);
+    return configMaps
+        .get(ALLOW_LIST_MARKER)
+        .flatMap(marker -> marker.metadata().creationTimestamp());
   }
 
   @Override
@@ -108,10 +112,10 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
   }
 
   private List<String> endpointHosts() {
-    return endpoints.get(new ObjectKey("default", "kubernetes")).stream()
-        .flatMap(found -> found.objects("subsets").stream())
-        .flatMap(subset -> subset.objects("addresses").stream())
-        .flatMap(address -> address.text("ip").stream())
+    return endpoints.get("default", "kubernetes").stream()
+        .flatMap(found -> found.subsets().stream())
+        .flatMap(subset -> subset.addresses().stream())
+        .map(EndpointAddress::ip)
         .toList();
   }
 
@@ -119,8 +123,8 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
   private List<String> clusterInfoHosts() throws SpiException {
     Optional<String> text =
         configMaps
-            .get(new ObjectKey("kube-public", "cluster-info"))
-            .flatMap(info -> info.text("data", "kubeconfig"));
+            .get("kube-public", "cluster-info")
+            .flatMap(info -> info.data().find("kubeconfig"));
     List<String> hosts = new ArrayList<>();
     try {
       for (KubeconfigEntry cluster :
@@ -137,8 +141,8 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
   /// Returns the configured names of all servers, including those that are down. Each server writes
   /// its own at startup.
   private List<String> publishedHosts() {
-    return configMaps.get(SERVER_ADDRESSES).flatMap(found -> found.object("data")).stream()
-        .flatMap(data -> data.names().stream().flatMap(server -> data.text(server).stream()))
+    return configMaps.get(SERVER_ADDRESSES).stream()
+        .flatMap(found -> found.data().values().stream())
         .flatMap(String::lines)
         .toList();
   }
@@ -163,9 +167,9 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
     }
   }
 
-  private static List<String> hostsOf(ObjectValue node) {
+  private static List<String> hostsOf(Node node) {
     return Stream.concat(
-            Stream.of(HostNames.canonical(ObjectMeta.name(node))), HostNames.ofNode(node).stream())
+            Stream.of(HostNames.canonical(node.name())), HostNames.ofNode(node).stream())
         .distinct()
         .toList();
   }

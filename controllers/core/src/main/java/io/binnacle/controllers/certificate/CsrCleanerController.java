@@ -1,17 +1,15 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,20 +17,19 @@ import java.util.List;
 import java.util.Optional;
 
 /// Deletes CertificateSigningRequests at the end of their [Retention].
-public final class CsrCleanerController implements Controller {
-  private static final int NOT_FOUND = 404;
+public final class CsrCleanerController implements TypedController {
 
-  private final Informer requests;
+  private final TypedInformer<CertificateSigningRequest> csrs;
   private final Clock clock;
 
   public CsrCleanerController(PluginContext context) {
-    this.requests = context.informer(Csrs.RESOURCE);
+    this.csrs = TypedInformer.of(context, CertificateSigningRequest.TYPE);
     this.clock = context.clock();
   }
 
   @Override
-  public List<Trigger> triggers() {
-    return List.of(Trigger.self(Csrs.RESOURCE));
+  public List<ChangeTrigger> changeTriggers() {
+    return List.of(Triggers.self(CertificateSigningRequest.TYPE));
   }
 
   @Override
@@ -41,27 +38,17 @@ public final class CsrCleanerController implements Controller {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> request = requests.get(key);
-    Optional<Instant> end = request.flatMap(Retention::endOf);
-    if (request.isEmpty() || end.isEmpty()) {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<CertificateSigningRequest> csr = csrs.get(key);
+    Optional<Instant> end = csr.flatMap(Retention::endOf);
+    if (csr.isEmpty() || end.isEmpty()) {
       return new Result.Done();
     }
     Instant now = clock.instant();
     if (end.get().isAfter(now)) {
       return new Result.Again(Duration.between(now, end.get()));
     }
-    try {
-      client.delete(
-          Csrs.RESOURCE,
-          key,
-          ObjectValue.of(
-              "preconditions", ObjectValue.of("uid", Value.of(ObjectMeta.uid(request.get())))));
-    } catch (ApiFailure e) {
-      if (e.status().code() != NOT_FOUND) {
-        throw e;
-      }
-    }
+    client.delete(csr.get());
     return new Result.Done();
   }
 }

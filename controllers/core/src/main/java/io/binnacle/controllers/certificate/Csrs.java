@@ -1,21 +1,15 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
+import io.binnacle.views.certificates.v1.CertificateSigningRequestCondition;
 import io.binnacle.x509.Csr;
 import java.security.cert.CertificateParsingException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /// Reads CertificateSigningRequests.
 final class Csrs {
-  static final GroupVersionResource RESOURCE =
-      new GroupVersionResource("certificates.k8s.io", "v1", "certificatesigningrequests");
 
   static final String APPROVED = "Approved";
   static final String DENIED = "Denied";
@@ -23,42 +17,40 @@ final class Csrs {
 
   private Csrs() {}
 
-  static boolean isSigned(ObjectValue request) {
-    return !request.text("status", "certificate").orElse("").isEmpty();
+  static boolean isSigned(CertificateSigningRequest csr) {
+    return csr.status().certificate().length() > 0;
   }
 
-  static boolean hasCondition(ObjectValue request, String condition) {
-    return Conditions.find(request, condition).isPresent();
+  static boolean hasCondition(CertificateSigningRequest csr, String condition) {
+    return Conditions.find(csr, condition).isPresent();
   }
 
-  static Optional<Signer> signer(ObjectValue request) {
-    return Signer.of(request.text("spec", "signerName").orElse(""));
+  static Optional<Signer> signer(CertificateSigningRequest csr) {
+    return Signer.of(csr.spec().signerName());
   }
 
-  static Set<String> usages(ObjectValue request) {
-    return Set.copyOf(request.texts("spec", "usages"));
+  static Set<String> usages(CertificateSigningRequest csr) {
+    return Set.copyOf(csr.spec().usages());
   }
 
   /// Returns the certificate request; empty if it is malformed.
-  static Optional<Csr> parse(ObjectValue request) {
+  static Optional<Csr> parse(CertificateSigningRequest csr) {
     try {
-      return Optional.of(Csr.of(request));
+      return Optional.of(Csr.of(csr.json()));
     } catch (CertificateParsingException malformed) {
       return Optional.empty();
     }
   }
 
   /// Returns the object with one more condition. The API server adds its times.
-  static ObjectValue withCondition(
-      ObjectValue request, String type, String reason, String message) {
-    List<Value> conditions = new ArrayList<>(request.items("status", "conditions"));
-    conditions.add(
-        ObjectValue.builder()
-            .put("type", type)
-            .put("status", "True")
-            .put("reason", reason)
-            .put("message", message)
-            .build());
-    return request.withAt(new ListValue(conditions), "status", "conditions");
+  static CertificateSigningRequest withCondition(
+      CertificateSigningRequest csr, String type, String reason, String message) {
+    var condition =
+        new CertificateSigningRequestCondition()
+            .withType(type)
+            .withStatus(Conditions.TRUE)
+            .withReason(reason)
+            .withMessage(message);
+    return csr.withStatus(status -> status.withConditions(status.conditions().plus(condition)));
   }
 }

@@ -1,12 +1,12 @@
 package io.binnacle.controllers.certificate;
 
 import io.binnacle.apimachinery.address.IpAddress;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.NodeAddress;
+import io.binnacle.views.core.v1.Service;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -24,22 +24,22 @@ final class HostNames {
   }
 
   /// Returns the canonical addresses in the status of a Node.
-  static List<String> ofNode(ObjectValue node) {
-    return node.objects("status", "addresses").stream()
-        .flatMap(address -> address.text("address").stream())
+  static List<String> ofNode(Node node) {
+    return node.status().addresses().stream()
+        .map(NodeAddress::address)
         .map(HostNames::canonical)
         .distinct()
         .toList();
   }
 
   /// Returns the first `InternalIP` and the first `ExternalIP` of each IP family.
-  static Set<String> primaryOfNode(ObjectValue node) {
+  static Set<String> primaryOfNode(Node node) {
     Set<String> primary = new HashSet<>();
     for (String type : List.of("InternalIP", "ExternalIP")) {
       Set<Boolean> families = new HashSet<>();
-      for (ObjectValue address : node.objects("status", "addresses")) {
-        String host = canonical(address.text("address").orElse(""));
-        if (address.hasTextAt(type, "type") && families.add(host.contains(":"))) {
+      for (NodeAddress address : node.status().addresses()) {
+        String host = canonical(address.address());
+        if (address.type().equals(type) && families.add(host.contains(":"))) {
           primary.add(host);
         }
       }
@@ -48,15 +48,12 @@ final class HostNames {
   }
 
   /// Returns the canonical name and external addresses of a Service.
-  static List<String> ofService(ObjectValue service) {
+  static List<String> ofService(Service service) {
     Stream<String> loadBalancer =
-        service.objects("status", "loadBalancer", "ingress").stream()
-            .flatMap(ingress -> Stream.of(ingress.text("ip"), ingress.text("hostname")))
-            .flatMap(Optional::stream);
-    return Stream.of(
-            Stream.of(ObjectMeta.name(service)),
-            service.texts("spec", "externalIPs").stream(),
-            loadBalancer)
+        service.status().loadBalancer().ingress().stream()
+            .flatMap(ingress -> Stream.of(ingress.ip(), ingress.hostname()))
+            .filter(host -> !host.isEmpty());
+    return Stream.of(Stream.of(service.name()), service.spec().externalIPs().stream(), loadBalancer)
         .flatMap(Function.identity())
         .map(HostNames::canonical)
         .distinct()

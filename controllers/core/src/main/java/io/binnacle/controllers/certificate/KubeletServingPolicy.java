@@ -4,10 +4,11 @@ import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Service;
 import io.binnacle.x509.Csr;
 import io.binnacle.x509.DistinguishedName;
 import io.binnacle.x509.SubjectAltName;
@@ -45,7 +46,7 @@ final class KubeletServingPolicy {
 
   /// What the policy reads from the cluster. Hosts are in the form of [HostNames#canonical].
   interface Cluster {
-    Optional<ObjectValue> node(String name);
+    Optional<Node> node(String name);
 
     /// Returns the names of the Nodes that have a host as their name or among their addresses.
     List<String> nodesWith(String host);
@@ -59,30 +60,29 @@ final class KubeletServingPolicy {
 
     /// Returns the Services that have a host as their name, as an external IP or at their load
     /// balancer.
-    List<ObjectValue> servicesWith(String host);
+    List<Service> servicesWith(String host);
 
     /// Returns when the allow list took effect in this cluster.
     Optional<Instant> allowListStart();
   }
 
   /// Returns why a CertificateSigningRequest cannot be approved now; empty if it can.
-  Optional<String> objection(ObjectValue request) throws SpiException {
+  Optional<String> objection(CertificateSigningRequest csr) throws SpiException {
     if (!settings.autoApprove()) {
       return Optional.of(SECTION + "auto-approve is false");
     }
-    String user = request.text("spec", "username").orElse("");
-    if (!user.startsWith(USER_PREFIX)
-        || !request.texts("spec", "groups").contains("system:nodes")) {
+    String user = csr.spec().username();
+    if (!user.startsWith(USER_PREFIX) || !csr.spec().groups().contains("system:nodes")) {
       return Optional.of("the requester " + user + " is not a node");
     }
-    Optional<Csr> parsed = Csrs.parse(request);
+    Optional<Csr> parsed = Csrs.parse(csr);
     if (parsed.isEmpty()) {
       return Optional.of("the request is malformed");
     }
     Csr content = parsed.get();
     Optional<String> error =
         Signer.KUBELET_SERVING
-            .error(content, Csrs.usages(request))
+            .error(content, Csrs.usages(csr))
             .or(() -> subjectError(content.subject(), user));
     return error.isPresent()
         ? error
@@ -98,7 +98,7 @@ final class KubeletServingPolicy {
 
   private Optional<String> namesError(List<SubjectAltName> names, String nodeName)
       throws SpiException {
-    Optional<ObjectValue> node = cluster.node(nodeName);
+    Optional<Node> node = cluster.node(nodeName);
     if (node.isEmpty()) {
       return Optional.of("the Node " + nodeName + " does not exist");
     }
@@ -136,7 +136,7 @@ final class KubeletServingPolicy {
     return ranges.stream().filter(range -> range.contains(HostAllowList.rangeOf(ip))).findFirst();
   }
 
-  private Optional<String> unlistedAddress(String host, ObjectValue node) {
+  private Optional<String> unlistedAddress(String host, Node node) {
     IpAddress ip = IpAddress.parse(host).orElseThrow();
     if (allowed.hasSingleAddress(ip)
         || (isEarlier(node) && HostNames.primaryOfNode(node).contains(host))) {
@@ -157,8 +157,8 @@ final class KubeletServingPolicy {
         .map(why -> why + ". If it is the node's, add it to " + SECTION + "allowed-ranges");
   }
 
-  private Optional<String> unlistedName(String host, ObjectValue node) {
-    String nodeName = ObjectMeta.name(node);
+  private Optional<String> unlistedName(String host, Node node) {
+    String nodeName = node.name();
     if (isEarlier(node) && firstLabel(host).equals(firstLabel(nodeName))) {
       return Optional.empty();
     }
@@ -168,26 +168,31 @@ final class KubeletServingPolicy {
     }
     // A tenant must not be able to block a node's renewal by naming a Service after it.
     return cluster.servicesWith(host).stream()
-        .filter(service -> !host.equals(nodeName) || !isBefore(node, ObjectMeta.created(service)))
+        .filter(
+            service ->
+                !host.equals(nodeName) || !isBefore(node, service.metadata().creationTimestamp()))
         .findFirst()
         .map(service -> "is a name of the Service " + nameOf(service));
   }
 
   /// Whether a Node joined before there was an allow list, which an upgrade must not cut off.
-  private boolean isEarlier(ObjectValue node) {
+  private boolean isEarlier(Node node) {
     return settings.allowEarlierNodes() && isBefore(node, cluster.allowListStart());
   }
 
-  private static boolean isBefore(ObjectValue node, Optional<Instant> time) {
-    return ObjectMeta.created(node).flatMap(created -> time.filter(created::isBefore)).isPresent();
+  private static boolean isBefore(Node node, Optional<Instant> time) {
+    return node.metadata()
+        .creationTimestamp()
+        .flatMap(created -> time.filter(created::isBefore))
+        .isPresent();
   }
 
   private static String firstLabel(String host) {
     return host.split("\\.", -1)[0];
   }
 
-  private static String nameOf(ObjectValue service) {
-    return ObjectMeta.namespace(service) + "/" + ObjectMeta.name(service);
+  private static String nameOf(Service service) {
+    return service.namespace() + "/" + service.name();
   }
 
   private Optional<String> dnsError(String host) {

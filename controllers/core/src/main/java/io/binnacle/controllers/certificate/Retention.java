@@ -1,14 +1,12 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
+import io.binnacle.views.certificates.v1.CertificateSigningRequestCondition;
 import io.binnacle.x509.Certificates;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,32 +21,33 @@ final class Retention {
   private Retention() {}
 
   /// Returns when a request can be deleted; empty if there is no such time.
-  static Optional<Instant> endOf(ObjectValue request) {
-    if (request.items("status", "conditions").isEmpty()) {
-      return ObjectMeta.created(request).map(created -> created.plus(WHILE_PENDING));
+  static Optional<Instant> endOf(CertificateSigningRequest csr) {
+    if (csr.status().conditions().isEmpty()) {
+      return csr.metadata().creationTimestamp().map(created -> created.plus(WHILE_PENDING));
     }
-    return request.objects("status", "conditions").stream()
-        .flatMap(condition -> possibleEnds(request, condition))
+    return csr.status().conditions().stream()
+        .flatMap(condition -> possibleEnds(csr, condition))
         .min(Instant::compareTo);
   }
 
-  private static Stream<Instant> possibleEnds(ObjectValue request, ObjectValue condition) {
-    Optional<Instant> update = Timestamps.parse(condition.text("lastUpdateTime"));
-    return switch (condition.text("type").orElse("")) {
+  private static Stream<Instant> possibleEnds(
+      CertificateSigningRequest csr, CertificateSigningRequestCondition condition) {
+    Optional<Instant> update = condition.lastUpdateTime();
+    return switch (condition.type()) {
       case Csrs.DENIED, Csrs.FAILED -> update.map(time -> time.plus(AFTER_DECISION)).stream();
       case Csrs.APPROVED ->
-          Csrs.isSigned(request)
+          Csrs.isSigned(csr)
               ? Stream.concat(
                   update.map(time -> time.plus(AFTER_DECISION)).stream(),
-                  certificateEnd(request).stream())
+                  certificateEnd(csr).stream())
               : update.map(time -> time.plus(WHILE_PENDING)).stream();
       default -> Stream.empty();
     };
   }
 
-  private static Optional<Instant> certificateEnd(ObjectValue request) {
+  private static Optional<Instant> certificateEnd(CertificateSigningRequest csr) {
     try {
-      byte[] pem = Base64.getDecoder().decode(request.text("status", "certificate").orElse(""));
+      byte[] pem = csr.status().certificate().toArray();
       return Optional.of(
           Certificates.parse(new String(pem, StandardCharsets.ISO_8859_1))
               .getFirst()

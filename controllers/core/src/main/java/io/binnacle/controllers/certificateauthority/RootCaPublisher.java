@@ -1,31 +1,29 @@
 package io.binnacle.controllers.certificateauthority;
 
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ConfigMap;
+import io.binnacle.views.core.v1.Namespace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Creates the ConfigMap `kube-root-ca.crt` in each namespace, and restores it after changes. Pods
 /// mount it together with their token.
-public final class RootCaPublisher implements Controller {
-  private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
-  private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
+public final class RootCaPublisher implements TypedController {
   private static final String NAME = "kube-root-ca.crt";
   private static final String DESCRIPTION_ANNOTATION = "kubernetes.io/description";
   private static final String DESCRIPTION =
@@ -33,11 +31,11 @@ public final class RootCaPublisher implements Controller {
           + " endpoints such as the internal service IP or kubernetes.default.svc. No other usage"
           + " is guaranteed across distributions of Kubernetes clusters.";
 
-  private final Informer namespaces;
-  private final Informer configMaps;
+  private final TypedInformer<Namespace> namespaces;
+  private final TypedInformer<ConfigMap> configMaps;
 
   /// The content of the ConfigMaps.
-  private volatile ObjectValue data = ObjectValue.empty();
+  private volatile Map<String, String> data = Map.of();
 
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
@@ -47,8 +45,8 @@ public final class RootCaPublisher implements Controller {
   public record Settings(Optional<Path> rootCaFile) {}
 
   private RootCaPublisher(PluginContext context) {
-    this.namespaces = context.informer(NAMESPACES);
-    this.configMaps = context.informer(CONFIG_MAPS);
+    this.namespaces = TypedInformer.of(context, Namespace.TYPE);
+    this.configMaps = TypedInformer.of(context, ConfigMap.TYPE);
   }
 
   public static RootCaPublisher of(Settings settings, PluginContext context) throws SpiException {
@@ -63,15 +61,14 @@ public final class RootCaPublisher implements Controller {
   }
 
   /// Reads the certificates, and publishes them again in all namespaces.
-  private ObjectValue load(Path file) throws SpiException {
+  private Map<String, String> load(Path file) throws SpiException {
     try {
-      data = ObjectValue.of("ca.crt", Value.of(Files.readString(file)));
+      data = Map.of("ca.crt", Files.readString(file));
     } catch (IOException e) {
       throw SpiException.misconfigured("root-ca-file: cannot read " + file + ": " + e.getMessage());
     }
     queue.ifPresent(
-        reconcileQueue ->
-            namespaces.list("").forEach(found -> reconcileQueue.add(ObjectMeta.key(found))));
+        reconcileQueue -> namespaces.list().forEach(found -> reconcileQueue.add(found.key())));
     return data;
   }
 
@@ -81,53 +78,47 @@ public final class RootCaPublisher implements Controller {
   }
 
   @Override
-  public List<Trigger> triggers() {
+  public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        Trigger.self(NAMESPACES),
-        new Trigger(
-            CONFIG_MAPS,
+        Triggers.self(Namespace.TYPE),
+        Triggers.of(
+            ConfigMap.TYPE,
             configMap ->
-                ObjectMeta.name(configMap).equals(NAME)
-                    ? List.of(new ObjectKey("", ObjectMeta.namespace(configMap)))
+                configMap.name().equals(NAME)
+                    ? List.of(new ObjectKey("", configMap.namespace()))
                     : List.of()));
   }
 
   @Override
-  public Result reconcile(ObjectKey namespace, ControllerClient client) throws SpiException {
-    if (namespaces.get(namespace).filter(found -> !ObjectMeta.isBeingDeleted(found)).isEmpty()) {
+  public Result reconcile(ObjectKey namespace, TypedClient client) throws SpiException {
+    if (namespaces.get(namespace).filter(found -> !found.isBeingDeleted()).isEmpty()) {
       return new Result.Done();
     }
-    Optional<ObjectValue> existing = configMaps.get(new ObjectKey(namespace.name(), NAME));
+    Optional<ConfigMap> existing = configMaps.get(namespace.name(), NAME);
     if (existing.isEmpty()) {
       create(namespace.name(), client);
     } else if (!isComplete(existing.get())) {
-      var _ = client.update(CONFIG_MAPS, "", completed(existing.get()));
+      client.update(completed(existing.get()));
     }
     return new Result.Done();
   }
 
-  private boolean isComplete(ObjectValue configMap) {
-    return configMap.object("data").equals(Optional.of(data))
-        && ObjectMeta.annotation(configMap, DESCRIPTION_ANNOTATION)
+  private boolean isComplete(ConfigMap configMap) {
+    return configMap.data().equals(data)
+        && configMap
+            .annotation(DESCRIPTION_ANNOTATION)
             .filter(description -> !description.isEmpty())
             .isPresent();
   }
 
-  private ObjectValue completed(ObjectValue configMap) {
-    return configMap
-        .with("data", data)
-        .withAt(Value.of(DESCRIPTION), "metadata", "annotations", DESCRIPTION_ANNOTATION);
+  private ConfigMap completed(ConfigMap configMap) {
+    return configMap.withData(data).withAnnotation(DESCRIPTION_ANNOTATION, DESCRIPTION);
   }
 
-  private void create(String namespace, ControllerClient client) throws SpiException {
-    ObjectValue configMap =
-        ObjectValue.builder()
-            .put("apiVersion", "v1")
-            .put("kind", "ConfigMap")
-            .put("metadata", ObjectValue.of("name", Value.of(NAME)))
-            .build();
+  private void create(String namespace, TypedClient client) throws SpiException {
+
     try {
-      var _ = client.create(CONFIG_MAPS, namespace, completed(configMap));
+      client.create(namespace, completed(new ConfigMap().withName(NAME)));
     } catch (ApiFailure e) {
       if (!ApiFailures.isNotFound(e) && !ApiFailures.isNamespaceTerminating(e)) {
         throw e;

@@ -1,38 +1,37 @@
 package io.binnacle.controllers.endpoints;
 
+import io.binnacle.controllers.common.service.EndpointSubsets;
+import io.binnacle.controllers.common.service.ServicePods;
+import io.binnacle.controllers.common.service.TriggerTimes;
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.BatchPeriod;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.EndpointSubsets;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.ServicePods;
-import io.binnacle.controllers.pod.TriggerTimes;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.EndpointSubset;
+import io.binnacle.views.core.v1.Endpoints;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.meta.v1.DeleteOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Maintains the Endpoints of Services that select pods. Endpoints are the predecessor of
 /// EndpointSlices.
-public final class EndpointsController implements Controller {
-  private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
+public final class EndpointsController implements TypedController {
   private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
   private static final String MANAGER = "endpoint-controller";
   private static final String OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
@@ -42,8 +41,8 @@ public final class EndpointsController implements Controller {
   private static final ObjectKey LEFTOVERS = new ObjectKey("", "leftovers");
 
   private final BatchPeriod batches;
-  private final Informer services;
-  private final Informer endpoints;
+  private final TypedInformer<Service> services;
+  private final TypedInformer<Endpoints> endpoints;
   private final ServicePods servicePods;
   private final TriggerTimes triggerTimes = new TriggerTimes();
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
@@ -55,9 +54,9 @@ public final class EndpointsController implements Controller {
 
   public EndpointsController(Settings settings, PluginContext context) {
     this.batches = new BatchPeriod(settings.endpointUpdatesBatchPeriod());
-    this.services = context.informer(ServicePods.SERVICES);
-    this.endpoints = context.informer(ENDPOINTS);
-    this.servicePods = new ServicePods(context.informer(Pods.RESOURCE), services);
+    this.services = TypedInformer.of(context, Service.TYPE);
+    this.endpoints = TypedInformer.of(context, Endpoints.TYPE);
+    this.servicePods = new ServicePods(TypedInformer.of(context, Pod.TYPE), services);
   }
 
   /// Few, so that on a busy server one write covers the changes of several pods. Upstream gets that
@@ -77,120 +76,96 @@ public final class EndpointsController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        ChangeTrigger.of(Trigger.self(ServicePods.SERVICES)),
-        new ChangeTrigger(
-            Pods.RESOURCE, (before, after) -> batches.delay(servicePods.affectedBy(before, after))),
-        new ChangeTrigger(ENDPOINTS, this::affectedBy));
+        Triggers.self(Service.TYPE),
+        Triggers.onChange(
+            Pod.TYPE, (before, after) -> batches.delay(servicePods.affectedBy(before, after))),
+        Triggers.onChange(Endpoints.TYPE, this::affectedBy));
   }
 
   /// Returns the key of deleted Endpoints whose Service exists, so that they are created again. New
   /// Endpoints are left alone: backup tools restore them before their Service.
-  private List<ObjectKey> affectedBy(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private List<ObjectKey> affectedBy(Optional<Endpoints> before, Optional<Endpoints> after) {
     return after.isEmpty()
-        ? before.map(ObjectMeta::key).filter(key -> services.get(key).isPresent()).stream().toList()
+        ? before.map(Endpoints::key).filter(key -> services.get(key).isPresent()).stream().toList()
         : List.of();
   }
 
   private void queueLeftovers() {
-    endpoints.list("").stream()
+    endpoints.list().stream()
         .filter(EndpointsController::isOwn)
-        .map(ObjectMeta::key)
+        .map(Endpoints::key)
         .filter(key -> services.get(key).isEmpty())
         .forEach(key -> queue.ifPresent(keys -> keys.add(key)));
   }
 
-  private static boolean isOwn(ObjectValue existing) {
-    return ObjectMeta.labels(existing).hasTextAt(MANAGER, MANAGED_BY);
+  private static boolean isOwn(Endpoints existing) {
+    return existing.label(MANAGED_BY).equals(Optional.of(MANAGER));
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     if (key.equals(LEFTOVERS)) {
       queueLeftovers();
       return new Result.Done();
     }
-    Optional<ObjectValue> service = services.get(key);
-    Optional<ObjectValue> existing = endpoints.get(key);
+    Optional<Service> service = services.get(key);
+    Optional<Endpoints> existing = endpoints.get(key);
     if (service.isEmpty()) {
       triggerTimes.forget(key);
       if (existing.isPresent()) {
-        delete(key, client);
+        client.delete(Endpoints.TYPE, key, new DeleteOptions());
       }
       return new Result.Done();
     }
     if (!ServicePods.selectsPods(service.get())) {
       return new Result.Done();
     }
-    List<ObjectValue> pods = servicePods.podsOf(service.get());
+    List<Pod> pods = servicePods.podsOf(service.get());
     Optional<Instant> triggerTime = triggerTimes.next(service.get(), pods);
-    ObjectValue desired = desired(service.get(), pods, existing);
+    Endpoints desired = desired(service.get(), pods, existing);
     if (!existing.equals(Optional.of(desired))) {
       write(TriggerTimes.annotate(desired, triggerTime), existing.isEmpty(), client);
     }
     return new Result.Done();
   }
 
-  private static void delete(ObjectKey key, ControllerClient client) throws SpiException {
-    try {
-      client.delete(ENDPOINTS, key, ObjectValue.empty());
-    } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e)) {
-        throw e;
-      }
-    }
-  }
-
   /// Returns the Endpoints as they should be; equal to the existing ones if nothing has changed.
-  private static ObjectValue desired(
-      ObjectValue service, List<ObjectValue> pods, Optional<ObjectValue> existing) {
-    List<ObjectValue> allSubsets = ServiceSubsets.of(service, pods);
-    List<ObjectValue> subsets = AddressLimit.limit(allSubsets);
-    ObjectValue updated =
+  private static Endpoints desired(Service service, List<Pod> pods, Optional<Endpoints> existing) {
+    List<EndpointSubset> allSubsets = ServiceSubsets.of(service, pods);
+    List<EndpointSubset> subsets = AddressLimit.limit(allSubsets);
+    Endpoints updated =
         existing
             .orElseGet(
-                () ->
-                    ObjectValue.of(
-                        "metadata",
-                        ObjectValue.builder()
-                            .put("name", ObjectMeta.name(service))
-                            .put("namespace", ObjectMeta.namespace(service))
-                            .build()))
-            .withAt(labels(service), "metadata", "labels");
-    List<ObjectValue> current = updated.objects("subsets");
+                () -> new Endpoints().withName(service.name()).withNamespace(service.namespace()))
+            .withMetadata(metadata -> metadata.withLabels(labels(service)));
+    List<EndpointSubset> current = updated.subsets();
     // Another controller may have sorted them differently.
     if (!current.equals(subsets) && !EndpointSubsets.pack(current).equals(subsets)) {
-      updated =
-          subsets.isEmpty()
-              ? updated.without("subsets")
-              : updated.with("subsets", new ListValue(List.copyOf(subsets)));
+      updated = updated.withSubsets(subsets);
     }
     return AddressLimit.isExceeded(allSubsets)
-        ? updated.withAt(Value.of("truncated"), "metadata", "annotations", OVER_CAPACITY)
-        : updated.withoutAt("metadata", "annotations", OVER_CAPACITY);
+        ? updated.withAnnotation(OVER_CAPACITY, "truncated")
+        : updated.withoutAnnotation(OVER_CAPACITY);
   }
 
-  private static ObjectValue labels(ObjectValue service) {
-    return ServicePods.labelHeadless(ObjectMeta.labels(service), service)
-        .with(MANAGED_BY, Value.of(MANAGER));
+  private static Map<String, String> labels(Service service) {
+    return ServicePods.labelHeadless(service.labels(), service).with(MANAGED_BY, MANAGER);
   }
 
-  private static void write(ObjectValue desired, boolean isNew, ControllerClient client)
+  private static void write(Endpoints desired, boolean isNew, TypedClient client)
       throws SpiException {
     try {
-      var _ =
-          isNew
-              ? client.create(ENDPOINTS, ObjectMeta.namespace(desired), desired)
-              : client.update(ENDPOINTS, "", desired);
+      var _ = isNew ? client.create(desired) : client.update(desired);
     } catch (ApiFailure e) {
       if (isNew && ApiFailures.isNamespaceTerminating(e)) {
         return;
       }
       client.recordEvent(
-          desired.with("apiVersion", Value.of("v1")).with("kind", Value.of("Endpoints")),
+          desired,
           EventType.WARNING,
           isNew ? "FailedToCreateEndpoint" : "FailedToUpdateEndpoint",
           (isNew ? "Failed to create endpoint for service " : "Failed to update endpoint ")
-              + ObjectMeta.key(desired)
+              + desired.key()
               + ": "
               + e.getMessage());
       throw e;

@@ -1,13 +1,15 @@
 package io.binnacle.controllers.endpoints;
 
 import io.binnacle.apimachinery.memory.RequestMemory;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.EndpointSubsets;
-import io.binnacle.controllers.pod.PodEndpoint;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.service.EndpointSubsets;
+import io.binnacle.controllers.common.service.PodEndpoint;
+import io.binnacle.views.core.v1.EndpointAddress;
+import io.binnacle.views.core.v1.EndpointPort;
+import io.binnacle.views.core.v1.EndpointSubset;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.core.v1.ServicePort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +22,9 @@ final class ServiceSubsets {
   private ServiceSubsets() {}
 
   /// @param pods the pods that the Service selects
-  static List<ObjectValue> of(ObjectValue service, List<ObjectValue> pods) {
-    List<ObjectValue> subsets = new ArrayList<>();
-    for (ObjectValue pod : pods) {
+  static List<EndpointSubset> of(Service service, List<Pod> pods) {
+    List<EndpointSubset> subsets = new ArrayList<>();
+    for (Pod pod : pods) {
       if (isIncluded(service, pod)) {
         address(service, pod)
             .flatMap(address -> subsetOf(service, pod, address))
@@ -32,59 +34,57 @@ final class ServiceSubsets {
     return EndpointSubsets.pack(subsets);
   }
 
-  private static boolean isIncluded(ObjectValue service, ObjectValue pod) {
-    return !Pods.hasEnded(pod) && (!ObjectMeta.isBeingDeleted(pod) || isPublishedAlways(service));
+  private static boolean isIncluded(Service service, Pod pod) {
+    return !Pods.hasEnded(pod) && (!pod.isBeingDeleted() || isPublishedAlways(service));
   }
 
-  private static boolean isPublishedAlways(ObjectValue service) {
-    return service.flag("spec", "publishNotReadyAddresses");
+  private static boolean isPublishedAlways(Service service) {
+    return service.spec().publishNotReadyAddresses();
   }
 
   /// Returns the address of a pod in the first IP family of the Service: Endpoints have only one.
-  private static Optional<ObjectValue> address(ObjectValue service, ObjectValue pod) {
-    boolean isIpv6 =
-        service.texts("spec", "ipFamilies").stream().findFirst().equals(Optional.of("IPv6"));
+  private static Optional<EndpointAddress> address(Service service, Pod pod) {
+    boolean isIpv6 = service.spec().ipFamilies().stream().findFirst().equals(Optional.of("IPv6"));
     PodEndpoint endpoint = new PodEndpoint(service, pod);
     return endpoint.addresses(isIpv6).findFirst().map(ip -> address(endpoint, ip));
   }
 
-  private static ObjectValue address(PodEndpoint endpoint, String ip) {
-    ObjectValue.Builder address = ObjectValue.builder().put("ip", ip);
-    endpoint.hostname().ifPresent(hostname -> address.put("hostname", hostname));
-    endpoint.pod().text("spec", "nodeName").ifPresent(node -> address.put("nodeName", node));
-    return address.put("targetRef", endpoint.reference()).build();
+  private static EndpointAddress address(PodEndpoint endpoint, String ip) {
+    return new EndpointAddress()
+        .withIp(ip)
+        .withHostname(endpoint.hostname().orElse(""))
+        .withNodeName(endpoint.nodeName())
+        .withTargetRef(endpoint.reference());
   }
 
   /// Returns a subset with the ports that the pod has: it can lack a named one.
-  private static Optional<ObjectValue> subsetOf(
-      ObjectValue service, ObjectValue pod, ObjectValue address) {
+  private static Optional<EndpointSubset> subsetOf(
+      Service service, Pod pod, EndpointAddress address) {
     boolean isReady = isPublishedAlways(service) || Pods.isReady(pod);
-    ObjectValue subset =
-        ObjectValue.of(isReady ? "addresses" : "notReadyAddresses", ListValue.of(address));
-    List<ObjectValue> servicePorts = service.objects("spec", "ports");
+    EndpointSubset subset =
+        isReady
+            ? new EndpointSubset().withAddresses(List.of(address))
+            : new EndpointSubset().withNotReadyAddresses(List.of(address));
+    List<ServicePort> servicePorts = service.spec().ports();
     if (servicePorts.isEmpty()) {
       return Optional.of(subset); // Only headless Services may have no ports.
     }
     RequestMemory.current().reserve(BYTES_PER_PORT * servicePorts.size());
     PodEndpoint endpoint = new PodEndpoint(service, pod);
-    List<Value> ports =
-        servicePorts.stream().<Value>flatMap(port -> port(port, endpoint).stream()).toList();
-    return ports.isEmpty()
-        ? Optional.empty()
-        : Optional.of(subset.with("ports", new ListValue(ports)));
+    List<EndpointPort> ports =
+        servicePorts.stream().flatMap(port -> port(port, endpoint).stream()).toList();
+    return ports.isEmpty() ? Optional.empty() : Optional.of(subset.withPorts(ports));
   }
 
-  private static Optional<ObjectValue> port(ObjectValue servicePort, PodEndpoint endpoint) {
+  private static Optional<EndpointPort> port(ServicePort servicePort, PodEndpoint endpoint) {
     return endpoint
         .targetPort(servicePort)
         .map(
-            number -> {
-              ObjectValue.Builder port = ObjectValue.builder();
-              servicePort.text("name").ifPresent(name -> port.put("name", name));
-              port.put("port", number);
-              port.put("protocol", servicePort.text("protocol").orElse("TCP"));
-              servicePort.get("appProtocol").ifPresent(value -> port.put("appProtocol", value));
-              return port.build();
-            });
+            number ->
+                new EndpointPort()
+                    .withName(servicePort.name())
+                    .withPort(number)
+                    .withProtocol(servicePort.protocol())
+                    .withAppProtocol(servicePort.appProtocol()));
   }
 }

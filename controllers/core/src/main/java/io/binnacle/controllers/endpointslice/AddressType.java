@@ -1,6 +1,7 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.util.Arrays;
 import java.util.List;
 
@@ -20,12 +21,12 @@ enum AddressType {
   }
 
   /// Returns the address types that a Service has endpoints of.
-  static List<AddressType> of(ObjectValue service) {
-    List<String> families = service.texts("spec", "ipFamilies");
+  static List<AddressType> of(Service service) {
+    List<String> families = service.spec().ipFamilies();
     return Arrays.stream(values()).filter(type -> families.contains(type.text)).toList();
   }
 
-  boolean isTypeOf(ObjectValue slice) {
-    return slice.hasTextAt(text, "addressType");
+  boolean isTypeOf(EndpointSlice slice) {
+    return slice.addressType().equals(text);
   }
 }

@@ -1,23 +1,19 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.discovery.v1.Endpoint;
 import java.util.List;
 import java.util.Optional;
 
 /// Identifies an endpoint by its addresses, its hostname and its pod. An endpoint stays in its
 /// slice when only its conditions or its topology change.
 record EndpointIdentity(
-    List<Value> addresses,
-    Optional<String> hostname,
-    Optional<String> podNamespace,
-    Optional<String> podName) {
+    List<String> addresses, Optional<String> hostname, String podNamespace, String podName) {
 
-  static EndpointIdentity of(ObjectValue endpoint) {
+  static EndpointIdentity of(Endpoint endpoint) {
     return new EndpointIdentity(
-        endpoint.items("addresses"),
-        endpoint.text("hostname"),
-        endpoint.text("targetRef", "namespace"),
-        endpoint.text("targetRef", "name"));
+        endpoint.addresses(),
+        endpoint.hostname(),
+        endpoint.targetRef().namespace(),
+        endpoint.targetRef().name());
   }
 }

@@ -1,50 +1,39 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.ManagedSlices;
-import io.binnacle.controllers.pod.ServicePods;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.controllers.common.service.ManagedSlices;
+import io.binnacle.controllers.common.service.ServicePods;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.discovery.v1.EndpointPort;
+import io.binnacle.views.discovery.v1.EndpointSlice;
+import io.binnacle.views.meta.v1.ObjectMeta;
 import java.util.List;
+import java.util.Map;
 
 /// Builds new EndpointSlices for Services.
 final class NewSlice {
   /// The name of the controller in the labels of its slices.
   static final String MANAGER = "endpointslice-controller.k8s.io";
 
-  private static final GroupVersionKind SERVICE = new GroupVersionKind("", "v1", "Service");
-
   private NewSlice() {}
 
   /// Returns a slice without endpoints and without a name, which the API server generates.
-  static ObjectValue of(ObjectValue service, AddressType addressType, List<Value> ports) {
-    ObjectValue metadata =
-        ObjectValue.builder()
-            .put("generateName", ObjectMeta.name(service) + "-")
-            .put("namespace", ObjectMeta.namespace(service))
-            .put("labels", labels(service))
-            .put(
-                "ownerReferences",
-                ListValue.of(OwnerReference.controller(SERVICE, service).toValue()))
-            .build();
-    return ObjectValue.builder()
-        .put("apiVersion", "discovery.k8s.io/v1")
-        .put("kind", "EndpointSlice")
-        .put("metadata", metadata)
-        .put("addressType", addressType.text())
-        .put("endpoints", ListValue.empty())
-        .put("ports", new ListValue(ports))
-        .build();
+  static EndpointSlice of(Service service, AddressType addressType, List<EndpointPort> ports) {
+    ObjectMeta metadata =
+        new ObjectMeta()
+            .withGenerateName(service.name() + "-")
+            .withNamespace(service.namespace())
+            .withLabels(labels(service))
+            .withOwnerReferences(List.of(service.asControllerRef()));
+    return new EndpointSlice()
+        .withMetadata(metadata)
+        .withAddressType(addressType.text())
+        .withEndpoints(List.of())
+        .withPorts(ports);
   }
 
   /// Returns the labels of the Service and those by which its slices are found.
-  private static ObjectValue labels(ObjectValue service) {
+  private static Map<String, String> labels(Service service) {
     return ManagedSlices.label(
-        ServicePods.labelHeadless(ObjectMeta.labels(service), service),
-        MANAGER,
-        ObjectMeta.name(service));
+        ServicePods.labelHeadless(service.labels(), service), MANAGER, service.name());
   }
 }

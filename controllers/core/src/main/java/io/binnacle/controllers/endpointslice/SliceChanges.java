@@ -1,6 +1,6 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +10,7 @@ import java.util.List;
 /// @param updated existing slices with new contents
 /// @param deleted existing slices
 record SliceChanges(
-    List<ObjectValue> created, List<ObjectValue> updated, List<ObjectValue> deleted) {
+    List<EndpointSlice> created, List<EndpointSlice> updated, List<EndpointSlice> deleted) {
   SliceChanges {
     created = List.copyOf(created);
     updated = List.copyOf(updated);
@@ -21,7 +21,7 @@ record SliceChanges(
     return new SliceChanges(List.of(), List.of(), List.of());
   }
 
-  static SliceChanges deletionOf(List<ObjectValue> slices) {
+  static SliceChanges deletionOf(List<EndpointSlice> slices) {
     return new SliceChanges(List.of(), List.of(), slices);
   }
 
@@ -32,8 +32,9 @@ record SliceChanges(
         concatenate(deleted, other.deleted));
   }
 
-  private static List<ObjectValue> concatenate(List<ObjectValue> first, List<ObjectValue> second) {
-    List<ObjectValue> all = new ArrayList<>(first);
+  private static List<EndpointSlice> concatenate(
+      List<EndpointSlice> first, List<EndpointSlice> second) {
+    List<EndpointSlice> all = new ArrayList<>(first);
     all.addAll(second);
     return all;
   }

@@ -1,8 +1,7 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.discovery.v1.Endpoint;
+import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -16,29 +15,29 @@ import java.util.Optional;
 ///
 /// @param template a new slice without endpoints
 /// @param capacity the maximum number of endpoints in a slice
-record SlicePacking(ObjectValue template, int capacity) {
+record SlicePacking(EndpointSlice template, int capacity) {
 
   /// A slice while it is filled.
   ///
   /// @param existing the slice as it is; empty for a new one
-  private record Draft(Optional<ObjectValue> existing, List<ObjectValue> endpoints) {
+  private record Draft(Optional<EndpointSlice> existing, List<Endpoint> endpoints) {
     int size() {
       return endpoints.size();
     }
   }
 
   /// Returns how `slices` must change to contain the desired endpoints and no others.
-  SliceChanges pack(List<ObjectValue> slices, List<ObjectValue> desired) {
-    Map<EndpointIdentity, ObjectValue> missing = new LinkedHashMap<>();
+  SliceChanges pack(List<EndpointSlice> slices, List<Endpoint> desired) {
+    Map<EndpointIdentity, Endpoint> missing = new LinkedHashMap<>();
     desired.forEach(endpoint -> missing.put(EndpointIdentity.of(endpoint), endpoint));
     List<Draft> unchanged = new ArrayList<>();
     List<Draft> changed = new ArrayList<>();
-    List<ObjectValue> deleted = new ArrayList<>();
-    for (ObjectValue slice : slices) {
+    List<EndpointSlice> deleted = new ArrayList<>();
+    for (EndpointSlice slice : slices) {
       Draft draft = new Draft(Optional.of(slice), takeDesired(slice, missing));
       if (!hasChanged(draft)) {
         unchanged.add(draft);
-      } else if (draft.size() == 0 && !slice.items("endpoints").isEmpty()) {
+      } else if (draft.size() == 0 && !slice.endpoints().isEmpty()) {
         deleted.add(slice);
       } else {
         changed.add(draft);
@@ -46,7 +45,7 @@ record SlicePacking(ObjectValue template, int capacity) {
     }
     changed.sort(Comparator.comparingInt(Draft::size).reversed());
     changed.forEach(draft -> fill(draft, missing));
-    List<ObjectValue> created = new ArrayList<>();
+    List<EndpointSlice> created = new ArrayList<>();
     while (!missing.isEmpty()) {
       Optional<Draft> withRoom = fullestWithRoom(unchanged, missing.size());
       Draft draft = withRoom.orElseGet(() -> new Draft(Optional.empty(), new ArrayList<>()));
@@ -54,10 +53,10 @@ record SlicePacking(ObjectValue template, int capacity) {
       if (withRoom.isPresent()) {
         changed.add(draft);
       } else {
-        created.add(withEndpoints(template, draft));
+        created.add(template.withEndpoints(draft.endpoints()));
       }
     }
-    List<ObjectValue> updated =
+    List<EndpointSlice> updated =
         changed.stream()
             .flatMap(draft -> draft.existing().map(slice -> updated(slice, draft)).stream())
             .toList();
@@ -66,10 +65,10 @@ record SlicePacking(ObjectValue template, int capacity) {
 
   /// Returns the endpoints of a slice that are still desired, as they should be, and removes them
   /// from `missing`.
-  private static List<ObjectValue> takeDesired(
-      ObjectValue slice, Map<EndpointIdentity, ObjectValue> missing) {
-    List<ObjectValue> kept = new ArrayList<>();
-    for (ObjectValue endpoint : slice.objects("endpoints")) {
+  private static List<Endpoint> takeDesired(
+      EndpointSlice slice, Map<EndpointIdentity, Endpoint> missing) {
+    List<Endpoint> kept = new ArrayList<>();
+    for (Endpoint endpoint : slice.endpoints()) {
       Optional.ofNullable(missing.remove(EndpointIdentity.of(endpoint))).ifPresent(kept::add);
     }
     return kept;
@@ -78,13 +77,13 @@ record SlicePacking(ObjectValue template, int capacity) {
   private boolean hasChanged(Draft draft) {
     return draft
         .existing()
-        .filter(slice -> slice.objects("endpoints").equals(draft.endpoints()))
-        .filter(slice -> ObjectMeta.labels(slice).equals(ObjectMeta.labels(template)))
+        .filter(slice -> slice.endpoints().equals(draft.endpoints()))
+        .filter(slice -> slice.labels().equals(template.labels()))
         .isEmpty();
   }
 
-  private void fill(Draft draft, Map<EndpointIdentity, ObjectValue> missing) {
-    Iterator<ObjectValue> next = missing.values().iterator();
+  private void fill(Draft draft, Map<EndpointIdentity, Endpoint> missing) {
+    Iterator<Endpoint> next = missing.values().iterator();
     while (next.hasNext() && draft.size() < capacity) {
       draft.endpoints().add(next.next());
       next.remove();
@@ -98,11 +97,9 @@ record SlicePacking(ObjectValue template, int capacity) {
         .max(Comparator.comparingInt(Draft::size));
   }
 
-  private ObjectValue updated(ObjectValue slice, Draft draft) {
-    return withEndpoints(slice.withAt(ObjectMeta.labels(template), "metadata", "labels"), draft);
-  }
-
-  private static ObjectValue withEndpoints(ObjectValue slice, Draft draft) {
-    return slice.with("endpoints", new ListValue(List.copyOf(draft.endpoints())));
+  private EndpointSlice updated(EndpointSlice slice, Draft draft) {
+    return slice
+        .withMetadata(metadata -> metadata.withLabels(template.labels()))
+        .withEndpoints(draft.endpoints());
   }
 }

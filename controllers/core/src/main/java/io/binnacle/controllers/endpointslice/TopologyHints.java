@@ -2,12 +2,14 @@ package io.binnacle.controllers.endpointslice;
 
 import io.binnacle.controllers.endpointslice.ZoneAllocation.Outcome;
 import io.binnacle.controllers.endpointslice.ZoneShares.Contribution;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.discovery.v1.Endpoint;
+import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +26,7 @@ final class TopologyHints {
       List.of("service.kubernetes.io/topology-aware-hints", "service.kubernetes.io/topology-mode");
   private static final String DISABLED = "TopologyAwareHintsDisabled";
 
-  private final Informer nodes;
+  private final TypedInformer<Node> nodes;
 
   /// The Services whose endpoints are allocated to zones.
   private final Set<ObjectKey> allocated = ConcurrentHashMap.newKeySet();
@@ -32,20 +34,20 @@ final class TopologyHints {
   /// The Services with the annotation, whether or not an allocation was possible.
   private final Set<ObjectKey> annotated = ConcurrentHashMap.newKeySet();
 
-  TopologyHints(Informer nodes) {
+  TopologyHints(TypedInformer<Node> nodes) {
     this.nodes = nodes;
   }
 
-  private static boolean isAutomatic(ObjectValue service) {
+  private static boolean isAutomatic(Service service) {
     return ANNOTATIONS.stream()
-        .flatMap(name -> ObjectMeta.annotation(service, name).stream())
+        .flatMap(name -> service.annotation(name).stream())
         .findFirst()
         .filter(mode -> mode.equals("Auto") || mode.equals("auto"))
         .isPresent();
   }
 
   /// Returns the Services whose hints depend on the shares of the zones, if a node changes those.
-  Collection<ObjectKey> affectedByNode(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  Collection<ObjectKey> affectedByNode(Optional<Node> before, Optional<Node> after) {
     return Contribution.of(before).equals(Contribution.of(after)) ? Set.of() : annotated;
   }
 
@@ -58,12 +60,12 @@ final class TopologyHints {
   ///
   /// @param slices the existing slices of the address type
   DesiredEndpoints hint(
-      ObjectValue service,
+      Service service,
       AddressType type,
-      List<ObjectValue> slices,
+      List<EndpointSlice> slices,
       DesiredEndpoints endpoints,
-      ControllerClient client) {
-    ObjectKey key = ObjectMeta.key(service);
+      TypedClient client) {
+    ObjectKey key = service.key();
     if (!isAutomatic(service)) {
       annotated.remove(key);
       if (allocated.remove(key)) {
@@ -73,7 +75,7 @@ final class TopologyHints {
     }
     annotated.add(key);
     Outcome outcome =
-        ZoneAllocation.allocate(endpoints.all(), zonesOf(slices), ZoneShares.of(nodes.list("")));
+        ZoneAllocation.allocate(endpoints.all(), zonesOf(slices), ZoneShares.of(nodes.list()));
     return switch (outcome) {
       case Outcome.Impossible(String problem) -> {
         allocated.remove(key);
@@ -94,10 +96,10 @@ final class TopologyHints {
     };
   }
 
-  private static Map<EndpointIdentity, String> zonesOf(List<ObjectValue> slices) {
+  private static Map<EndpointIdentity, String> zonesOf(List<EndpointSlice> slices) {
     Map<EndpointIdentity, String> zones = new HashMap<>();
-    for (ObjectValue slice : slices) {
-      for (ObjectValue endpoint : slice.objects("endpoints")) {
+    for (EndpointSlice slice : slices) {
+      for (Endpoint endpoint : slice.endpoints()) {
         TrafficHints.zoneOf(endpoint)
             .ifPresent(zone -> zones.put(EndpointIdentity.of(endpoint), zone));
       }
@@ -105,7 +107,7 @@ final class TopologyHints {
     return zones;
   }
 
-  private static UnaryOperator<ObjectValue> inZones(Map<EndpointIdentity, String> zones) {
+  private static UnaryOperator<Endpoint> inZones(Map<EndpointIdentity, String> zones) {
     return endpoint ->
         Optional.ofNullable(zones.get(EndpointIdentity.of(endpoint)))
             .map(zone -> TrafficHints.forZone(endpoint, zone))
@@ -113,7 +115,7 @@ final class TopologyHints {
   }
 
   private static void report(
-      ObjectValue service, AddressType type, String reason, String what, ControllerClient client) {
+      Service service, AddressType type, String reason, String what, TypedClient client) {
     client.recordEvent(
         service,
         reason.equals(DISABLED) ? EventType.WARNING : EventType.NORMAL,

@@ -1,8 +1,11 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.discovery.v1.Endpoint;
+import io.binnacle.views.discovery.v1.EndpointHints;
+import io.binnacle.views.discovery.v1.ForNode;
+import io.binnacle.views.discovery.v1.ForZone;
+import java.util.List;
 import java.util.Optional;
 
 /// Sets the `hints` of endpoints by the `trafficDistribution` of their Service. By these,
@@ -12,8 +15,8 @@ enum TrafficHints {
   ZONE,
   ZONE_AND_NODE;
 
-  static TrafficHints of(ObjectValue service) {
-    return switch (service.text("spec", "trafficDistribution").orElse("")) {
+  static TrafficHints of(Service service) {
+    return switch (service.spec().trafficDistribution().orElse("")) {
       case "PreferClose", "PreferSameZone" -> ZONE;
       case "PreferSameNode" -> ZONE_AND_NODE;
       default -> NONE;
@@ -21,32 +24,26 @@ enum TrafficHints {
   }
 
   /// Returns an endpoint with its hints. Endpoints that are not ready have none.
-  ObjectValue hint(ObjectValue endpoint) {
+  Endpoint hint(Endpoint endpoint) {
     if (this == NONE || !DesiredEndpoints.isReady(endpoint)) {
       return endpoint;
     }
-    ObjectValue.Builder hints = ObjectValue.builder();
-    endpoint.text("zone").ifPresent(zone -> hints.put("forZones", listOfName(zone)));
-    if (this == ZONE_AND_NODE) {
-      endpoint.text("nodeName").ifPresent(node -> hints.put("forNodes", listOfName(node)));
+    Endpoint hinted = endpoint.zone().map(zone -> forZone(endpoint, zone)).orElse(endpoint);
+    if (this == ZONE || endpoint.nodeName().isEmpty()) {
+      return hinted;
     }
-    return hints.size() == 0 ? endpoint : endpoint.with("hints", hints.build());
-  }
-
-  /// Returns the value of `forZones` or `forNodes` with a single name.
-  private static Value listOfName(String name) {
-    return ListValue.of(ObjectValue.of("name", Value.of(name)));
+    ForNode node = new ForNode().withName(endpoint.nodeName().get());
+    return hinted.withHints(hints -> hints.withForNodes(List.of(node)));
   }
 
   /// Returns an endpoint with a hint for a zone.
-  static ObjectValue forZone(ObjectValue endpoint, String zone) {
-    return endpoint.with("hints", ObjectValue.of("forZones", listOfName(zone)));
+  static Endpoint forZone(Endpoint endpoint, String zone) {
+    return endpoint.withHints(
+        new EndpointHints().withForZones(List.of(new ForZone().withName(zone))));
   }
 
   /// Returns the zone in the hints of an endpoint.
-  static Optional<String> zoneOf(ObjectValue endpoint) {
-    return endpoint.objects("hints", "forZones").stream()
-        .flatMap(zone -> zone.text("name").stream())
-        .findFirst();
+  static Optional<String> zoneOf(Endpoint endpoint) {
+    return endpoint.hints().forZones().stream().map(ForZone::name).findFirst();
   }
 }

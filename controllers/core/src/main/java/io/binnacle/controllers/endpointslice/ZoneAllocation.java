@@ -1,6 +1,6 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.discovery.v1.Endpoint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,8 +31,8 @@ record ZoneAllocation(Map<String, Double> shares, int count) {
   /// @param endpoints the endpoints of all slices with the same address type
   /// @param current the zones that they have been allocated to; they are kept if possible
   static Outcome allocate(
-      List<ObjectValue> endpoints, Map<EndpointIdentity, String> current, ZoneShares shares) {
-    List<ObjectValue> ready = endpoints.stream().filter(DesiredEndpoints::isReady).toList();
+      List<Endpoint> endpoints, Map<EndpointIdentity, String> current, ZoneShares shares) {
+    List<Endpoint> ready = endpoints.stream().filter(DesiredEndpoints::isReady).toList();
     Map<String, Double> byZone = shares.byZone();
     if (byZone.isEmpty()) {
       return new Outcome.Impossible(
@@ -50,7 +50,7 @@ record ZoneAllocation(Map<String, Double> shares, int count) {
               + " threshold"
               + counts);
     }
-    if (ready.stream().anyMatch(endpoint -> endpoint.text("zone").isEmpty())) {
+    if (ready.stream().anyMatch(endpoint -> endpoint.zone().isEmpty())) {
       return new Outcome.Impossible("One or more endpoints do not have a zone specified");
     }
     Map<EndpointIdentity, String> zones = allocation.zones(ready, current);
@@ -81,11 +81,11 @@ record ZoneAllocation(Map<String, Double> shares, int count) {
   }
 
   private Map<EndpointIdentity, String> zones(
-      List<ObjectValue> ready, Map<EndpointIdentity, String> current) {
+      List<Endpoint> ready, Map<EndpointIdentity, String> current) {
     Map<EndpointIdentity, String> zones = new LinkedHashMap<>();
     Map<String, Integer> counts = new HashMap<>();
     List<EndpointIdentity> movable = new ArrayList<>();
-    for (ObjectValue endpoint : ready) {
+    for (Endpoint endpoint : ready) {
       EndpointIdentity identity = EndpointIdentity.of(endpoint);
       Optional<String> kept =
           Optional.ofNullable(current.get(identity))
@@ -93,7 +93,7 @@ record ZoneAllocation(Map<String, Double> shares, int count) {
       if (kept.isEmpty()) {
         movable.add(identity);
       }
-      String zone = kept.or(() -> endpoint.text("zone")).orElse("");
+      String zone = kept.or(endpoint::zone).orElse("");
       zones.put(identity, zone);
       counts.merge(zone, 1, Integer::sum);
     }

@@ -1,10 +1,8 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
-import java.math.BigDecimal;
+import io.binnacle.views.core.v1.Node;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,16 +19,16 @@ record ZoneShares(Map<String, Double> byZone) {
 
   /// The contribution of one node to its zone.
   record Contribution(boolean isCounted, Optional<String> zone, double cpu) {
-    static Contribution of(Optional<ObjectValue> node) {
+    static Contribution of(Optional<Node> node) {
       return node.filter(ZoneShares::isCounted)
           .map(counted -> new Contribution(/* isCounted= */ true, zoneOf(counted), cpuOf(counted)))
           .orElseGet(() -> new Contribution(/* isCounted= */ false, Optional.empty(), 0));
     }
   }
 
-  static ZoneShares of(List<ObjectValue> nodes) {
+  static ZoneShares of(List<Node> nodes) {
     Map<String, Double> cpus = new TreeMap<>();
-    for (ObjectValue node : nodes) {
+    for (Node node : nodes) {
       Contribution contribution = Contribution.of(Optional.of(node));
       if (!contribution.isCounted()) {
         continue;
@@ -45,20 +43,16 @@ record ZoneShares(Map<String, Double> byZone) {
     return new ZoneShares(cpus.size() < 2 ? Map.of() : cpus);
   }
 
-  private static boolean isCounted(ObjectValue node) {
-    return Nodes.isReady(node) && CONTROL_PLANE.stream().noneMatch(ObjectMeta.labels(node)::has);
+  private static boolean isCounted(Node node) {
+    return Nodes.isReady(node) && CONTROL_PLANE.stream().noneMatch(node.labels()::containsKey);
   }
 
   /// Returns the zone of a node.
-  static Optional<String> zoneOf(ObjectValue node) {
-    return ObjectMeta.labels(node).text(ZONE).filter(zone -> !zone.isEmpty());
+  static Optional<String> zoneOf(Node node) {
+    return node.label(ZONE).filter(zone -> !zone.isEmpty());
   }
 
-  private static double cpuOf(ObjectValue node) {
-    return node.text("status", "allocatable", "cpu")
-        .flatMap(Quantity::parse)
-        .map(Quantity::amount)
-        .map(BigDecimal::doubleValue)
-        .orElse(0.0);
+  private static double cpuOf(Node node) {
+    return node.status().allocatable().getOrDefault("cpu", Quantity.ZERO).amount().doubleValue();
   }
 }

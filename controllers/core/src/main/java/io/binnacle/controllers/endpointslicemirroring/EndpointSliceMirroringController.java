@@ -1,31 +1,28 @@
 package io.binnacle.controllers.endpointslicemirroring;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.ManagedSlices;
+import io.binnacle.controllers.common.service.ManagedSlices;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Endpoints;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.util.List;
 import java.util.Optional;
 
 /// Copies Endpoints that users have created, for Services without a selector, to EndpointSlices,
 /// since clients such as kube-proxy read only EndpointSlices.
-public final class EndpointSliceMirroringController implements Controller {
+public final class EndpointSliceMirroringController implements TypedController {
   /// The maximum number of endpoints that the API server accepts in a slice.
   private static final int MAX_CAPACITY = 1000;
-
-  private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
-  private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
 
   private static final String SKIP = "endpointslice.kubernetes.io/skip-mirror";
 
@@ -33,8 +30,8 @@ public final class EndpointSliceMirroringController implements Controller {
   private static final String LEADER = "control-plane.alpha.kubernetes.io/leader";
 
   private final int capacity;
-  private final Informer services;
-  private final Informer endpoints;
+  private final TypedInformer<Service> services;
+  private final TypedInformer<Endpoints> endpoints;
   private final ManagedSlices slices;
 
   /// The settings, named like the flags of kube-controller-manager.
@@ -53,34 +50,33 @@ public final class EndpointSliceMirroringController implements Controller {
               + ", not "
               + capacity);
     }
-    this.services = context.informer(SERVICES);
-    this.endpoints = context.informer(ENDPOINTS);
+    this.services = TypedInformer.of(context, Service.TYPE);
+    this.endpoints = TypedInformer.of(context, Endpoints.TYPE);
     this.slices =
-        new ManagedSlices(MirroredSlices.MANAGER, context.informer(ManagedSlices.RESOURCE));
+        new ManagedSlices(MirroredSlices.MANAGER, TypedInformer.of(context, EndpointSlice.TYPE));
   }
 
   @Override
-  public List<Trigger> triggers() {
+  public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        Trigger.self(SERVICES),
-        Trigger.self(ENDPOINTS),
-        new Trigger(ManagedSlices.RESOURCE, slices::serviceOf));
+        Triggers.self(Service.TYPE),
+        Triggers.self(Endpoints.TYPE),
+        Triggers.of(EndpointSlice.TYPE, slices::serviceOf));
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client)
+  public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
-    Optional<ObjectValue> mirrored =
+    Optional<Endpoints> mirrored =
         services
             .get(key)
-            .filter(
-                service -> service.object("spec", "selector").filter(s -> !s.isEmpty()).isEmpty())
+            .filter(service -> service.spec().selector().isEmpty())
             .flatMap(_ -> endpoints.get(key))
             .filter(EndpointSliceMirroringController::isMirrored);
-    List<ObjectValue> desired =
+    List<EndpointSlice> desired =
         mirrored.map(found -> desiredSlices(found, client)).orElse(List.of());
     SliceReplacement replacement = new SliceReplacement(slices.of(key), desired);
-    if (mirrored.filter(found -> !ObjectMeta.isBeingDeleted(found)).isPresent()) {
+    if (mirrored.filter(found -> !found.isBeingDeleted()).isPresent()) {
       ManagedSlices.create(replacement.created(), client);
     }
     ManagedSlices.update(replacement.updated(), client);
@@ -88,16 +84,15 @@ public final class EndpointSliceMirroringController implements Controller {
     return new Result.Done();
   }
 
-  private static boolean isMirrored(ObjectValue found) {
-    return !ObjectMeta.labels(found).hasTextAt("true", SKIP)
-        && ObjectMeta.annotation(found, LEADER).isEmpty();
+  private static boolean isMirrored(Endpoints found) {
+    return !found.label(SKIP).equals(Optional.of("true")) && found.annotation(LEADER).isEmpty();
   }
 
-  private List<ObjectValue> desiredSlices(ObjectValue found, ControllerClient client) {
+  private List<EndpointSlice> desiredSlices(Endpoints found, TypedClient client) {
     MirroredSlices desired = MirroredSlices.of(found, capacity);
     if (desired.skipped() > 0) {
       client.recordEvent(
-          found.with("apiVersion", Value.of("v1")).with("kind", Value.of("Endpoints")),
+          found,
           EventType.WARNING,
           "TooManyAddressesToMirror",
           ("A max of %d addresses can be mirrored to EndpointSlices per Endpoints subset."

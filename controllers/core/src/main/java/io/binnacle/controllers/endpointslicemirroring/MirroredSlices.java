@@ -1,17 +1,20 @@
 package io.binnacle.controllers.endpointslicemirroring;
 
+import io.binnacle.controllers.common.service.EndpointSubsets;
+import io.binnacle.controllers.common.service.ManagedSlices;
+import io.binnacle.controllers.common.service.TriggerTimes;
 import io.binnacle.controllers.meta.IpText;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.EndpointSubsets;
-import io.binnacle.controllers.pod.ManagedSlices;
-import io.binnacle.controllers.pod.TriggerTimes;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.EndpointAddress;
+import io.binnacle.views.core.v1.EndpointSubset;
+import io.binnacle.views.core.v1.Endpoints;
+import io.binnacle.views.discovery.v1.Endpoint;
+import io.binnacle.views.discovery.v1.EndpointConditions;
+import io.binnacle.views.discovery.v1.EndpointPort;
+import io.binnacle.views.discovery.v1.EndpointSlice;
+import io.binnacle.views.meta.v1.ObjectMeta;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The EndpointSlices that have the same contents as Endpoints: for each subset one for its IPv4
@@ -19,32 +22,30 @@ import java.util.stream.Stream;
 ///
 /// @param slices slices without names, none of them empty
 /// @param skipped the number of addresses beyond the maximum
-record MirroredSlices(List<ObjectValue> slices, int skipped) {
+record MirroredSlices(List<EndpointSlice> slices, int skipped) {
   /// The name of the controller in the labels of its slices.
   static final String MANAGER = "endpointslicemirroring-controller.k8s.io";
-
-  private static final GroupVersionKind ENDPOINTS = new GroupVersionKind("", "v1", "Endpoints");
 
   /// An annotation of kubectl that describes only the Endpoints.
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   /// @param capacity the maximum number of addresses of a subset
-  static MirroredSlices of(ObjectValue endpoints, int capacity) {
-    List<ObjectValue> slices = new ArrayList<>();
+  static MirroredSlices of(Endpoints endpoints, int capacity) {
+    List<EndpointSlice> slices = new ArrayList<>();
     int skipped = 0;
-    for (ObjectValue subset : EndpointSubsets.pack(endpoints.objects("subsets"))) {
-      List<ObjectValue> endpointsOfSubset =
+    for (EndpointSubset subset : EndpointSubsets.pack(endpoints.subsets())) {
+      List<Endpoint> endpointsOfSubset =
           Stream.concat(
-                  subset.objects("addresses").stream()
+                  subset.addresses().stream()
                       .map(address -> endpoint(address, /* isReady= */ true)),
-                  subset.objects("notReadyAddresses").stream()
+                  subset.notReadyAddresses().stream()
                       .map(address -> endpoint(address, /* isReady= */ false)))
               .toList();
-      List<ObjectValue> mirrored =
+      List<Endpoint> mirrored =
           endpointsOfSubset.subList(0, Math.min(capacity, endpointsOfSubset.size()));
       skipped += endpointsOfSubset.size() - mirrored.size();
       for (boolean ipv6 : new boolean[] {false, true}) {
-        List<ObjectValue> family =
+        List<Endpoint> family =
             mirrored.stream().filter(endpoint -> isIpv6(endpoint) == ipv6).toList();
         if (!family.isEmpty()) {
           slices.add(slice(endpoints, ipv6 ? "IPv6" : "IPv4", family, subset));
@@ -54,61 +55,40 @@ record MirroredSlices(List<ObjectValue> slices, int skipped) {
     return new MirroredSlices(slices, skipped);
   }
 
-  private static ObjectValue endpoint(ObjectValue address, boolean isReady) {
-    ObjectValue.Builder endpoint =
-        ObjectValue.builder()
-            .put(
-                "addresses",
-                ListValue.of(Value.of(IpText.canonical(address.text("ip").orElse("")))))
-            .put("conditions", ObjectValue.of("ready", Value.of(isReady)));
-    for (String field : new String[] {"hostname", "targetRef", "nodeName"}) {
-      address.get(field).ifPresent(value -> endpoint.put(field, value));
-    }
-    return endpoint.build();
+  private static Endpoint endpoint(EndpointAddress address, boolean isReady) {
+    return new Endpoint()
+        .withAddresses(List.of(IpText.canonical(address.ip())))
+        .withConditions(new EndpointConditions().withReady(isReady))
+        .withHostname(Optional.of(address.hostname()).filter(name -> !name.isEmpty()))
+        .withTargetRef(address.targetRef())
+        .withNodeName(address.nodeName());
   }
 
-  private static boolean isIpv6(ObjectValue endpoint) {
-    return endpoint.texts("addresses").getFirst().contains(":");
+  private static boolean isIpv6(Endpoint endpoint) {
+    return endpoint.addresses().getFirst().contains(":");
   }
 
-  private static ObjectValue slice(
-      ObjectValue endpoints, String addressType, List<ObjectValue> contents, ObjectValue subset) {
-    List<Value> ports = new ArrayList<>();
-    for (ObjectValue port : subset.objects("ports")) {
-      ports.add(port.with("name", Value.of(port.text("name").orElse(""))));
-    }
-    return ObjectValue.builder()
-        .put("apiVersion", "discovery.k8s.io/v1")
-        .put("kind", "EndpointSlice")
-        .put("metadata", metadata(endpoints))
-        .put("addressType", addressType)
-        .put("endpoints", new ListValue(List.copyOf(contents)))
-        .put("ports", new ListValue(ports))
-        .build();
+  private static EndpointSlice slice(
+      Endpoints endpoints, String addressType, List<Endpoint> contents, EndpointSubset subset) {
+    // A slice has the name of a port even if it is empty.
+    List<EndpointPort> ports =
+        subset.ports().stream()
+            .map(port -> EndpointPort.of(port.json()).withName(port.name()))
+            .toList();
+    return new EndpointSlice()
+        .withMetadata(metadata(endpoints))
+        .withAddressType(addressType)
+        .withEndpoints(contents)
+        .withPorts(ports);
   }
 
-  private static ObjectValue metadata(ObjectValue endpoints) {
-    ObjectValue annotations =
-        endpoints
-            .object("metadata", "annotations")
-            .orElse(ObjectValue.empty())
-            .without(TriggerTimes.ANNOTATION)
-            .without(LAST_APPLIED);
-    ObjectValue.Builder metadata =
-        ObjectValue.builder()
-            .put("generateName", ObjectMeta.name(endpoints) + "-")
-            .put("namespace", ObjectMeta.namespace(endpoints))
-            .put(
-                "labels",
-                ManagedSlices.label(
-                    ObjectMeta.labels(endpoints), MANAGER, ObjectMeta.name(endpoints)));
-    if (!annotations.isEmpty()) {
-      metadata.put("annotations", annotations);
-    }
-    return metadata
-        .put(
-            "ownerReferences",
-            ListValue.of(OwnerReference.controller(ENDPOINTS, endpoints).toValue()))
-        .build();
+  private static ObjectMeta metadata(Endpoints endpoints) {
+    return new ObjectMeta()
+        .withGenerateName(endpoints.name() + "-")
+        .withNamespace(endpoints.namespace())
+        .withLabels(ManagedSlices.label(endpoints.labels(), MANAGER, endpoints.name()))
+        .withAnnotations(
+            endpoints.annotations().without(TriggerTimes.ANNOTATION).without(LAST_APPLIED))
+        .withOwnerReferences(List.of(endpoints.asControllerRef()));
   }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.endpointslicemirroring;
 
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -10,31 +9,29 @@ import java.util.function.BiPredicate;
 /// Matches existing slices with desired ones, so that few are created and deleted. Prefers existing
 /// slices with the same ports.
 final class SliceReplacement {
-  /// The fields of a slice that can change; its address type cannot.
-  private static final List<String> METADATA = List.of("labels", "annotations", "ownerReferences");
 
-  private final List<ObjectValue> updated = new ArrayList<>();
-  private final List<ObjectValue> existing;
-  private final List<ObjectValue> desired;
+  private final List<EndpointSlice> updated = new ArrayList<>();
+  private final List<EndpointSlice> existing;
+  private final List<EndpointSlice> desired;
 
-  SliceReplacement(List<ObjectValue> existing, List<ObjectValue> desired) {
+  SliceReplacement(List<EndpointSlice> existing, List<EndpointSlice> desired) {
     this.existing = new ArrayList<>(existing);
     this.desired = new ArrayList<>(desired);
     pair(SliceReplacement::haveSamePorts);
     pair((_, _) -> true);
   }
 
-  private void pair(BiPredicate<ObjectValue, ObjectValue> matches) {
-    for (ObjectValue slice : List.copyOf(desired)) {
+  private void pair(BiPredicate<EndpointSlice, EndpointSlice> matches) {
+    for (EndpointSlice slice : List.copyOf(desired)) {
       existing.stream()
-          .filter(old -> old.text("addressType").equals(slice.text("addressType")))
+          .filter(old -> old.addressType().equals(slice.addressType()))
           .filter(old -> matches.test(old, slice))
           .findFirst()
           .ifPresent(
               old -> {
                 existing.remove(old);
                 desired.remove(slice);
-                ObjectValue changed = withContents(old, slice);
+                EndpointSlice changed = withContents(old, slice);
                 if (!changed.equals(old)) {
                   updated.add(withGenerateName(changed, old, slice));
                 }
@@ -42,48 +39,40 @@ final class SliceReplacement {
     }
   }
 
-  private static boolean haveSamePorts(ObjectValue slice, ObjectValue other) {
-    return Set.copyOf(slice.objects("ports")).equals(Set.copyOf(other.objects("ports")));
+  private static boolean haveSamePorts(EndpointSlice slice, EndpointSlice other) {
+    return Set.copyOf(slice.ports()).equals(Set.copyOf(other.ports()));
   }
 
-  private static ObjectValue withContents(ObjectValue old, ObjectValue slice) {
-    ObjectValue changed = old.with("endpoints", new ListValue(slice.items("endpoints")));
-    if (!haveSamePorts(old, slice)) {
-      changed = changed.with("ports", new ListValue(slice.items("ports")));
-    }
-    for (String field : METADATA) {
-      ObjectValue current = changed;
-      changed =
-          slice
-              .at("metadata", field)
-              .map(value -> current.withAt(value, "metadata", field))
-              .orElseGet(() -> current.withoutAt("metadata", field));
-    }
-    return changed;
+  private static EndpointSlice withContents(EndpointSlice old, EndpointSlice slice) {
+    EndpointSlice changed =
+        old.withEndpoints(slice.endpoints())
+            .withMetadata(
+                old.metadata()
+                    .withLabels(slice.labels())
+                    .withAnnotations(slice.annotations())
+                    .withOwnerReferences(slice.metadata().ownerReferences()));
+    return haveSamePorts(old, slice) ? changed : changed.withPorts(slice.ports());
   }
 
   /// Kubernetes drops the field in an update, unless it reuses the slice for other ports.
-  private static ObjectValue withGenerateName(
-      ObjectValue changed, ObjectValue old, ObjectValue slice) {
-    return slice
-        .at("metadata", "generateName")
-        .filter(_ -> !haveSamePorts(old, slice))
-        .map(prefix -> changed.withAt(prefix, "metadata", "generateName"))
-        .orElseGet(() -> changed.withoutAt("metadata", "generateName"));
+  private static EndpointSlice withGenerateName(
+      EndpointSlice changed, EndpointSlice old, EndpointSlice slice) {
+    String prefix = haveSamePorts(old, slice) ? "" : slice.metadata().generateName();
+    return changed.withMetadata(metadata -> metadata.withGenerateName(prefix));
   }
 
   /// Returns the new slices.
-  List<ObjectValue> created() {
+  List<EndpointSlice> created() {
     return List.copyOf(desired);
   }
 
   /// Returns the existing slices whose contents change.
-  List<ObjectValue> updated() {
+  List<EndpointSlice> updated() {
     return List.copyOf(updated);
   }
 
   /// Returns the existing slices that are not needed any more.
-  List<ObjectValue> deleted() {
+  List<EndpointSlice> deleted() {
     return List.copyOf(existing);
   }
 }

@@ -1,21 +1,21 @@
 package io.binnacle.controllers.ephemeralvolume;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.PodClaims;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.PersistentVolumeClaimTemplate;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Volume;
+import io.binnacle.views.meta.v1.ObjectMeta;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -23,17 +23,15 @@ import java.util.stream.Stream;
 
 /// Creates the PersistentVolumeClaims of pods' ephemeral volumes. The garbage collector deletes
 /// them with their pods.
-public final class EphemeralVolumeController implements Controller {
-  private static final GroupVersionResource CLAIMS =
-      GroupVersionResource.core("persistentvolumeclaims");
+public final class EphemeralVolumeController implements TypedController {
 
-  private final Informer pods;
-  private final Informer claims;
-  private final Informer.Index podsByClaim;
+  private final TypedInformer<Pod> pods;
+  private final TypedInformer<PersistentVolumeClaim> claims;
+  private final TypedInformer.Index<Pod> podsByClaim;
 
   public EphemeralVolumeController(PluginContext context) {
-    pods = context.informer(Pods.RESOURCE);
-    claims = context.informer(CLAIMS);
+    pods = TypedInformer.of(context, Pod.TYPE);
+    claims = TypedInformer.of(context, PersistentVolumeClaim.TYPE);
     podsByClaim = PodClaims.index(pods);
   }
 
@@ -42,44 +40,41 @@ public final class EphemeralVolumeController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(
-            Pods.RESOURCE,
+        Triggers.onChange(
+            Pod.TYPE,
             (before, after) ->
-                before.map(ObjectMeta::uid).equals(after.map(ObjectMeta::uid))
+                before.map(Pod::uid).equals(after.map(Pod::uid))
                     ? List.of()
                     : keysOf(after.stream())),
-        new ChangeTrigger(CLAIMS, this::podsOfClaim));
+        Triggers.onChange(PersistentVolumeClaim.TYPE, this::podsOfClaim));
   }
 
   private Collection<ObjectKey> podsOfClaim(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+      Optional<PersistentVolumeClaim> before, Optional<PersistentVolumeClaim> after) {
     return before.isPresent() == after.isPresent()
             && before
-                .flatMap(OwnerReference::controllerOf)
-                .equals(after.flatMap(OwnerReference::controllerOf))
+                .flatMap(PersistentVolumeClaim::controllerRef)
+                .equals(after.flatMap(PersistentVolumeClaim::controllerRef))
         ? List.of()
         : keysOf(
-            before.stream()
-                .flatMap(claim -> podsByClaim.get(ObjectMeta.key(claim).toString()).stream()));
+            before.stream().flatMap(claim -> podsByClaim.get(claim.key().toString()).stream()));
   }
 
-  private static List<ObjectKey> keysOf(Stream<ObjectValue> pods) {
-    return pods.filter(pod -> !ephemeralVolumes(pod).isEmpty()).map(ObjectMeta::key).toList();
+  private static List<ObjectKey> keysOf(Stream<Pod> pods) {
+    return pods.filter(pod -> !ephemeralVolumes(pod).isEmpty()).map(Pod::key).toList();
   }
 
-  private static List<ObjectValue> ephemeralVolumes(ObjectValue pod) {
-    return pod.objects("spec", "volumes").stream()
-        .filter(volume -> volume.has("ephemeral"))
-        .toList();
+  private static List<Volume> ephemeralVolumes(Pod pod) {
+    return pod.spec().volumes().filter(volume -> volume.ephemeral().isPresent());
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> pod = pods.get(key).filter(found -> !ObjectMeta.isBeingDeleted(found));
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<Pod> pod = pods.get(key).filter(found -> !found.isBeingDeleted());
     if (pod.isEmpty()) {
       return new Result.Done();
     }
-    for (ObjectValue volume : ephemeralVolumes(pod.get())) {
+    for (Volume volume : ephemeralVolumes(pod.get())) {
       Optional<String> conflict = createClaim(pod.get(), volume, client);
       if (conflict.isPresent()) {
         return new Result.GiveUp(conflict.get());
@@ -91,52 +86,45 @@ public final class EphemeralVolumeController implements Controller {
   /// Creates the claim of a volume unless it exists.
   ///
   /// @return why the claim cannot be created, if another claim with its name must be deleted first
-  private Optional<String> createClaim(ObjectValue pod, ObjectValue volume, ControllerClient client)
+  private Optional<String> createClaim(Pod pod, Volume volume, TypedClient client)
       throws SpiException {
-    ObjectKey key =
-        new ObjectKey(ObjectMeta.namespace(pod), PodClaims.ephemeralClaimName(pod, volume));
-    Optional<ObjectValue> existing = claims.get(key);
+    ObjectKey key = new ObjectKey(pod.namespace(), PodClaims.ephemeralClaimName(pod, volume));
+    Optional<PersistentVolumeClaim> existing = claims.get(key);
     if (existing.isEmpty()) {
       try {
-        var _ = client.create(CLAIMS, key.namespace(), claimOf(pod, volume, key.name()));
+        client.create(key.namespace(), claimOf(pod, volume, key.name()));
       } catch (SpiException e) {
         report(pod, volume, "create PVC %s: %s".formatted(key.name(), e.getMessage()), client);
         throw e;
       }
       return Optional.empty();
     }
-    if (PodClaims.wasCreatedFor(pod, existing.get())) {
+    if (existing.get().isControlledBy(pod)) {
       return Optional.empty();
     }
     String conflict =
-        "PVC %s was not created for pod %s (pod is not owner)".formatted(key, ObjectMeta.key(pod));
+        "PVC %s was not created for pod %s (pod is not owner)".formatted(key, pod.key());
     report(pod, volume, conflict, client);
     return Optional.of(conflict);
   }
 
-  private static void report(
-      ObjectValue pod, ObjectValue volume, String message, ControllerClient client) {
+  private static void report(Pod pod, Volume volume, String message, TypedClient client) {
     client.recordEvent(
-        ObjectMeta.withType(pod, Pods.KIND),
+        pod,
         EventType.WARNING,
         "FailedBinding",
-        "ephemeral volume %s: %s".formatted(volume.text("name").orElse(""), message));
+        "ephemeral volume %s: %s".formatted(volume.name(), message));
   }
 
-  private static ObjectValue claimOf(ObjectValue pod, ObjectValue volume, String name) {
-    ObjectValue template =
-        volume.object("ephemeral", "volumeClaimTemplate").orElse(ObjectValue.empty());
-    ObjectValue.Builder metadata = ObjectValue.builder().put("name", name);
-    for (String field : List.of("labels", "annotations")) {
-      template.at("metadata", field).ifPresent(value -> metadata.put(field, value));
-    }
-    ObjectValue owner = OwnerReference.controller(Pods.KIND, pod).toValue();
-    metadata.put("ownerReferences", ListValue.of(owner));
-    return ObjectValue.builder()
-        .put("apiVersion", "v1")
-        .put("kind", "PersistentVolumeClaim")
-        .put("metadata", metadata.build())
-        .put("spec", template.object("spec").orElse(ObjectValue.empty()))
-        .build();
+  private static PersistentVolumeClaim claimOf(Pod pod, Volume volume, String name) {
+    PersistentVolumeClaimTemplate template = volume.ephemeral().volumeClaimTemplate();
+    return new PersistentVolumeClaim()
+        .withMetadata(
+            new ObjectMeta()
+                .withName(name)
+                .withLabels(template.metadata().labels())
+                .withAnnotations(template.metadata().annotations())
+                .withOwnerReferences(List.of(pod.asControllerRef())))
+        .withSpec(template.spec());
   }
 }

@@ -2,14 +2,14 @@ package io.binnacle.controllers.garbagecollector;
 
 import io.binnacle.controllers.discovery.Discovery;
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.apiregistration.v1.APIService;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -27,15 +27,13 @@ import org.slf4j.LoggerFactory;
 /// The kinds of aggregated APIs. The server does not cache their objects, so this class lists them
 /// periodically into the graph. Thread-safe, if only one thread polls each group.
 final class AggregatedKinds {
-  static final GroupVersionResource API_SERVICES =
-      new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
 
   static final Duration POLL_PERIOD = Duration.ofSeconds(15);
 
   private static final Logger LOG = LoggerFactory.getLogger(AggregatedKinds.class);
   private static final String PAGE_SIZE = "500";
 
-  private final Supplier<List<ObjectValue>> apiServices;
+  private final Supplier<List<APIService>> apiServices;
   private final Predicate<String> isLocal;
   private final OwnerGraph graph;
 
@@ -45,17 +43,16 @@ final class AggregatedKinds {
   /// @param apiServices returns all APIServices
   /// @param isLocal whether the server itself serves a kind, whose objects it then already observes
   AggregatedKinds(
-      Supplier<List<ObjectValue>> apiServices, Predicate<String> isLocal, OwnerGraph graph) {
+      Supplier<List<APIService>> apiServices, Predicate<String> isLocal, OwnerGraph graph) {
     this.isLocal = isLocal;
     this.apiServices = apiServices;
     this.graph = graph;
   }
 
   /// Returns the group of an APIService; empty if the server serves that API itself.
-  static Optional<String> groupOf(ObjectValue apiService) {
-    return apiService
-        .text("spec", "group")
-        .filter(group -> !group.isEmpty() && apiService.object("spec", "service").isPresent());
+  static Optional<String> groupOf(APIService apiService) {
+    return Optional.of(apiService.spec().group())
+        .filter(group -> !group.isEmpty() && apiService.spec().service().isPresent());
   }
 
   /// Returns the aggregated versions of a group, the preferred one first.
@@ -63,12 +60,12 @@ final class AggregatedKinds {
     return apiServices.get().stream()
         .filter(apiService -> groupOf(apiService).equals(Optional.of(group)))
         .sorted(Comparator.comparingInt(AggregatedKinds::priorityOf).reversed())
-        .flatMap(apiService -> apiService.text("spec", "version").stream())
+        .map(apiService -> apiService.spec().version())
         .toList();
   }
 
-  private static int priorityOf(ObjectValue apiService) {
-    return FieldValues.number(apiService, "spec", "versionPriority");
+  private static int priorityOf(APIService apiService) {
+    return apiService.spec().versionPriority();
   }
 
   boolean isRegistered(String group) {
@@ -142,8 +139,9 @@ final class AggregatedKinds {
     while (tokens.add(token)) {
       ObjectValue page = client.fetchPath(path, Map.of("limit", PAGE_SIZE, "continue", token));
       for (ObjectValue object : page.objects("items")) {
-        existing.add(ObjectMeta.key(object));
-        graph.put(GraphNode.of(kind, ObjectMeta.key(object), object));
+        ObjectKey key = AnyObject.of(object).key();
+        existing.add(key);
+        graph.put(GraphNode.of(kind, key, object));
       }
       token = page.text("metadata", "continue").orElse("");
     }

@@ -1,13 +1,12 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apiextensions.v1.CustomResourceDefinition;
+import io.binnacle.views.apiextensions.v1.CustomResourceDefinitionVersion;
+import io.binnacle.views.client.TypedReader;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,21 +17,19 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /// Checks whether the server already serves the kinds of all CustomResourceDefinitions. The server
-/// begins to serve them shortly after it has reported a definition. Thread-safe.
+/// begins to serve them shortly after it has reported a CRD. Thread-safe.
 final class CustomKinds {
-  static final GroupVersionResource DEFINITIONS =
-      new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
   /// The delay before the next check.
   static final Duration SERVING_DELAY = Duration.ofMillis(100);
 
   private final Supplier<List<ApiResource>> resources;
 
-  /// The served versions of the established definitions, by name. Definitions are large, so only
-  /// this is remembered of them.
+  /// The served versions of the established CRDs, by name. CRDs are large, so only this is
+  /// remembered of them.
   private final Map<String, List<String>> established = new HashMap<>();
 
-  /// The names of the definitions that existed at the last check.
+  /// The names of the CRDs that existed at the last check.
   private final Set<String> previous = new HashSet<>();
 
   /// The names of the CRDs that have or had a conversion webhook. A watch that the webhook has
@@ -44,19 +41,19 @@ final class CustomKinds {
     this.resources = resources;
   }
 
-  /// Called for each change of a definition.
-  synchronized void changed(Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    before.ifPresent(definition -> established.remove(ObjectMeta.name(definition)));
+  /// Called for each change of a CRD.
+  synchronized void changed(
+      Optional<CustomResourceDefinition> before, Optional<CustomResourceDefinition> after) {
+    before.ifPresent(crd -> established.remove(crd.name()));
     after
-        .filter(definition -> Conditions.isTrue(definition, "Established"))
-        .ifPresent(
-            definition -> established.put(ObjectMeta.name(definition), servedVersions(definition)));
+        .filter(crd -> Conditions.isTrue(crd, "Established"))
+        .ifPresent(crd -> established.put(crd.name(), servedVersions(crd)));
     if (after.isEmpty()) {
-      before.map(ObjectMeta::name).ifPresent(convertedByWebhook::remove);
+      before.map(CustomResourceDefinition::name).ifPresent(convertedByWebhook::remove);
     }
     after
-        .filter(definition -> definition.hasTextAt("Webhook", "spec", "conversion", "strategy"))
-        .map(ObjectMeta::name)
+        .filter(crd -> crd.spec().conversion().strategy().equals("Webhook"))
+        .map(CustomResourceDefinition::name)
         .ifPresent(convertedByWebhook::add);
   }
 
@@ -64,19 +61,19 @@ final class CustomKinds {
     return convertedByWebhook.contains(kind.resource().qualifiedResource());
   }
 
-  /// Whether the definition of a kind stays, but serves no version. Its objects then stay too.
+  /// Whether the CRD of a kind stays, but serves no version. Its objects then stay too.
   static boolean isDefinedButUnserved(Kind kind, ObjectReader objects) throws SpiException {
-    return objects
-        .get(DEFINITIONS, new ObjectKey("", kind.resource().qualifiedResource()))
-        .filter(definition -> !ObjectMeta.isBeingDeleted(definition))
-        .filter(definition -> servedVersions(definition).isEmpty())
+    return new TypedReader(objects)
+        .get(CustomResourceDefinition.TYPE, "", kind.resource().qualifiedResource())
+        .filter(crd -> !crd.isBeingDeleted())
+        .filter(crd -> servedVersions(crd).isEmpty())
         .isPresent();
   }
 
-  private static List<String> servedVersions(ObjectValue definition) {
-    return definition.objects("spec", "versions").stream()
-        .filter(version -> version.flag("served"))
-        .flatMap(version -> version.text("name").stream())
+  private static List<String> servedVersions(CustomResourceDefinition crd) {
+    return crd.spec().versions().stream()
+        .filter(CustomResourceDefinitionVersion::served)
+        .map(CustomResourceDefinitionVersion::name)
         .toList();
   }
 
@@ -86,10 +83,10 @@ final class CustomKinds {
       served.put(resource.address().qualifiedResource(), resource.address().version());
     }
     boolean areServed = true;
-    for (Map.Entry<String, List<String>> definition : established.entrySet()) {
-      List<String> definedVersions = definition.getValue();
-      String version = served.get(definition.getKey());
-      // A definition can have no served version.
+    for (Map.Entry<String, List<String>> crd : established.entrySet()) {
+      List<String> definedVersions = crd.getValue();
+      String version = served.get(crd.getKey());
+      // A CRD can have no served version.
       areServed &= version == null ? definedVersions.isEmpty() : definedVersions.contains(version);
     }
     previous.removeAll(established.keySet());

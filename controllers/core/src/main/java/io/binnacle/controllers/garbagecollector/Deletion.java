@@ -1,7 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
 import java.util.List;
 
 /// The state of the deletion of an object.
@@ -20,11 +19,11 @@ enum Deletion {
   /// The finalizer of an object that is deleted with the policy `Foreground`.
   static final String FOREGROUND = "foregroundDeletion";
 
-  static Deletion of(ObjectValue object) {
-    if (!ObjectMeta.isBeingDeleted(object)) {
+  static Deletion of(AnyObject object) {
+    if (!object.isBeingDeleted()) {
       return NONE;
     }
-    List<String> finalizers = object.texts("metadata", "finalizers");
+    List<String> finalizers = object.metadata().finalizers();
     if (finalizers.contains(ORPHAN)) {
       return ORPHANS_DEPENDENTS;
     }

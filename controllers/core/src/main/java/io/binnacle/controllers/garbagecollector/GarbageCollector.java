@@ -1,8 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
 import io.binnacle.controllers.meta.ConcurrentCalls;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -11,10 +9,14 @@ import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.apiextensions.v1.CustomResourceDefinition;
+import io.binnacle.views.apiregistration.v1.APIService;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedInformer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,8 +57,8 @@ public final class GarbageCollector implements Controller, Lifecycle {
             node -> enqueue(node.queueKey()), node -> withUnknownOwner.contains(node.queueKey()));
     this.kinds =
         new ServedKinds(context::apiResources, context.objects(), REMOVAL_TIMEOUT, graph, absent);
-    Informer apiServices = context.informer(AggregatedKinds.API_SERVICES);
-    this.aggregated = new AggregatedKinds(() -> apiServices.list(""), this::isLocal, graph);
+    TypedInformer<APIService> apiServices = TypedInformer.of(context, APIService.TYPE);
+    this.aggregated = new AggregatedKinds(apiServices::list, this::isLocal, graph);
     this.owners = new OwnerLookup(graph, kinds, aggregated, absent);
     this.customKinds = new CustomKinds(context::apiResources);
   }
@@ -87,14 +89,14 @@ public final class GarbageCollector implements Controller, Lifecycle {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(
-            CustomKinds.DEFINITIONS,
+        Triggers.onChange(
+            CustomResourceDefinition.TYPE,
             (before, after) -> {
               customKinds.changed(before, after);
               return List.of(SERVED_KINDS);
             }),
-        new ChangeTrigger(
-            AggregatedKinds.API_SERVICES,
+        Triggers.onChange(
+            APIService.TYPE,
             (before, after) ->
                 Stream.concat(before.stream(), after.stream())
                     .flatMap(apiService -> AggregatedKinds.groupOf(apiService).stream())
@@ -173,8 +175,8 @@ public final class GarbageCollector implements Controller, Lifecycle {
   private Result check(GraphNode node, ControllerClient client) throws SpiException {
     // Added before the lookup, so that a kind that appears during the lookup causes a retry.
     withUnknownOwner.add(node.queueKey());
-    Map<OwnerReference, OwnerState> states = new LinkedHashMap<>();
-    for (OwnerReference reference : node.owners()) {
+    Map<OwnerRef, OwnerState> states = new LinkedHashMap<>();
+    for (OwnerRef reference : node.owners()) {
       states.put(reference, owners.stateOf(node, reference, client));
     }
     if (states.containsValue(OwnerState.UNKNOWN)) {
@@ -206,7 +208,7 @@ public final class GarbageCollector implements Controller, Lifecycle {
 
   /// Whether an object that blocks its owner's deletion may wait for that deletion itself.
   private boolean isInCycle(GraphNode node) {
-    return node.owners().stream().anyMatch(OwnerReference::blocksDeletion)
+    return node.owners().stream().anyMatch(OwnerRef::blocksDeletion)
         && graph.dependentsOf(node.uid()).stream()
             .anyMatch(dependent -> dependent.deletion() == Deletion.DELETES_DEPENDENTS);
   }
@@ -239,7 +241,7 @@ public final class GarbageCollector implements Controller, Lifecycle {
     }
     try {
       return client.fetchAll(kind.resource(), namespace, "").stream()
-          .map(object -> GraphNode.of(kind, ObjectMeta.key(object), object))
+          .map(object -> GraphNode.of(kind, AnyObject.of(object).key(), object))
           .filter(node -> node.hasOwner(owner.uid()))
           .toList();
     } catch (ApiFailure e) {

@@ -1,11 +1,10 @@
 package io.binnacle.controllers.garbagecollector;
 
 import io.binnacle.apimachinery.error.GoInteger;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,7 +18,7 @@ final class GraphNode {
   private final ObjectKey key;
   private final Deletion deletion;
   private final String deletionPolicy;
-  private final List<OwnerReference> owners;
+  private final List<OwnerRef> owners;
 
   /// The uid, if it is not a UUID in the usual form, as those that the server makes are.
   private final @Nullable String unusualUid;
@@ -30,18 +29,18 @@ final class GraphNode {
   /// The resourceVersion; 0 if the object has none, or if an aggregated API does not use numbers.
   private volatile long revision;
 
-  private GraphNode(Kind kind, ObjectKey key, ObjectValue object) {
+  private GraphNode(Kind kind, ObjectKey key, AnyObject object) {
     this.kind = kind;
     this.key = key;
     this.deletion = Deletion.of(object);
-    this.deletionPolicy = Deletion.policyOf(object.texts("metadata", "finalizers"));
-    this.owners = List.copyOf(OwnerReference.of(object));
-    String uid = ObjectMeta.uid(object);
+    this.deletionPolicy = Deletion.policyOf(object.metadata().finalizers());
+    this.owners = List.copyOf(OwnerRef.of(object));
+    String uid = object.uid();
     Optional<UUID> uuid = parseUuid(uid);
     this.unusualUid = uuid.isPresent() ? null : uid;
     this.uidHighBits = uuid.map(UUID::getMostSignificantBits).orElse(0L);
     this.uidLowBits = uuid.map(UUID::getLeastSignificantBits).orElse(0L);
-    this.revision = object.text("metadata", "resourceVersion").flatMap(GoInteger::parse).orElse(0L);
+    this.revision = GoInteger.parse(object.metadata().resourceVersion()).orElse(0L);
   }
 
   /// Returns the UUID whose text is exactly `uid`.
@@ -54,7 +53,7 @@ final class GraphNode {
   }
 
   static GraphNode of(Kind kind, ObjectKey key, ObjectValue object) {
-    return new GraphNode(kind, key, object);
+    return new GraphNode(kind, key, AnyObject.of(object));
   }
 
   Kind kind() {
@@ -69,7 +68,7 @@ final class GraphNode {
     return unusualUid != null ? unusualUid : new UUID(uidHighBits, uidLowBits).toString();
   }
 
-  List<OwnerReference> owners() {
+  List<OwnerRef> owners() {
     return owners;
   }
 

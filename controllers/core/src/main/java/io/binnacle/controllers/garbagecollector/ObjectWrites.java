@@ -1,15 +1,14 @@
 package io.binnacle.controllers.garbagecollector;
 
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.Finalizers;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.meta.v1.DeleteOptions;
+import io.binnacle.views.meta.v1.Preconditions;
 import java.util.Optional;
 import java.util.Set;
 
@@ -21,8 +20,8 @@ record ObjectWrites(ControllerClient client) {
   ///
   /// @return the changed object; the same if it is gone or has other owners now
   GraphNode unblockOwners(GraphNode node) throws SpiException {
-    Optional<ObjectValue> latest =
-        read(node).filter(object -> OwnerReference.of(object).equals(node.owners()));
+    Optional<AnyObject> latest =
+        read(node).filter(object -> OwnerRef.of(object).equals(node.owners()));
     return latest.isEmpty()
         ? node
         : patch(node, MetadataPatch.unblockingOwners(latest.get()))
@@ -32,19 +31,19 @@ record ObjectWrites(ControllerClient client) {
 
   /// Removes the references to some owners.
   void release(GraphNode node, Set<String> released) throws SpiException {
-    Optional<ObjectValue> latest = read(node);
+    Optional<AnyObject> latest = read(node);
     if (latest.isPresent()) {
       var _ = patch(node, MetadataPatch.withoutOwners(latest.get(), released));
     }
   }
 
   /// Returns an object, from the cache if its kind is cached; empty if it is gone.
-  private Optional<ObjectValue> read(GraphNode node) throws SpiException {
+  private Optional<AnyObject> read(GraphNode node) throws SpiException {
     Optional<ObjectValue> found =
         node.kind().isAggregated()
             ? client.fetch(node.kind().resource(), node.key(), "")
             : client.get(node.kind().resource(), node.key());
-    return found.filter(object -> ObjectMeta.uid(object).equals(node.uid()));
+    return found.map(AnyObject::of).filter(object -> object.uid().equals(node.uid()));
   }
 
   /// @return empty if the object is gone
@@ -61,20 +60,21 @@ record ObjectWrites(ControllerClient client) {
 
   /// Deletes an object, unless it has got other owners in the meantime.
   void delete(GraphNode node, String policy) throws SpiException {
-    ObjectValue sameObject = ObjectValue.of("uid", Value.of(node.uid()));
+    Preconditions sameObject = new Preconditions().withUid(node.uid());
     try {
-      deleteIf(sameObject.with("resourceVersion", Value.of(node.resourceVersion())), node, policy);
+      deleteIf(sameObject.withResourceVersion(node.resourceVersion()), node, policy);
     } catch (ApiFailure e) {
       if (e.status().code() != CONFLICT) {
         throw e;
       }
       // The cache may not have received the conflicting change yet.
-      Optional<ObjectValue> latest =
+      Optional<AnyObject> latest =
           client
               .fetch(node.kind().resource(), node.key(), "")
-              .filter(object -> ObjectMeta.uid(object).equals(node.uid()));
+              .map(AnyObject::of)
+              .filter(object -> object.uid().equals(node.uid()));
       if (latest.isPresent()) {
-        if (!OwnerReference.of(latest.get()).equals(node.owners())) {
+        if (!OwnerRef.of(latest.get()).equals(node.owners())) {
           throw e;
         }
         // Only other fields have changed, such as the status of a pod, which can change often.
@@ -83,16 +83,16 @@ record ObjectWrites(ControllerClient client) {
     }
   }
 
-  private void deleteIf(ObjectValue preconditions, GraphNode node, String policy)
+  private void deleteIf(Preconditions preconditions, GraphNode node, String policy)
       throws ApiFailure {
     try {
       client.delete(
           node.kind().resource(),
           node.key(),
-          ObjectValue.builder()
-              .put("preconditions", preconditions)
-              .put("propagationPolicy", policy)
-              .build());
+          new DeleteOptions()
+              .withPreconditions(preconditions)
+              .withPropagationPolicy(policy)
+              .json());
     } catch (ApiFailure e) {
       if (!ApiFailures.isNotFound(e)) {
         throw e;
@@ -101,8 +101,8 @@ record ObjectWrites(ControllerClient client) {
   }
 
   void removeFinalizer(GraphNode node, String finalizer) throws SpiException {
-    Optional<ObjectValue> latest = read(node);
-    if (latest.isPresent() && Finalizers.has(latest.get(), finalizer)) {
+    Optional<AnyObject> latest = read(node);
+    if (latest.isPresent() && latest.get().hasFinalizer(finalizer)) {
       var _ = patch(node, MetadataPatch.withoutFinalizer(latest.get(), finalizer));
     }
   }

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
 import io.binnacle.controllers.meta.KindNames;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,7 +60,7 @@ final class OwnerGraph {
     if (before != null) {
       unlink(before);
     }
-    for (OwnerReference owner : node.owners()) {
+    for (OwnerRef owner : node.owners()) {
       dependents.computeIfAbsent(owner.uid(), _ -> LinkedHashSet.newLinkedHashSet(1)).add(node);
     }
     if (node.deletion() == Deletion.DELETES_DEPENDENTS) {
@@ -84,14 +83,14 @@ final class OwnerGraph {
   }
 
   /// Returns the kind and the group of an owner, in the spelling of its objects if there were any.
-  synchronized String kindOf(OwnerReference reference) {
+  synchronized String kindOf(OwnerRef reference) {
     String written = reference.kind().qualifiedKind();
     return byKind.containsKey(written) ? written : lowercaseKinds.getOrDefault(written, written);
   }
 
   private void unlink(GraphNode node) {
     deletingDependents.remove(node.uid());
-    for (OwnerReference owner : node.owners()) {
+    for (OwnerRef owner : node.owners()) {
       Set<GraphNode> others = dependents.get(owner.uid());
       if (others != null) {
         others.remove(node);
@@ -104,7 +103,7 @@ final class OwnerGraph {
   }
 
   private void queueUnblockedOwners(GraphNode before, GraphNode after) {
-    for (OwnerReference owner : before.owners()) {
+    for (OwnerRef owner : before.owners()) {
       GraphNode waiting = deletingDependents.get(owner.uid());
       if (waiting != null && owner.blocksDeletion() && !after.blocksDeletionOf(owner.uid())) {
         queue.accept(waiting);
@@ -116,7 +115,7 @@ final class OwnerGraph {
   /// Nor does a new owner that is being deleted.
   private void checkNewOwners(Optional<GraphNode> before, GraphNode node) {
     boolean needsCheck = before.filter(isUndecided).isPresent();
-    for (OwnerReference owner : node.owners()) {
+    for (OwnerRef owner : node.owners()) {
       String uid = owner.uid();
       if (before.filter(earlier -> earlier.hasOwner(uid)).isEmpty()) {
         needsCheck |= ownerOf(node, owner).isEmpty();
@@ -160,7 +159,7 @@ final class OwnerGraph {
       removedOwners.add(node.uid());
     }
     dependentsOf(node.uid()).forEach(queue);
-    for (OwnerReference owner : node.owners()) {
+    for (OwnerRef owner : node.owners()) {
       GraphNode waiting = deletingDependents.get(owner.uid());
       if (waiting != null) {
         queue.accept(waiting);
@@ -189,7 +188,7 @@ final class OwnerGraph {
   }
 
   /// Returns the owner that an object refers to, in its own namespace or cluster-scoped.
-  synchronized Optional<GraphNode> ownerOf(GraphNode dependent, OwnerReference reference) {
+  synchronized Optional<GraphNode> ownerOf(GraphNode dependent, OwnerRef reference) {
     Map<ObjectKey, GraphNode> objects = byKind.getOrDefault(kindOf(reference), Map.of());
     GraphNode owner = objects.get(new ObjectKey(dependent.key().namespace(), reference.name()));
     if (owner == null) {
@@ -200,7 +199,7 @@ final class OwnerGraph {
 
   /// Whether the owner that a reference means is in a namespace other than the dependent's. Reads
   /// all objects of the owner's kind, unless the owner was deleted, which is the usual case.
-  synchronized boolean isInOtherNamespace(GraphNode dependent, OwnerReference reference) {
+  synchronized boolean isInOtherNamespace(GraphNode dependent, OwnerRef reference) {
     if (removedOwners.contains(reference.uid())) {
       return false;
     }

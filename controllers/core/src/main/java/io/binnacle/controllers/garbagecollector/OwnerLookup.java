@@ -1,13 +1,12 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
 import java.util.Optional;
 
 /// Determines whether the owners of an object exist. If an owner is not in the graph, the API
@@ -16,7 +15,7 @@ record OwnerLookup(
     OwnerGraph graph, ServedKinds kinds, AggregatedKinds aggregated, AbsentOwners absent) {
   private static final int BAD_REQUEST = 400;
 
-  OwnerState stateOf(GraphNode dependent, OwnerReference reference, ControllerClient client)
+  OwnerState stateOf(GraphNode dependent, OwnerRef reference, ControllerClient client)
       throws SpiException {
     Optional<GraphNode> observed = graph.ownerOf(dependent, reference);
     if (observed.isPresent()) {
@@ -55,7 +54,7 @@ record OwnerLookup(
       }
       // The API server also answers that nothing was found if it no longer serves the version of
       // the kind.
-      if (found.filter(owner -> ObjectMeta.uid(owner).equals(reference.uid())).isPresent()
+      if (found.filter(owner -> AnyObject.of(owner).uid().equals(reference.uid())).isPresent()
           || !isServed(kind.get(), client)) {
         return OwnerState.UNOBSERVED;
       }
@@ -68,7 +67,7 @@ record OwnerLookup(
 
   /// Warns of owners in other namespaces, for an object whose owners are not looked up.
   void warnOfOtherNamespaces(GraphNode dependent, ControllerClient client) {
-    for (OwnerReference reference : dependent.owners()) {
+    for (OwnerRef reference : dependent.owners()) {
       boolean isElsewhere =
           graph.ownerOf(dependent, reference).isEmpty()
               && graph.isInOtherNamespace(dependent, reference);
@@ -82,7 +81,7 @@ record OwnerLookup(
 
   /// Warns of an owner in another namespace, which cannot own the object.
   private static void warnIf(
-      boolean isElsewhere, GraphNode dependent, OwnerReference reference, ControllerClient client) {
+      boolean isElsewhere, GraphNode dependent, OwnerRef reference, ControllerClient client) {
     if (isElsewhere) {
       String namespace = dependent.key().namespace();
       client.recordEvent(

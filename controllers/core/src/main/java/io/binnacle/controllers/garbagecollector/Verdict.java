@@ -1,6 +1,5 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.meta.OwnerReference;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +25,7 @@ sealed interface Verdict {
   /// @param hasDependents whether the object itself owns others
   /// @param deletionPolicy the policy that the object's own finalizers ask for
   static Verdict of(
-      Map<OwnerReference, OwnerState> owners, boolean hasDependents, String deletionPolicy) {
+      Map<OwnerRef, OwnerState> owners, boolean hasDependents, String deletionPolicy) {
     if (owners.isEmpty()) {
       return new Keep();
     }

@@ -6,6 +6,9 @@ import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.resource.v1.DeviceClass;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,16 +19,12 @@ import java.util.stream.Stream;
 /// The objects on which the usage of a ResourceClaim depends, from informers, because change
 /// triggers compute usage and must not wait for the store. Thread-safe.
 final class DeviceClassAndPodCache implements QuotaUsageLookup {
-  static final GroupVersionResource CLASSES =
-      new GroupVersionResource("resource.k8s.io", "v1", "deviceclasses");
-  static final GroupVersionResource CLAIMS =
-      new GroupVersionResource("resource.k8s.io", "v1", "resourceclaims");
 
   private final Map<GroupVersionResource, Informer> informers;
 
   DeviceClassAndPodCache(PluginContext context) {
     this.informers =
-        Stream.of(CLASSES, CLAIMS, GroupVersionResource.core("pods"))
+        Stream.of(DeviceClass.TYPE.resource(), ResourceClaim.TYPE.resource(), Pod.TYPE.resource())
             .collect(Collectors.toUnmodifiableMap(resource -> resource, context::informer));
   }
 

@@ -13,6 +13,10 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,10 +33,10 @@ final class MeasuredResources implements AutoCloseable {
   /// The resources of which more is measured than the number of objects.
   private static final List<GroupVersionResource> IN_DETAIL =
       List.of(
-          GroupVersionResource.core("pods"),
-          GroupVersionResource.core("services"),
-          GroupVersionResource.core("persistentvolumeclaims"),
-          DeviceClassAndPodCache.CLAIMS);
+          Pod.TYPE.resource(),
+          Service.TYPE.resource(),
+          PersistentVolumeClaim.TYPE.resource(),
+          ResourceClaim.TYPE.resource());
 
   private final PluginContext context;
   private final EvaluatorRegistry evaluators;
@@ -82,7 +86,7 @@ final class MeasuredResources implements AutoCloseable {
   ResourceList aggregatedUsage(Quota quota, ControllerClient client, List<SpiException> failures)
       throws SpiException {
     // As for other counts, no object matches a scope.
-    boolean hasScopes = !QuotaScope.ofQuota(quota.stored()).isEmpty();
+    boolean hasScopes = !QuotaScope.ofQuota(quota.stored().json()).isEmpty();
     List<ApiResource> local = context.apiResources();
     ResourceList used = ResourceList.none();
     for (String name : quota.limitedNames()) {

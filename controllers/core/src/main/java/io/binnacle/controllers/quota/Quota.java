@@ -1,21 +1,22 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.ResourceQuota;
+import io.binnacle.views.core.v1.ResourceQuotaStatus;
 import java.util.Set;
 
 /// A ResourceQuota.
-record Quota(ObjectValue stored) {
+record Quota(ResourceQuota stored) {
 
   String namespace() {
-    return ObjectMeta.namespace(stored);
+    return stored.namespace();
   }
 
   /// Returns the names of the limited resources.
   Set<String> limitedNames() {
-    return Set.copyOf(hard().names());
+    return Set.copyOf(stored.spec().hard().keySet());
   }
 
   /// Whether the quota limits something that an evaluator measures.
@@ -23,19 +24,15 @@ record Quota(ObjectValue stored) {
     return !evaluator.matchingResources(limitedNames()).isEmpty();
   }
 
-  private ObjectValue hard() {
-    return stored.object("spec", "hard").orElse(ObjectValue.empty());
-  }
-
   /// Whether the limits have been copied to the status, which is what admission checks.
   boolean isInForce() {
-    return ResourceList.at(stored, "status", "hard")
-        .hasEqualQuantities(ResourceList.at(stored, "spec", "hard"));
+    return ResourceList.of(stored.status().hard())
+        .hasEqualQuantities(ResourceList.of(stored.spec().hard()));
   }
 
   /// Returns what an object uses of this quota.
   ResourceList usedBy(ObjectValue object, Evaluator evaluator) {
-    return evaluator.matchesScopes(stored, object)
+    return evaluator.matchesScopes(stored.json(), object)
         ? evaluator.usage(object).only(limitedNames())
         : ResourceList.none();
   }
@@ -44,16 +41,16 @@ record Quota(ObjectValue stored) {
   ///
   /// @param measured the usage of the resources that could be measured; that of others stays as it
   ///   is
-  ObjectValue withUsage(ResourceList measured) {
-    ResourceList before = ResourceList.at(stored, "status", "used");
+  ResourceQuota withUsage(ResourceList measured) {
+    ResourceList before = ResourceList.of(stored.status().used());
     ResourceList used = before.only(limitedNames());
     for (String name : measured.names()) {
       used = used.with(name, measured.quantity(name));
     }
-    if (isInForce() && stored.has("status") && used.hasEqualQuantities(before)) {
+    if (isInForce() && stored.status().isPresent() && used.hasEqualQuantities(before)) {
       return stored;
     }
-    return stored.with(
-        "status", ObjectValue.builder().put("hard", hard()).put("used", used.toValue()).build());
+    return stored.withStatus(
+        new ResourceQuotaStatus().withHard(stored.spec().hard()).withUsed(used.byName()));
   }
 }

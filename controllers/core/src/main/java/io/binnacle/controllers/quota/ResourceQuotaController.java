@@ -1,6 +1,5 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.quota.MeasuredResources.Measured;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.quota.Evaluator;
@@ -8,15 +7,18 @@ import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ResourceQuota;
+import io.binnacle.views.resource.v1.DeviceClass;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +26,7 @@ import java.util.Optional;
 
 /// Computes the usage in the status of ResourceQuotas. Admission adds what new objects use; this
 /// controller subtracts what is no longer used.
-public final class ResourceQuotaController implements Controller, Lifecycle {
-  private static final GroupVersionResource QUOTAS = GroupVersionResource.core("resourcequotas");
+public final class ResourceQuotaController implements TypedController, Lifecycle {
 
   /// Many objects are often deleted at once: after this delay the usage is computed once for all of
   /// them.
@@ -39,12 +40,12 @@ public final class ResourceQuotaController implements Controller, Lifecycle {
   /// regularly.
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);
 
-  private final Informer quotas;
+  private final TypedInformer<ResourceQuota> quotas;
   private final MeasuredResources resources;
   private Optional<ReconcileQueue> queue = Optional.empty();
 
   public ResourceQuotaController(PluginContext context) {
-    this.quotas = context.informer(QUOTAS);
+    this.quotas = TypedInformer.of(context, ResourceQuota.TYPE);
     this.resources = new MeasuredResources(context, this::replenish);
   }
 
@@ -63,18 +64,17 @@ public final class ResourceQuotaController implements Controller, Lifecycle {
     List<ChangeTrigger> triggers = new ArrayList<>();
     // Admission and this controller change the status, which is no reason to compute it again.
     triggers.add(
-        new ChangeTrigger(
-            QUOTAS,
+        Triggers.onChange(
+            ResourceQuota.TYPE,
             (before, after) ->
                 after
                     .filter(quota -> before.isEmpty() || !new Quota(quota).isInForce())
-                    .map(quota -> List.of(ObjectMeta.key(quota)))
+                    .map(quota -> List.of(quota.key()))
                     .orElse(List.of())));
     // A class decides which extended resource the devices of its claims count as.
     triggers.add(
-        new ChangeTrigger(
-            DeviceClassAndPodCache.CLASSES,
-            (_, _) -> quotas.list("").stream().map(ObjectMeta::key).toList()));
+        Triggers.onChange(
+            DeviceClass.TYPE, (_, _) -> quotas.list().stream().map(ResourceQuota::key).toList()));
     for (Measured measured : resources.inDetail()) {
       triggers.add(
           new ChangeTrigger(
@@ -89,7 +89,7 @@ public final class ResourceQuotaController implements Controller, Lifecycle {
 
   /// Queues the quotas of which a changed object uses more or less than before.
   private void replenish(ObjectValue before, Optional<ObjectValue> after, Evaluator evaluator) {
-    for (ObjectValue stored : quotas.list(ObjectMeta.namespace(before))) {
+    for (ResourceQuota stored : quotas.list(AnyObject.of(before).namespace())) {
       Quota quota = new Quota(stored);
       ResourceList usageBefore = quota.usedBy(before, evaluator);
       ResourceList usageAfter =
@@ -101,30 +101,30 @@ public final class ResourceQuotaController implements Controller, Lifecycle {
   }
 
   private void replenish(String namespace, Evaluator evaluator) {
-    for (ObjectValue quota : quotas.list(namespace)) {
+    for (ResourceQuota quota : quotas.list(namespace)) {
       if (new Quota(quota).limits(evaluator)) {
         computeSoon(quota);
       }
     }
   }
 
-  private void computeSoon(ObjectValue quota) {
-    queue.ifPresent(keys -> keys.addAfter(ObjectMeta.key(quota), REPLENISHMENT_DELAY));
+  private void computeSoon(ResourceQuota quota) {
+    queue.ifPresent(keys -> keys.addAfter(quota.key(), REPLENISHMENT_DELAY));
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     Optional<Quota> quota = quotas.get(key).map(Quota::new);
     if (quota.isEmpty()) {
       return new Result.Done();
     }
     List<SpiException> failures = new ArrayList<>();
-    ResourceList aggregated = resources.aggregatedUsage(quota.get(), client, failures);
-    ObjectValue updated =
+    ResourceList aggregated = resources.aggregatedUsage(quota.get(), client.untyped(), failures);
+    ResourceQuota updated =
         quota.get().withUsage(measure(quota.get(), client, failures).plus(aggregated));
     boolean hasChanged = !updated.equals(quota.get().stored());
     if (hasChanged) {
-      var _ = client.update(QUOTAS, "status", updated);
+      client.updateStatus(updated);
     }
     if (!failures.isEmpty()) {
       throw failures.getFirst();
@@ -136,7 +136,7 @@ public final class ResourceQuotaController implements Controller, Lifecycle {
   /// Returns the usage of all resources that can be read.
   ///
   /// @param failures receives the errors of the others
-  private ResourceList measure(Quota quota, ControllerClient client, List<SpiException> failures)
+  private ResourceList measure(Quota quota, TypedClient client, List<SpiException> failures)
       throws SpiException {
     ResourceList sum = ResourceList.none();
     for (Measured measured : resources.limitedBy(quota)) {
@@ -149,13 +149,13 @@ public final class ResourceQuotaController implements Controller, Lifecycle {
     return sum;
   }
 
-  private static ResourceList measure(Quota quota, Measured measured, ControllerClient client)
+  private static ResourceList measure(Quota quota, Measured measured, TypedClient client)
       throws SpiException {
     ResourceList sum = ResourceList.none();
     for (String name : measured.evaluator().matchingResources(quota.limitedNames())) {
       sum = sum.with(name, Quantity.ZERO);
     }
-    for (ObjectValue object : client.list(measured.resource(), quota.namespace())) {
+    for (ObjectValue object : client.untyped().list(measured.resource(), quota.namespace())) {
       sum = sum.plus(quota.usedBy(object, measured.evaluator()));
     }
     return sum;

@@ -1,11 +1,11 @@
 package io.binnacle.controllers.resourceclaim;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.ObjectMeta;
+import io.binnacle.views.meta.v1.OwnerReference;
+import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.ResourceClaimTemplate;
+import java.util.List;
 import java.util.Optional;
 
 /// A ResourceClaim that is created from a template for one pod.
@@ -19,29 +19,21 @@ final class GeneratedClaim {
   private GeneratedClaim() {}
 
   /// Returns the name of the pod's entry for which a claim was created; empty for other claims.
-  static Optional<String> entryOf(ObjectValue claim) {
-    return ObjectMeta.annotation(claim, ENTRY);
+  static Optional<String> entryOf(ResourceClaim claim) {
+    return claim.annotation(ENTRY);
   }
 
-  static ObjectValue of(ObjectValue pod, String entry, ObjectValue template) {
-    ObjectValue annotations =
-        template
-            .object("spec", "metadata", "annotations")
-            .orElse(ObjectValue.empty())
-            .with(ENTRY, Value.of(entry));
-    ObjectValue owner = OwnerReference.nonBlockingController(Pods.KIND, pod);
-    ObjectValue.Builder metadata =
-        ObjectValue.builder()
-            .put("generateName", namePrefix(ObjectMeta.name(pod), entry))
-            .put("annotations", annotations)
-            .put("ownerReferences", ListValue.of(owner));
-    template.at("spec", "metadata", "labels").ifPresent(labels -> metadata.put("labels", labels));
-    return ObjectValue.builder()
-        .put("apiVersion", ResourceClaimController.CLAIMS.apiVersion())
-        .put("kind", "ResourceClaim")
-        .put("metadata", metadata.build())
-        .put("spec", template.object("spec", "spec").orElse(ObjectValue.empty()))
-        .build();
+  static ResourceClaim of(Pod pod, String entry, ResourceClaimTemplate template) {
+    ObjectMeta given = template.spec().metadata();
+    OwnerReference owner = pod.asControllerRef().withBlockOwnerDeletion(Optional.empty());
+    return new ResourceClaim()
+        .withMetadata(
+            new ObjectMeta()
+                .withGenerateName(namePrefix(pod.name(), entry))
+                .withLabels(given.labels())
+                .withAnnotations(given.annotations().with(ENTRY, entry))
+                .withOwnerReferences(List.of(owner)))
+        .withSpec(template.spec().spec());
   }
 
   /// Returns the beginning of the claim's name. Both parts of a long one are shortened, so that

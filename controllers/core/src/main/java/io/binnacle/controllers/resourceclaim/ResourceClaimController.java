@@ -1,64 +1,62 @@
 package io.binnacle.controllers.resourceclaim;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.PodResourceClaim;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.claim.PodDeviceClaim;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.ApiObject;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.ResourceClaimTemplate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// Creates the ResourceClaims of pods from templates, and releases the claims of pods that have
 /// ended.
 ///
 /// It reconciles ResourceClaims and pods. The keys of pods have a prefix that no name can have.
-public final class ResourceClaimController implements Controller {
-  static final GroupVersionResource CLAIMS =
-      new GroupVersionResource("resource.k8s.io", "v1", "resourceclaims");
-  static final GroupVersionResource TEMPLATES =
-      new GroupVersionResource("resource.k8s.io", "v1", "resourceclaimtemplates");
+public final class ResourceClaimController implements TypedController {
   private static final String POD_PREFIX = "pod/";
-  private static final Function<ObjectValue, List<String>> CLAIMS_OF_POD =
-      ResourceClaimController::claimsOfPod;
-  private static final Function<ObjectValue, List<String>> TEMPLATES_OF_POD =
-      ResourceClaimController::templatesOfPod;
+  private static final Indexer<Pod> CLAIMS_OF_POD =
+      new Indexer<>(Pod.TYPE, ResourceClaimController::claimsOfPod);
+  private static final Indexer<Pod> TEMPLATES_OF_POD =
+      new Indexer<>(Pod.TYPE, ResourceClaimController::templatesOfPod);
 
-  private final Informer pods;
-  private final Informer claims;
-  private final Informer.Index podsByClaim;
-  private final Informer.Index podsByTemplate;
+  private final TypedInformer<Pod> pods;
+  private final TypedInformer<ResourceClaim> claims;
+  private final TypedInformer.Index<Pod> podsByClaim;
+  private final TypedInformer.Index<Pod> podsByTemplate;
   private final ResourceClaimCreation creation;
   private final ResourceClaimRelease release;
 
   public ResourceClaimController(PluginContext context) {
-    pods = context.informer(Pods.RESOURCE);
-    claims = context.informer(CLAIMS);
+    pods = TypedInformer.of(context, Pod.TYPE);
+    claims = TypedInformer.of(context, ResourceClaim.TYPE);
     podsByClaim = pods.index(CLAIMS_OF_POD);
     podsByTemplate = pods.index(TEMPLATES_OF_POD);
-    creation = new ResourceClaimCreation(claims, context.informer(TEMPLATES));
+    creation =
+        new ResourceClaimCreation(claims, TypedInformer.of(context, ResourceClaimTemplate.TYPE));
     release = new ResourceClaimRelease(pods);
   }
 
-  private static List<String> claimsOfPod(ObjectValue pod) {
-    return PodResourceClaim.keysOf(pod).stream().map(ObjectKey::toString).toList();
+  private static List<String> claimsOfPod(Pod pod) {
+    return PodDeviceClaim.keysOf(pod).stream().map(ObjectKey::toString).toList();
   }
 
-  private static List<String> templatesOfPod(ObjectValue pod) {
-    return PodResourceClaim.of(pod).stream()
+  private static List<String> templatesOfPod(Pod pod) {
+    return PodDeviceClaim.of(pod).stream()
         .flatMap(entry -> entry.template().stream())
-        .map(name -> new ObjectKey(ObjectMeta.namespace(pod), name).toString())
+        .map(name -> new ObjectKey(pod.namespace(), name).toString())
         .distinct()
         .toList();
   }
@@ -66,54 +64,51 @@ public final class ResourceClaimController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(Pods.RESOURCE, ResourceClaimController::podOrClaims),
-        ChangeTrigger.of(new Trigger(CLAIMS, this::claimAndPods)),
-        ChangeTrigger.of(new Trigger(TEMPLATES, template -> podKeys(podsByTemplate, template))));
+        Triggers.onChange(Pod.TYPE, ResourceClaimController::podOrClaims),
+        Triggers.of(ResourceClaim.TYPE, this::claimAndPods),
+        Triggers.of(ResourceClaimTemplate.TYPE, template -> podKeys(podsByTemplate, template)));
   }
 
   /// Returns the key of a pod that uses ResourceClaims, or those of the claims if the pod no longer
   /// needs them.
-  private static Collection<ObjectKey> podOrClaims(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    ObjectValue pod = after.or(() -> before).orElseThrow();
+  private static Collection<ObjectKey> podOrClaims(Optional<Pod> before, Optional<Pod> after) {
+    Pod pod = after.or(() -> before).orElseThrow();
     List<ObjectKey> keys = new ArrayList<>();
-    if (after.isEmpty() || PodResourceClaim.isDone(pod)) {
-      keys.addAll(PodResourceClaim.keysOf(pod));
-    } else if (!PodResourceClaim.of(pod).isEmpty()) {
+    if (after.isEmpty() || PodDeviceClaim.isDone(pod)) {
+      keys.addAll(PodDeviceClaim.keysOf(pod));
+    } else if (!PodDeviceClaim.of(pod).isEmpty()) {
       keys.add(podKey(pod));
     }
     before
-        .filter(replaced -> !ObjectMeta.uid(replaced).equals(ObjectMeta.uid(pod)))
-        .ifPresent(replaced -> keys.addAll(PodResourceClaim.keysOf(replaced)));
+        .filter(replaced -> !replaced.uid().equals(pod.uid()))
+        .ifPresent(replaced -> keys.addAll(PodDeviceClaim.keysOf(replaced)));
     return keys;
   }
 
-  private static ObjectKey podKey(ObjectValue pod) {
-    return new ObjectKey(ObjectMeta.namespace(pod), POD_PREFIX + ObjectMeta.name(pod));
+  private static ObjectKey podKey(Pod pod) {
+    return new ObjectKey(pod.namespace(), POD_PREFIX + pod.name());
   }
 
-  private static List<ObjectKey> podKeys(Informer.Index index, ObjectValue object) {
-    return index.get(ObjectMeta.key(object).toString()).stream()
+  private static List<ObjectKey> podKeys(TypedInformer.Index<Pod> index, ApiObject<?> object) {
+    return index.get(object.key().toString()).stream()
         .map(ResourceClaimController::podKey)
         .toList();
   }
 
-  private List<ObjectKey> claimAndPods(ObjectValue claim) {
+  private List<ObjectKey> claimAndPods(ResourceClaim claim) {
     List<ObjectKey> keys = new ArrayList<>(podKeys(podsByClaim, claim));
-    keys.add(ObjectMeta.key(claim));
+    keys.add(claim.key());
     return keys;
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     if (key.name().startsWith(POD_PREFIX)) {
       String name = key.name().substring(POD_PREFIX.length());
-      Optional<ObjectValue> pod =
-          pods.get(new ObjectKey(key.namespace(), name))
-              .filter(found -> !ObjectMeta.isBeingDeleted(found) && !Pods.hasEnded(found));
+      Optional<Pod> pod = pods.get(key.namespace(), name).filter(Pods::isActive);
       return pod.isPresent() ? creation.reconcile(pod.get(), client) : new Result.Done();
     }
-    Optional<ObjectValue> claim = claims.get(key);
+    Optional<ResourceClaim> claim = claims.get(key);
     if (claim.isPresent()) {
       release.reconcile(claim.get(), client);
     }

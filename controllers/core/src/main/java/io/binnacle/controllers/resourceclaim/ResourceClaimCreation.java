@@ -1,54 +1,55 @@
 package io.binnacle.controllers.resourceclaim;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.meta.ResourceClaims;
-import io.binnacle.controllers.pod.PodClaims;
-import io.binnacle.controllers.pod.PodResourceClaim;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.claim.PodDeviceClaim;
+import io.binnacle.controllers.common.claim.ResourceClaims;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodResourceClaimStatus;
+import io.binnacle.views.core.v1.PodStatus;
+import io.binnacle.views.meta.v1.ObjectMeta;
+import io.binnacle.views.meta.v1.OwnerReference;
+import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.ResourceClaimTemplate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Creates the ResourceClaims that a pod needs from templates, and records their names in its
 /// status. Reserves the claims of pods that were assigned to a node without the scheduler.
 final class ResourceClaimCreation {
-  private static final String STATUSES = "resourceClaimStatuses";
-  private static final Function<ObjectValue, List<String>> OWNER = ResourceClaimCreation::ownerOf;
+  private static final Indexer<ResourceClaim> OWNER =
+      new Indexer<>(ResourceClaim.TYPE, ResourceClaimCreation::ownerOf);
 
-  private final Informer claims;
-  private final Informer templates;
-  private final Informer.Index claimsByOwner;
+  private final TypedInformer<ResourceClaim> claims;
+  private final TypedInformer<ResourceClaimTemplate> templates;
+  private final TypedInformer.Index<ResourceClaim> claimsByOwner;
 
-  ResourceClaimCreation(Informer claims, Informer templates) {
+  ResourceClaimCreation(
+      TypedInformer<ResourceClaim> claims, TypedInformer<ResourceClaimTemplate> templates) {
     this.claims = claims;
     this.templates = templates;
     claimsByOwner = claims.index(OWNER);
   }
 
-  private static List<String> ownerOf(ObjectValue claim) {
-    return OwnerReference.controllerOf(claim).map(OwnerReference::uid).stream().toList();
+  private static List<String> ownerOf(ResourceClaim claim) {
+    return claim.controllerRef().map(OwnerReference::uid).stream().toList();
   }
 
-  Result reconcile(ObjectValue pod, ControllerClient client) throws SpiException {
-    List<ObjectValue> created = new ArrayList<>();
-    for (PodResourceClaim entry : PodResourceClaim.of(pod)) {
+  Result reconcile(Pod pod, TypedClient client) throws SpiException {
+    List<PodResourceClaimStatus> created = new ArrayList<>();
+    for (PodDeviceClaim entry : PodDeviceClaim.of(pod)) {
       if (entry.template().isEmpty() || entry.isUnneeded() || hasClaim(pod, entry)) {
         continue;
       }
-      Optional<ObjectValue> claim = findOrCreate(pod, entry, client);
+      Optional<ResourceClaim> claim = findOrCreate(pod, entry, client);
       if (claim.isEmpty()) {
         String missing =
             "resource claim template \"%1$s\": resourceclaimtemplate.resource.k8s.io \"%1$s\" not found"
@@ -57,15 +58,14 @@ final class ResourceClaimCreation {
         return new Result.GiveUp(missing);
       }
       created.add(
-          ObjectValue.builder()
-              .put("name", entry.name())
-              .put("resourceClaimName", ObjectMeta.name(claim.get()))
-              .build());
+          new PodResourceClaimStatus()
+              .withName(entry.name())
+              .withResourceClaimName(claim.get().name()));
     }
     if (!created.isEmpty()) {
       applyStatuses(pod, created, client);
     }
-    if (!Pods.node(pod).isEmpty()) {
+    if (!pod.spec().nodeName().isEmpty()) {
       reserveClaims(pod, client);
     }
     return new Result.Done();
@@ -73,87 +73,76 @@ final class ResourceClaimCreation {
 
   /// Applies the new entries with the earlier ones, since an apply removes what it leaves out.
   private static void applyStatuses(
-      ObjectValue pod, List<ObjectValue> created, ControllerClient client) throws SpiException {
-    Map<String, Value> byName = new LinkedHashMap<>();
-    for (List<ObjectValue> statuses : List.of(pod.objects("status", STATUSES), created)) {
-      statuses.forEach(status -> byName.put(status.text("name").orElse(""), status));
-    }
-    ObjectValue metadata =
-        ObjectValue.builder()
-            .put("name", ObjectMeta.name(pod))
-            .put("namespace", ObjectMeta.namespace(pod))
-            .put("uid", ObjectMeta.uid(pod))
-            .build();
-    ObjectValue change =
-        ObjectValue.of("metadata", metadata)
-            .withAt(new ListValue(List.copyOf(byName.values())), "status", STATUSES);
-    var _ = client.apply(Pods.RESOURCE, "status", ObjectMeta.withType(change, Pods.KIND));
+      Pod pod, List<PodResourceClaimStatus> created, TypedClient client) throws SpiException {
+    Map<String, PodResourceClaimStatus> byName = new LinkedHashMap<>();
+    Stream.concat(pod.status().resourceClaimStatuses().stream(), created.stream())
+        .forEach(status -> byName.put(status.name(), status));
+    Pod change =
+        new Pod()
+            .withMetadata(
+                new ObjectMeta()
+                    .withName(pod.name())
+                    .withNamespace(pod.namespace())
+                    .withUid(pod.uid()))
+            .withStatus(new PodStatus().withResourceClaimStatuses(List.copyOf(byName.values())));
+    client.apply(change, "status");
   }
 
   /// Whether the claim that the pod's status names exists and is the pod's own.
-  private boolean hasClaim(ObjectValue pod, PodResourceClaim entry) {
-    return find(pod, entry).filter(claim -> PodClaims.wasCreatedFor(pod, claim)).isPresent();
+  private boolean hasClaim(Pod pod, PodDeviceClaim entry) {
+    return find(pod, entry).filter(claim -> claim.isControlledBy(pod)).isPresent();
   }
 
-  private Optional<ObjectValue> find(ObjectValue pod, PodResourceClaim entry) {
-    return entry
-        .claim()
-        .flatMap(name -> claims.get(new ObjectKey(ObjectMeta.namespace(pod), name)));
+  private Optional<ResourceClaim> find(Pod pod, PodDeviceClaim entry) {
+    return entry.claim().flatMap(name -> claims.get(pod.namespace(), name));
   }
 
   /// Returns the claim for an entry: one that exists but is missing in the pod's status, or a new
   /// one. The result is empty if a new claim is needed and its template does not exist.
-  private Optional<ObjectValue> findOrCreate(
-      ObjectValue pod, PodResourceClaim entry, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> existing =
-        claimsByOwner.get(ObjectMeta.uid(pod)).stream()
-            .filter(claim -> ObjectMeta.namespace(claim).equals(ObjectMeta.namespace(pod)))
+  private Optional<ResourceClaim> findOrCreate(Pod pod, PodDeviceClaim entry, TypedClient client)
+      throws SpiException {
+    Optional<ResourceClaim> existing =
+        claimsByOwner.get(pod.uid()).stream()
+            .filter(claim -> claim.namespace().equals(pod.namespace()))
             .filter(claim -> GeneratedClaim.entryOf(claim).equals(Optional.of(entry.name())))
             .findFirst();
-    String namespace = ObjectMeta.namespace(pod);
-    Optional<ObjectValue> template =
-        entry.template().flatMap(name -> templates.get(new ObjectKey(namespace, name)));
+    String namespace = pod.namespace();
+    Optional<ResourceClaimTemplate> template =
+        entry.template().flatMap(name -> templates.get(namespace, name));
     if (existing.isPresent() || template.isEmpty()) {
       return existing;
     }
     try {
       return Optional.of(
-          client.create(
-              ResourceClaimController.CLAIMS,
-              namespace,
-              GeneratedClaim.of(pod, entry.name(), template.get())));
+          client.create(namespace, GeneratedClaim.of(pod, entry.name(), template.get())));
     } catch (SpiException e) {
       report(pod, entry, "create ResourceClaim : " + e.getMessage(), client);
       throw e;
     }
   }
 
-  private static void report(
-      ObjectValue pod, PodResourceClaim entry, String message, ControllerClient client) {
+  private static void report(Pod pod, PodDeviceClaim entry, String message, TypedClient client) {
     client.recordEvent(
-        ObjectMeta.withType(pod, Pods.KIND),
+        pod,
         EventType.WARNING,
         "FailedResourceClaimCreation",
         "PodResourceClaim %s: %s".formatted(entry.name(), message));
   }
 
-  private void reserveClaims(ObjectValue pod, ControllerClient client) throws SpiException {
-    for (PodResourceClaim entry : PodResourceClaim.of(pod)) {
-      Optional<ObjectValue> claim = find(pod, entry).filter(found -> canReserve(found, pod, entry));
+  private void reserveClaims(Pod pod, TypedClient client) throws SpiException {
+    for (PodDeviceClaim entry : PodDeviceClaim.of(pod)) {
+      Optional<ResourceClaim> claim =
+          find(pod, entry).filter(found -> canReserve(found, pod, entry));
       if (claim.isPresent()) {
-        var _ =
-            client.update(
-                ResourceClaimController.CLAIMS,
-                "status",
-                ResourceClaims.withReservation(claim.get(), pod));
+        client.updateStatus(ResourceClaims.withReservation(claim.get(), pod));
       }
     }
   }
 
-  private static boolean canReserve(ObjectValue claim, ObjectValue pod, PodResourceClaim entry) {
+  private static boolean canReserve(ResourceClaim claim, Pod pod, PodDeviceClaim entry) {
     return ResourceClaims.isAllocated(claim)
         && !ResourceClaims.isFull(claim)
         && !ResourceClaims.isReservedFor(claim, pod)
-        && (entry.template().isEmpty() || PodClaims.wasCreatedFor(pod, claim));
+        && (entry.template().isEmpty() || claim.isControlledBy(pod));
   }
 }

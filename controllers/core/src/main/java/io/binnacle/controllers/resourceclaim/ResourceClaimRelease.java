@@ -1,19 +1,17 @@
 package io.binnacle.controllers.resourceclaim;
 
-import io.binnacle.controllers.meta.Finalizers;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.meta.ResourceClaims;
-import io.binnacle.controllers.pod.PodResourceClaim;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.claim.PodDeviceClaim;
+import io.binnacle.controllers.common.claim.ResourceClaims;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.DeleteOptions;
+import io.binnacle.views.meta.v1.OwnerReference;
+import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.ResourceClaimConsumerReference;
+import io.binnacle.views.resource.v1.ResourceClaimStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,75 +19,72 @@ import java.util.Optional;
 /// Removes the reservations of pods that have ended from ResourceClaims, frees the devices after
 /// the last one, and deletes claims that were created for such a pod.
 final class ResourceClaimRelease {
-  private static final GroupVersionResource CLAIMS = ResourceClaimController.CLAIMS;
 
-  private final Informer pods;
+  private final TypedInformer<Pod> pods;
 
-  ResourceClaimRelease(Informer pods) {
+  ResourceClaimRelease(TypedInformer<Pod> pods) {
     this.pods = pods;
   }
 
-  void reconcile(ObjectValue claim, ControllerClient client) throws SpiException {
-    List<ObjectValue> reservations = claim.objects("status", "reservedFor");
-    List<Value> remaining = new ArrayList<>();
-    for (ObjectValue reservation : reservations) {
-      if (isNeeded(ObjectMeta.namespace(claim), reservation, client)) {
+  void reconcile(ResourceClaim claim, TypedClient client) throws SpiException {
+    List<ResourceClaimConsumerReference> reservations = claim.status().reservedFor();
+    List<ResourceClaimConsumerReference> remaining = new ArrayList<>();
+    for (ResourceClaimConsumerReference reservation : reservations) {
+      if (isNeeded(claim.namespace(), reservation, client)) {
         remaining.add(reservation);
       }
     }
     boolean isFreed = remaining.size() < reservations.size();
-    if (isFreed || (remaining.isEmpty() && ObjectMeta.isBeingDeleted(claim))) {
+    if (isFreed || (remaining.isEmpty() && claim.isBeingDeleted())) {
       saveReservations(claim, remaining, client);
     }
-    if (remaining.isEmpty() && !ObjectMeta.isBeingDeleted(claim) && isForEndedPod(claim)) {
-      client.delete(CLAIMS, ObjectMeta.key(claim), ObjectValue.empty());
+    if (remaining.isEmpty() && !claim.isBeingDeleted() && isForEndedPod(claim)) {
+      client.delete(ResourceClaim.TYPE, claim.key(), new DeleteOptions());
     }
   }
 
   /// Whether a consumer still needs a claim. This is assumed of consumers that are not pods.
-  private boolean isNeeded(String namespace, ObjectValue reservation, ControllerClient client)
+  private boolean isNeeded(
+      String namespace, ResourceClaimConsumerReference reservation, TypedClient client)
       throws SpiException {
-    if (!reservation.text("apiGroup").orElse("").isEmpty()
-        || !reservation.hasTextAt("pods", "resource")) {
+    if (!reservation.apiGroup().isEmpty() || !reservation.resource().equals("pods")) {
       return true;
     }
-    ObjectKey key = new ObjectKey(namespace, reservation.text("name").orElse(""));
-    Optional<String> uid = reservation.text("uid");
-    Optional<ObjectValue> cached =
-        pods.get(key).filter(pod -> uid.equals(Optional.of(ObjectMeta.uid(pod))));
+    ObjectKey key = new ObjectKey(namespace, reservation.name());
+    String uid = reservation.uid();
+    Optional<Pod> cached = pods.get(key).filter(pod -> uid.equals(pod.uid()));
     // A new pod may not have reached the informer yet, which may still have one of the same name.
-    Optional<ObjectValue> pod = cached.isPresent() ? cached : client.fetch(Pods.RESOURCE, key, "");
-    return pod.filter(found -> uid.equals(Optional.of(ObjectMeta.uid(found))))
-        .filter(found -> !PodResourceClaim.isDone(found))
+    Optional<Pod> pod = cached.isPresent() ? cached : client.fetch(Pod.TYPE, key);
+    return pod.filter(found -> uid.equals(found.uid()))
+        .filter(found -> !PodDeviceClaim.isDone(found))
         .isPresent();
   }
 
   /// Saves the remaining reservations. If there are none, the devices are freed for other claims.
   private static void saveReservations(
-      ObjectValue claim, List<Value> remaining, ControllerClient client) throws SpiException {
-    boolean isProtected = Finalizers.has(claim, ResourceClaims.FINALIZER);
-    ObjectValue changed =
-        remaining.isEmpty()
-            ? claim.withoutAt("status", "reservedFor")
-            : claim.withAt(new ListValue(remaining), "status", "reservedFor");
+      ResourceClaim claim, List<ResourceClaimConsumerReference> remaining, TypedClient client)
+      throws SpiException {
+    boolean isProtected = claim.hasFinalizer(ResourceClaims.FINALIZER);
+    ResourceClaim changed = claim.withStatus(status -> status.withReservedFor(remaining));
     if (remaining.isEmpty() && isProtected) {
-      changed = changed.withoutAt("status", "allocation");
+      changed = changed.withStatus(ResourceClaimStatus::withoutAllocation);
     }
-    ObjectValue saved = changed.equals(claim) ? claim : client.update(CLAIMS, "status", changed);
+    ResourceClaim saved = changed.equals(claim) ? claim : client.updateStatus(changed);
     if (isProtected && !ResourceClaims.isAllocated(saved)) {
-      var _ = client.update(CLAIMS, "", Finalizers.without(saved, ResourceClaims.FINALIZER));
+      client.update(saved.withoutFinalizer(ResourceClaims.FINALIZER));
     }
   }
 
   /// Whether a claim was created for a pod that has ended. The garbage collector deletes the claims
   /// of deleted pods.
-  private boolean isForEndedPod(ObjectValue claim) {
+  private boolean isForEndedPod(ResourceClaim claim) {
     Optional<OwnerReference> owner =
-        OwnerReference.controllerOf(claim).filter(found -> found.kind().equals(Pods.KIND));
+        claim
+            .controllerRef()
+            .filter(found -> found.apiVersion().equals("v1") && found.kind().equals("Pod"));
     return owner
-        .flatMap(found -> pods.get(new ObjectKey(ObjectMeta.namespace(claim), found.name())))
-        .filter(
-            pod -> ObjectMeta.uid(pod).equals(owner.get().uid()) && PodResourceClaim.isDone(pod))
+        .flatMap(found -> pods.get(claim.namespace(), found.name()))
+        .filter(pod -> pod.uid().equals(owner.get().uid()) && PodDeviceClaim.isDone(pod))
         .isPresent();
   }
 }

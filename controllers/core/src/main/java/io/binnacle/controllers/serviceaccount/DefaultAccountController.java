@@ -1,60 +1,52 @@
 package io.binnacle.controllers.serviceaccount;
 
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Namespace;
+import io.binnacle.views.core.v1.ServiceAccount;
 import java.util.List;
 
 /// Creates the service account `default` in each namespace, which pods use unless they name
 /// another.
-public final class DefaultAccountController implements Controller {
-  static final GroupVersionResource ACCOUNTS = GroupVersionResource.core("serviceaccounts");
-  private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
+public final class DefaultAccountController implements TypedController {
   private static final String DEFAULT = "default";
 
-  private final Informer namespaces;
-  private final Informer accounts;
+  private final TypedInformer<Namespace> namespaces;
+  private final TypedInformer<ServiceAccount> accounts;
 
   public DefaultAccountController(PluginContext context) {
-    this.namespaces = context.informer(NAMESPACES);
-    this.accounts = context.informer(ACCOUNTS);
+    this.namespaces = TypedInformer.of(context, Namespace.TYPE);
+    this.accounts = TypedInformer.of(context, ServiceAccount.TYPE);
   }
 
   @Override
-  public List<Trigger> triggers() {
+  public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        Trigger.self(NAMESPACES),
-        new Trigger(
-            ACCOUNTS,
+        Triggers.self(Namespace.TYPE),
+        Triggers.of(
+            ServiceAccount.TYPE,
             account ->
-                ObjectMeta.name(account).equals(DEFAULT)
-                    ? List.of(new ObjectKey("", ObjectMeta.namespace(account)))
+                account.name().equals(DEFAULT)
+                    ? List.of(new ObjectKey("", account.namespace()))
                     : List.of()));
   }
 
   @Override
-  public Result reconcile(ObjectKey namespace, ControllerClient client) throws SpiException {
-    if (isActive(namespace) && accounts.get(new ObjectKey(namespace.name(), DEFAULT)).isEmpty()) {
-      ObjectValue account =
-          ObjectValue.builder()
-              .put("apiVersion", "v1")
-              .put("kind", "ServiceAccount")
-              .put("metadata", ObjectValue.of("name", Value.of(DEFAULT)))
-              .build();
+  public Result reconcile(ObjectKey namespace, TypedClient client) throws SpiException {
+    if (isActive(namespace) && accounts.get(namespace.name(), DEFAULT).isEmpty()) {
+
       try {
-        var _ = client.create(ACCOUNTS, namespace.name(), account);
+        client.create(namespace.name(), new ServiceAccount().withName(DEFAULT));
       } catch (ApiFailure e) {
         if (e.kind() != ErrorKind.CONFLICT && !ApiFailures.isNamespaceTerminating(e)) {
           throw e;
@@ -67,7 +59,7 @@ public final class DefaultAccountController implements Controller {
   private boolean isActive(ObjectKey namespace) {
     return namespaces
         .get(namespace)
-        .filter(object -> object.hasTextAt("Active", "status", "phase"))
+        .filter(object -> object.status().phase().equals("Active"))
         .isPresent();
   }
 }

@@ -1,24 +1,29 @@
 package io.binnacle.controllers.serviceaccount;
 
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ConfigMap;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Secret;
+import io.binnacle.views.core.v1.ServiceAccount;
+import io.binnacle.views.meta.v1.DeleteOptions;
+import io.binnacle.views.meta.v1.ObjectMeta;
+import io.binnacle.views.meta.v1.Preconditions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,9 +33,7 @@ import java.util.Optional;
 
 /// Invalidates and later deletes the tokens that older releases of Kubernetes have created for each
 /// service account, if they have not been used for a long time. Runs once a day.
-public final class LegacyTokenCleaner implements Controller {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
-  private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
+public final class LegacyTokenCleaner implements TypedController {
 
   /// The ConfigMap with the date since which the use of legacy tokens has been recorded.
   private static final ObjectKey TRACKING =
@@ -38,9 +41,9 @@ public final class LegacyTokenCleaner implements Controller {
 
   private static final Duration INTERVAL = Duration.ofDays(1);
 
-  private final Informer secrets;
-  private final Informer accounts;
-  private final Informer pods;
+  private final TypedInformer<Secret> secrets;
+  private final TypedInformer<ServiceAccount> accounts;
+  private final TypedInformer<Pod> pods;
   private final Clock clock;
   private final Duration period;
 
@@ -58,9 +61,9 @@ public final class LegacyTokenCleaner implements Controller {
   }
 
   public LegacyTokenCleaner(Settings settings, PluginContext context) {
-    this.secrets = context.informer(TokenController.SECRETS);
-    this.accounts = context.informer(DefaultAccountController.ACCOUNTS);
-    this.pods = context.informer(PODS);
+    this.secrets = TypedInformer.of(context, Secret.TYPE);
+    this.accounts = TypedInformer.of(context, ServiceAccount.TYPE);
+    this.pods = TypedInformer.of(context, Pod.TYPE);
     this.clock = context.clock();
     this.period = settings.legacyServiceAccountTokenCleanUpPeriod();
   }
@@ -71,18 +74,18 @@ public final class LegacyTokenCleaner implements Controller {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     Instant now = clock.instant();
     Optional<Instant> trackedSince =
         client
-            .fetch(CONFIG_MAPS, TRACKING, "")
-            .flatMap(tracking -> tracking.text("data", "since"))
+            .fetch(ConfigMap.TYPE, TRACKING)
+            .flatMap(tracking -> tracking.data().find("since"))
             .filter(LegacyTokenUse::isDate)
             .map(
                 date -> LocalDate.parse(date).plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant());
     if (trackedSince.filter(since -> !now.isBefore(since.plus(period))).isPresent()) {
       LegacyTokenUse use = new LegacyTokenUse(now, period);
-      for (ObjectValue secret : secrets.list("")) {
+      for (Secret secret : secrets.list()) {
         if (TokenSecret.isToken(secret)) {
           clean(secret, use, client);
         }
@@ -91,35 +94,23 @@ public final class LegacyTokenCleaner implements Controller {
     return new Result.Again(INTERVAL);
   }
 
-  private void clean(ObjectValue secret, LegacyTokenUse use, ControllerClient client)
-      throws SpiException {
+  private void clean(Secret secret, LegacyTokenUse use, TypedClient client) throws SpiException {
     LegacyTokenUse.Verdict verdict = use.verdictOn(secret);
     if (verdict == LegacyTokenUse.Verdict.KEEP || !isGenerated(secret) || isUsedByPod(secret)) {
       return;
     }
-    ObjectKey key = ObjectMeta.key(secret);
+
     try {
       if (verdict == LegacyTokenUse.Verdict.DELETE) {
-        Value version = secret.at("metadata", "resourceVersion").orElse(Value.of(""));
-        client.delete(
-            TokenController.SECRETS,
-            key,
-            ObjectValue.of("preconditions", ObjectValue.of("resourceVersion", version)));
+        Preconditions unchanged =
+            new Preconditions().withResourceVersion(secret.metadata().resourceVersion());
+        client.delete(Secret.TYPE, secret.key(), new DeleteOptions().withPreconditions(unchanged));
       } else {
-        ObjectValue metadata =
-            ObjectValue.builder()
-                .put("uid", ObjectMeta.uid(secret))
-                .put(
-                    "labels",
-                    ObjectValue.of(
-                        LegacyTokenUse.INVALID_SINCE, Value.of(LegacyTokenUse.date(use.now()))))
-                .build();
-        var _ =
-            client.patch(
-                TokenController.SECRETS,
-                key,
-                "",
-                Patch.merge(ObjectValue.of("metadata", metadata)));
+        Secret change =
+            Secret.of(ObjectValue.empty())
+                .withMetadata(new ObjectMeta().withUid(secret.uid()))
+                .withLabel(LegacyTokenUse.INVALID_SINCE, LegacyTokenUse.date(use.now()));
+        client.patch(secret, "", Patch.merge(change.json()));
       }
     } catch (ApiFailure e) {
       if (!ApiFailures.isNotFound(e) && e.kind() != ErrorKind.CONFLICT) {
@@ -130,22 +121,21 @@ public final class LegacyTokenCleaner implements Controller {
 
   /// Whether Kubernetes itself has created the token: in this case the service account lists the
   /// Secret.
-  private boolean isGenerated(ObjectValue secret) {
-    String name = ObjectMeta.annotation(secret, TokenSecret.ACCOUNT_NAME).orElse("");
-    String uid = ObjectMeta.annotation(secret, TokenSecret.ACCOUNT_UID).orElse("");
+  private boolean isGenerated(Secret secret) {
+    String name = secret.annotation(TokenSecret.ACCOUNT_NAME).orElse("");
+    String uid = secret.annotation(TokenSecret.ACCOUNT_UID).orElse("");
     return accounts
-        .get(new ObjectKey(ObjectMeta.namespace(secret), name))
-        .filter(account -> uid.isEmpty() || uid.equals(ObjectMeta.uid(account)))
+        .get(secret.namespace(), name)
+        .filter(account -> uid.isEmpty() || uid.equals(account.uid()))
         .stream()
-        .flatMap(account -> account.objects("secrets").stream())
-        .anyMatch(reference -> reference.hasTextAt(ObjectMeta.name(secret), "name"));
+        .flatMap(account -> account.secrets().stream())
+        .anyMatch(reference -> reference.name().equals(secret.name()));
   }
 
   /// Whether a pod names the Secret anywhere: as a volume, in a variable or otherwise.
-  private boolean isUsedByPod(ObjectValue secret) {
-    return pods.list(ObjectMeta.namespace(secret)).stream()
-        .flatMap(pod -> pod.object("spec").stream())
-        .anyMatch(spec -> contains(spec, ObjectMeta.name(secret)));
+  private boolean isUsedByPod(Secret secret) {
+    return pods.list(secret.namespace()).stream()
+        .anyMatch(pod -> contains(pod.spec().json(), secret.name()));
   }
 
   private static boolean contains(Value value, String text) {

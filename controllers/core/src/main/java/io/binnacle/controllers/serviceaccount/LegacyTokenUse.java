@@ -1,7 +1,7 @@
 package io.binnacle.controllers.serviceaccount;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.views.core.v1.Secret;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,19 +27,21 @@ record LegacyTokenUse(Instant now, Duration period) {
   }
 
   /// @param secret the Secret of a token that Kubernetes itself has created
-  Verdict verdictOn(ObjectValue secret) {
+  Verdict verdictOn(Secret secret) {
     String oldest = date(now.minus(period));
     boolean isOld =
-        ObjectMeta.created(secret)
+        secret
+            .metadata()
+            .creationTimestamp()
             .filter(created -> created.isBefore(now.minus(period)))
             .isPresent();
-    Optional<String> lastUsed = label(secret, LAST_USED);
+    Optional<String> lastUsed = secret.label(LAST_USED);
     boolean isUnused =
         lastUsed.isEmpty() || (isDate(lastUsed.get()) && lastUsed.get().compareTo(oldest) < 0);
-    if (!isOld || !isUnused || ObjectMeta.isBeingDeleted(secret) || !isLegacy(secret)) {
+    if (!isOld || !isUnused || secret.isBeingDeleted() || !isLegacy(secret)) {
       return Verdict.KEEP;
     }
-    Optional<String> invalidSince = label(secret, INVALID_SINCE).filter(LegacyTokenUse::isDate);
+    Optional<String> invalidSince = secret.label(INVALID_SINCE).filter(LegacyTokenUse::isDate);
     if (invalidSince.isEmpty()) {
       return Verdict.INVALIDATE;
     }
@@ -48,9 +50,9 @@ record LegacyTokenUse(Instant now, Duration period) {
 
   /// Whether kube-controller-manager has created the token. This server does not record the use of
   /// the tokens that it creates itself, so these never count as unused.
-  private static boolean isLegacy(ObjectValue secret) {
+  private static boolean isLegacy(Secret secret) {
     try {
-      byte[] token = Base64.getDecoder().decode(secret.text("data", TokenSecret.TOKEN).orElse(""));
+      byte[] token = secret.data().getOrDefault(TokenSecret.TOKEN, Bytes.empty()).toArray();
       String[] parts = new String(token, StandardCharsets.US_ASCII).split("\\.", -1);
       return parts.length == 3
           && new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8)
@@ -58,10 +60,6 @@ record LegacyTokenUse(Instant now, Duration period) {
     } catch (IllegalArgumentException malformed) {
       return false;
     }
-  }
-
-  private static Optional<String> label(ObjectValue secret, String name) {
-    return ObjectMeta.labels(secret).text(name);
   }
 
   static String date(Instant time) {

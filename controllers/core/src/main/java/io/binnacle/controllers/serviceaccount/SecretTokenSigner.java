@@ -1,11 +1,13 @@
 package io.binnacle.controllers.serviceaccount;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.SortedJson;
 import io.binnacle.files.PemFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.ApiObject;
+import io.binnacle.views.core.v1.Secret;
+import io.binnacle.views.core.v1.ServiceAccount;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -58,10 +60,10 @@ final class SecretTokenSigner {
   }
 
   /// Returns a token of a service account that is bound to a Secret.
-  String sign(ObjectValue account, ObjectValue secret) throws SpiException {
+  String sign(ServiceAccount account, Secret secret) throws SpiException {
     ObjectValue binding =
         ObjectValue.builder()
-            .put("namespace", ObjectMeta.namespace(account))
+            .put("namespace", account.namespace())
             .put("secret", reference(secret))
             .put("serviceaccount", reference(account))
             .build();
@@ -70,12 +72,7 @@ final class SecretTokenSigner {
             .put("iat", clock.instant().getEpochSecond())
             .put("iss", issuer)
             .put("kubernetes.io", binding)
-            .put(
-                "sub",
-                "system:serviceaccount:"
-                    + ObjectMeta.namespace(account)
-                    + ":"
-                    + ObjectMeta.name(account))
+            .put("sub", "system:serviceaccount:" + account.namespace() + ":" + account.name())
             .build();
     String input = encode(ObjectValue.of("alg", Value.of(algorithm.name()))) + "." + encode(claims);
     try {
@@ -89,11 +86,8 @@ final class SecretTokenSigner {
     }
   }
 
-  private static ObjectValue reference(ObjectValue object) {
-    return ObjectValue.builder()
-        .put("name", ObjectMeta.name(object))
-        .put("uid", ObjectMeta.uid(object))
-        .build();
+  private static ObjectValue reference(ApiObject<?> object) {
+    return ObjectValue.builder().put("name", object.name()).put("uid", object.uid()).build();
   }
 
   private static String encode(ObjectValue json) {

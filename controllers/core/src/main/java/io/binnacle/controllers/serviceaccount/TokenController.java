@@ -1,63 +1,59 @@
 package io.binnacle.controllers.serviceaccount;
 
-import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ObjectReference;
+import io.binnacle.views.core.v1.Secret;
+import io.binnacle.views.core.v1.ServiceAccount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /// Adds a token to each Secret that a user creates for a service account, and deletes the Secret
 /// together with the account.
-final class TokenController implements Controller {
-  static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
-  private static final GroupVersionResource ACCOUNTS = DefaultAccountController.ACCOUNTS;
+final class TokenController implements TypedController {
 
   /// The account of a token's Secret, with its namespace.
-  private static final Function<ObjectValue, List<String>> ACCOUNT = TokenController::accountOf;
+  private static final Indexer<Secret> ACCOUNT =
+      new Indexer<>(Secret.TYPE, TokenController::accountOf);
 
-  private final Informer secrets;
-  private final Informer accounts;
-  private final Informer.Index secretsByAccount;
+  private final TypedInformer<Secret> secrets;
+  private final TypedInformer<ServiceAccount> accounts;
+  private final TypedInformer.Index<Secret> secretsByAccount;
 
   /// The metadata of deleted token Secrets, until their accounts no longer list them.
-  private final Map<ObjectKey, ObjectValue> deletedTokens = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, Secret> deletedTokens = new ConcurrentHashMap<>();
 
   private volatile Optional<TokenSecret> content = Optional.empty();
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   /// [#setContent] must be called before the controller runs.
   TokenController(PluginContext context) {
-    this.secrets = context.informer(SECRETS);
-    this.accounts = context.informer(ACCOUNTS);
+    this.secrets = TypedInformer.of(context, Secret.TYPE);
+    this.accounts = TypedInformer.of(context, ServiceAccount.TYPE);
     this.secretsByAccount = secrets.index(ACCOUNT);
   }
 
-  /// Sets what Secrets are filled with, and gives those that exist the current authorities.
+  /// Sets what Secrets are filled with, and gives those that exist the current CA bundle.
   void setContent(TokenSecret newContent) {
     content = Optional.of(newContent);
     queue.ifPresent(
         reconcileQueue ->
-            secrets.list("").stream()
+            secrets.list().stream()
                 .filter(TokenSecret::isToken)
-                .forEach(secret -> reconcileQueue.add(ObjectMeta.key(secret))));
+                .forEach(secret -> reconcileQueue.add(secret.key())));
   }
 
   @Override
@@ -65,41 +61,37 @@ final class TokenController implements Controller {
     queue = Optional.of(newQueue);
   }
 
-  private static List<String> accountOf(ObjectValue secret) {
+  private static List<String> accountOf(Secret secret) {
     return TokenSecret.isToken(secret) ? List.of(accountKey(secret).toString()) : List.of();
   }
 
-  private static ObjectKey accountKey(ObjectValue secret) {
+  private static ObjectKey accountKey(Secret secret) {
     return new ObjectKey(
-        ObjectMeta.namespace(secret),
-        ObjectMeta.annotation(secret, TokenSecret.ACCOUNT_NAME).orElse(""));
+        secret.namespace(), secret.annotation(TokenSecret.ACCOUNT_NAME).orElse(""));
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(SECRETS, this::secretChanged),
-        ChangeTrigger.of(
-            new Trigger(
-                ACCOUNTS,
-                account ->
-                    secretsByAccount.get(ObjectMeta.key(account).toString()).stream()
-                        .map(ObjectMeta::key)
-                        .toList())));
+        Triggers.onChange(Secret.TYPE, this::secretChanged),
+        Triggers.of(
+            ServiceAccount.TYPE,
+            account ->
+                secretsByAccount.get(account.key().toString()).stream().map(Secret::key).toList()));
   }
 
-  private List<ObjectKey> secretChanged(Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    Optional<ObjectValue> token = after.or(() -> before).filter(TokenSecret::isToken);
+  private List<ObjectKey> secretChanged(Optional<Secret> before, Optional<Secret> after) {
+    Optional<Secret> token = after.or(() -> before).filter(TokenSecret::isToken);
     if (after.isEmpty()) {
-      token.ifPresent(secret -> deletedTokens.put(ObjectMeta.key(secret), secret.without("data")));
+      token.ifPresent(secret -> deletedTokens.put(secret.key(), secret.withData(Map.of())));
     }
-    return token.map(ObjectMeta::key).stream().toList();
+    return token.map(Secret::key).stream().toList();
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> secret = secrets.get(key);
-    ObjectValue deleted = deletedTokens.get(key);
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<Secret> secret = secrets.get(key);
+    Secret deleted = deletedTokens.get(key);
     if (deleted != null) {
       if (secret.isEmpty()) {
         removeReference(deleted, client);
@@ -108,13 +100,13 @@ final class TokenController implements Controller {
     }
     if (secret.filter(TokenSecret::isToken).isPresent()
         && !accountKey(secret.get()).name().isEmpty()) {
-      Optional<ObjectValue> account = findAccount(secret.get(), client);
+      Optional<ServiceAccount> account = findAccount(secret.get(), client);
       if (account.isEmpty()) {
         delete(secret.get(), client);
       } else {
-        ObjectValue completed = content.orElseThrow().complete(secret.get(), account.get());
+        Secret completed = content.orElseThrow().complete(secret.get(), account.get());
         if (!completed.equals(secret.get())) {
-          var _ = client.update(SECRETS, "", completed);
+          client.update(completed);
         }
       }
     }
@@ -123,47 +115,43 @@ final class TokenController implements Controller {
 
   /// Returns the account that a Secret names; empty if the account was replaced by another with the
   /// same name.
-  private Optional<ObjectValue> findAccount(ObjectValue secret, ControllerClient client)
+  private Optional<ServiceAccount> findAccount(Secret secret, TypedClient client)
       throws SpiException {
     ObjectKey key = accountKey(secret);
-    Optional<ObjectValue> cached =
+    Optional<ServiceAccount> cached =
         accounts.get(key).filter(account -> isAccountOf(secret, account));
     return cached.isPresent()
         ? cached
-        : client.fetch(ACCOUNTS, key, "").filter(account -> isAccountOf(secret, account));
+        : client.fetch(ServiceAccount.TYPE, key).filter(account -> isAccountOf(secret, account));
   }
 
-  private static boolean isAccountOf(ObjectValue secret, ObjectValue account) {
-    String uid = ObjectMeta.annotation(secret, TokenSecret.ACCOUNT_UID).orElse("");
-    return uid.isEmpty() || uid.equals(ObjectMeta.uid(account));
+  private static boolean isAccountOf(Secret secret, ServiceAccount account) {
+    String uid = secret.annotation(TokenSecret.ACCOUNT_UID).orElse("");
+    return uid.isEmpty() || uid.equals(account.uid());
   }
 
-  private static void delete(ObjectValue secret, ControllerClient client) throws SpiException {
-    ObjectValue sameObject = ObjectValue.of("uid", Value.of(ObjectMeta.uid(secret)));
+  private static void delete(Secret secret, TypedClient client) throws SpiException {
+
     try {
-      client.delete(SECRETS, ObjectMeta.key(secret), ObjectValue.of("preconditions", sameObject));
+      client.delete(secret);
     } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e) && e.kind() != ErrorKind.CONFLICT) {
+      if (e.kind() != ErrorKind.CONFLICT) {
         throw e;
       }
     }
   }
 
   /// Removes a deleted Secret from the `secrets` of its account.
-  private void removeReference(ObjectValue secret, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> account =
+  private void removeReference(Secret secret, TypedClient client) throws SpiException {
+    Optional<ServiceAccount> account =
         accounts.get(accountKey(secret)).filter(found -> isAccountOf(secret, found));
-    List<ObjectValue> references = account.map(found -> found.objects("secrets")).orElse(List.of());
-    List<Value> others =
-        references.stream()
-            .filter(reference -> !reference.hasTextAt(ObjectMeta.name(secret), "name"))
-            .<Value>map(reference -> reference)
-            .toList();
+    List<ObjectReference> references =
+        account.<List<ObjectReference>>map(ServiceAccount::secrets).orElse(List.of());
+    List<ObjectReference> others =
+        references.stream().filter(reference -> !reference.name().equals(secret.name())).toList();
     // The informer also lacks a Secret that cannot be decrypted; reading that one fails.
-    if (others.size() < references.size()
-        && client.get(SECRETS, ObjectMeta.key(secret)).isEmpty()) {
-      var _ =
-          client.update(ACCOUNTS, "", account.orElseThrow().with("secrets", new ListValue(others)));
+    if (others.size() < references.size() && client.get(Secret.TYPE, secret.key()).isEmpty()) {
+      client.update(account.orElseThrow().withSecrets(others));
     }
   }
 }

@@ -47,16 +47,16 @@ public final class TokenControllerFactory implements ControllerFactory<TokenSett
             .or(() -> serverKeys.map(keys -> keys.resolve("sa.key")))
             .orElseThrow(
                 () -> SpiException.misconfigured("service-account-private-key-file: is required"));
-    Optional<Path> authority =
+    Optional<Path> caFile =
         settings.rootCaFile().or(() -> serverKeys.map(keys -> keys.resolve("ca.crt")));
     TokenController controller = new TokenController(context);
     var _ =
         context.watchFiles(
-            Stream.concat(Stream.of(key), authority.stream()).toList(),
+            Stream.concat(Stream.of(key), caFile.stream()).toList(),
             () -> {
               TokenSecret content =
                   new TokenSecret(
-                      authority.isPresent() ? Optional.of(read(authority.get())) : Optional.empty(),
+                      caFile.isPresent() ? Optional.of(read(caFile.get())) : Optional.empty(),
                       SecretTokenSigner.read(key, issuer, context.clock()));
               controller.setContent(content);
               return content;

@@ -1,23 +1,29 @@
 package io.binnacle.controllers.volumeattachment;
 
 import io.binnacle.controllers.meta.ConcurrentCalls;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.volumeattachment.WantedVolumes.Wanted;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.meta.v1.DeleteOptions;
+import io.binnacle.views.storage.v1.CSIDriver;
+import io.binnacle.views.storage.v1.VolumeAttachment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -25,25 +31,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Creates and deletes the VolumeAttachments of nodes, and writes to the status of nodes which
 /// volumes are attached. It reconciles nodes, and detaches only [KnownVolumes].
-public final class AttachDetachController implements Controller {
-  private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
-  private static final Function<ObjectValue, List<String>> NODE_OF_ATTACHMENT =
-      AttachDetachController::nodeOfAttachment;
-  private static final Function<ObjectValue, List<String>> VOLUME_OF_ATTACHMENT =
-      AttachDetachController::volumeOfAttachment;
-  private static final Function<ObjectValue, List<String>> IN_TREE_VOLUMES =
-      InTreeAttachment::statusNamesOn;
+public final class AttachDetachController implements TypedController {
+  private static final Indexer<VolumeAttachment> NODE_OF_ATTACHMENT =
+      new Indexer<>(VolumeAttachment.TYPE, AttachDetachController::nodeOfAttachment);
+  private static final Indexer<VolumeAttachment> VOLUME_OF_ATTACHMENT =
+      new Indexer<>(VolumeAttachment.TYPE, AttachDetachController::volumeOfAttachment);
+  private static final Indexer<Node> IN_TREE_VOLUMES =
+      new Indexer<>(Node.TYPE, InTreeAttachment::statusNamesOn);
 
-  private final Informer nodes;
-  private final Informer.Index nodesByInTreeVolume;
-  private final Informer.Index attachmentsByNode;
-  private final Informer.Index attachmentsByVolume;
+  private final TypedInformer<Node> nodes;
+  private final TypedInformer.Index<Node> nodesByInTreeVolume;
+  private final TypedInformer.Index<VolumeAttachment> attachmentsByNode;
+  private final TypedInformer.Index<VolumeAttachment> attachmentsByVolume;
   private final WantedVolumes wantedVolumes;
   private final KnownVolumes knownVolumes;
   private final DetachPolicy detachPolicy;
@@ -54,26 +58,25 @@ public final class AttachDetachController implements Controller {
   public record Settings(@Default("false") boolean disableForceDetachOnTimeout) {}
 
   public AttachDetachController(Settings settings, PluginContext context) {
-    nodes = context.informer(NODES);
+    nodes = TypedInformer.of(context, Node.TYPE);
     nodesByInTreeVolume = nodes.index(IN_TREE_VOLUMES);
-    Informer attachments = context.informer(Attachment.RESOURCE);
+    TypedInformer<VolumeAttachment> attachments = TypedInformer.of(context, VolumeAttachment.TYPE);
     attachmentsByNode = attachments.index(NODE_OF_ATTACHMENT);
     attachmentsByVolume = attachments.index(VOLUME_OF_ATTACHMENT);
     wantedVolumes = new WantedVolumes(context);
-    knownVolumes = new KnownVolumes(context.informer(WantedVolumes.VOLUMES));
+    knownVolumes = new KnownVolumes(TypedInformer.of(context, PersistentVolume.TYPE));
     detachPolicy = new DetachPolicy(context.clock(), !settings.disableForceDetachOnTimeout());
   }
 
-  private static List<String> nodeOfAttachment(ObjectValue attachment) {
-    return attachment.text("spec", "nodeName").stream().toList();
+  private static List<String> nodeOfAttachment(VolumeAttachment attachment) {
+    return List.of(attachment.spec().nodeName());
   }
 
   /// Returns the name of the PersistentVolume, or the status name of an inline volume.
-  private static List<String> volumeOfAttachment(ObjectValue attachment) {
+  private static List<String> volumeOfAttachment(VolumeAttachment attachment) {
     return KnownVolumes.inlineVolumeOf(attachment)
         .map(KnownVolumes::statusName)
-        .orElseGet(
-            () -> attachment.text("spec", "source", "persistentVolumeName").stream().toList());
+        .orElseGet(() -> attachment.spec().source().persistentVolumeName().stream().toList());
   }
 
   /// One worker, so that no volume is attached to two nodes at the same time.
@@ -85,23 +88,22 @@ public final class AttachDetachController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(NODES, AttachDetachController::changedNode),
-        new ChangeTrigger(NODES, this::nodesOfReleasedVolumes),
-        new ChangeTrigger(WantedVolumes.DRIVERS, this::nodesOfDriver),
-        new ChangeTrigger(Pods.RESOURCE, AttachDetachController::nodesOfPod),
-        new ChangeTrigger(WantedVolumes.CLAIMS, this::nodesOfClaim),
-        new ChangeTrigger(WantedVolumes.VOLUMES, this::nodesOfClaimedVolume),
-        new ChangeTrigger(WantedVolumes.VOLUMES, this::nodesOfNewVolume),
-        new ChangeTrigger(Attachment.RESOURCE, this::nodesOfVolume));
+        Triggers.onChange(Node.TYPE, AttachDetachController::changedNode),
+        Triggers.onChange(Node.TYPE, this::nodesOfReleasedVolumes),
+        Triggers.onChange(CSIDriver.TYPE, this::nodesOfDriver),
+        Triggers.onChange(Pod.TYPE, AttachDetachController::nodesOfPod),
+        Triggers.onChange(PersistentVolumeClaim.TYPE, this::nodesOfClaim),
+        Triggers.onChange(PersistentVolume.TYPE, this::nodesOfClaimedVolume),
+        Triggers.onChange(PersistentVolume.TYPE, this::nodesOfNewVolume),
+        Triggers.onChange(VolumeAttachment.TYPE, this::nodesOfVolume));
   }
 
   private static List<ObjectKey> keysOf(Collection<String> nodeNames) {
     return nodeNames.stream().map(name -> new ObjectKey("", name)).toList();
   }
 
-  private static Collection<ObjectKey> changedNode(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    ObjectKey key = ObjectMeta.key(after.or(() -> before).orElseThrow());
+  private static Collection<ObjectKey> changedNode(Optional<Node> before, Optional<Node> after) {
+    ObjectKey key = after.or(() -> before).orElseThrow().key();
     return new NodeAttachedVolumes(key.name(), before)
             .relevantState()
             .equals(new NodeAttachedVolumes(key.name(), after).relevantState())
@@ -111,68 +113,67 @@ public final class AttachDetachController implements Controller {
 
   /// Returns the nodes that may wait for an in-tree volume which another node no longer has.
   private Collection<ObjectKey> nodesOfReleasedVolumes(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    List<String> kept = after.map(IN_TREE_VOLUMES).orElse(List.of());
+      Optional<Node> before, Optional<Node> after) {
+    List<String> kept = after.map(InTreeAttachment::statusNamesOn).orElse(List.of());
     return keysOf(
-        before.map(IN_TREE_VOLUMES).orElse(List.of()).stream()
+        before.map(InTreeAttachment::statusNamesOn).orElse(List.of()).stream()
             .filter(name -> !kept.contains(name))
             .flatMap(name -> knownVolumes.withStatusName(name).stream())
-            .flatMap(volume -> wantedVolumes.nodesUsingVolume(ObjectMeta.name(volume)).stream())
+            .flatMap(volume -> wantedVolumes.nodesUsingVolume(volume.name()).stream())
             .toList());
   }
 
   /// Returns all nodes when the volumes of a driver begin or cease to need attachments.
   private Collection<ObjectKey> nodesOfDriver(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+      Optional<CSIDriver> before, Optional<CSIDriver> after) {
     return before.filter(WantedVolumes::skipsAttach).isPresent()
             == after.filter(WantedVolumes::skipsAttach).isPresent()
         ? List.of()
-        : nodes.list("").stream().map(ObjectMeta::key).toList();
+        : nodes.list().stream().map(Node::key).toList();
   }
 
   /// Returns the node of a pod when the pod begins or ceases to use volumes there.
-  private static Collection<ObjectKey> nodesOfPod(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private static Collection<ObjectKey> nodesOfPod(Optional<Pod> before, Optional<Pod> after) {
     List<String> namesBefore = before.map(WantedVolumes::nodeOfUser).orElse(List.of());
     List<String> namesAfter = after.map(WantedVolumes::nodeOfUser).orElse(List.of());
-    boolean isReplaced = !before.map(ObjectMeta::uid).equals(after.map(ObjectMeta::uid));
+    boolean isReplaced = !before.map(Pod::uid).equals(after.map(Pod::uid));
     Set<String> nodes = new LinkedHashSet<>(namesBefore);
     nodes.addAll(namesAfter);
     return isReplaced || !namesBefore.equals(namesAfter) ? keysOf(nodes) : List.of();
   }
 
   private Collection<ObjectKey> nodesOfClaim(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+      Optional<PersistentVolumeClaim> before, Optional<PersistentVolumeClaim> after) {
     return before.filter(WantedVolumes::isBound).isEmpty()
             && after.filter(WantedVolumes::isBound).isPresent()
-        ? keysOf(wantedVolumes.nodesUsing(ObjectMeta.key(after.get())))
+        ? keysOf(wantedVolumes.nodesUsing(after.get().key()))
         : List.of();
   }
 
   /// Returns the nodes that use a volume when it is bound to its claim. The change of the claim may
   /// have been received before.
   private Collection<ObjectKey> nodesOfClaimedVolume(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+      Optional<PersistentVolume> before, Optional<PersistentVolume> after) {
     return before.filter(WantedVolumes::hasClaim).isEmpty()
             && after.filter(WantedVolumes::hasClaim).isPresent()
-        ? keysOf(wantedVolumes.nodesUsingVolume(ObjectMeta.name(after.get())))
+        ? keysOf(wantedVolumes.nodesUsingVolume(after.get().name()))
         : List.of();
   }
 
   /// Returns the nodes to which a new volume is already attached, since it may now be detached.
   private Collection<ObjectKey> nodesOfNewVolume(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+      Optional<PersistentVolume> before, Optional<PersistentVolume> after) {
     return keysOf(
         after.filter(_ -> before.isEmpty()).stream()
-            .flatMap(volume -> attachmentsByVolume.get(ObjectMeta.name(volume)).stream())
+            .flatMap(volume -> attachmentsByVolume.get(volume.name()).stream())
             .flatMap(attachment -> nodeOfAttachment(attachment).stream())
             .toList());
   }
 
   /// Returns the node of an attachment; after its deletion also those that wait for the volume.
   private Collection<ObjectKey> nodesOfVolume(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    ObjectValue attachment = after.or(() -> before).orElseThrow();
+      Optional<VolumeAttachment> before, Optional<VolumeAttachment> after) {
+    VolumeAttachment attachment = after.or(() -> before).orElseThrow();
     Set<String> names = new LinkedHashSet<>(nodeOfAttachment(attachment));
     if (after.isEmpty()) {
       Set<String> volumes = new LinkedHashSet<>(volumeOfAttachment(attachment));
@@ -188,7 +189,7 @@ public final class AttachDetachController implements Controller {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client)
+  public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
     NodeAttachedVolumes node = new NodeAttachedVolumes(key.name(), nodes.get(key));
     if (node.node().isPresent() && !node.isManaged()) {
@@ -197,16 +198,16 @@ public final class AttachDetachController implements Controller {
     Map<String, Wanted> wanted =
         node.isManaged() ? wantedVolumes.on(node.name()) : Map.<String, Wanted>of();
     events.keepOnly(node.name(), wanted.keySet());
-    Map<String, ObjectValue> existing =
+    Map<String, VolumeAttachment> existing =
         attachmentsByNode.get(node.name()).stream()
             .filter(Attachment::isManaged)
-            .collect(Collectors.toMap(ObjectMeta::name, attachment -> attachment));
+            .collect(Collectors.toMap(VolumeAttachment::name, attachment -> attachment));
     List<String> detachable = detachPolicy.detachable(node, surplus(node, wanted, existing));
     Set<String> attached =
         Stream.concat(
                 existing.values().stream()
                     .filter(AttachDetachController::isAttached)
-                    .map(ObjectMeta::name),
+                    .map(VolumeAttachment::name),
                 inTreeVolumes(node, wanted).stream())
             .filter(name -> !detachable.contains(name))
             .collect(Collectors.toSet());
@@ -224,14 +225,16 @@ public final class AttachDetachController implements Controller {
 
   /// Returns the [VolumeOnNode#name]s of the attached volumes that no pod on a node needs.
   private List<String> surplus(
-      NodeAttachedVolumes node, Map<String, Wanted> wanted, Map<String, ObjectValue> existing) {
+      NodeAttachedVolumes node,
+      Map<String, Wanted> wanted,
+      Map<String, VolumeAttachment> existing) {
     Stream<String> csi =
         existing.values().stream()
-            .filter(attachment -> !wanted.containsKey(ObjectMeta.name(attachment)))
+            .filter(attachment -> !wanted.containsKey(attachment.name()))
             .filter(
                 attachment ->
                     knownVolumes.volumeOf(attachment).filter(v -> isUnused(v, node)).isPresent())
-            .map(ObjectMeta::name);
+            .map(VolumeAttachment::name);
     Stream<String> inTree =
         node.attachedVolumes().stream()
             .filter(name -> InTreeAttachment.isStatusName(name) && !wanted.containsKey(name))
@@ -241,7 +244,7 @@ public final class AttachDetachController implements Controller {
     return Stream.concat(csi, inTree).sorted().toList();
   }
 
-  private boolean isUnused(ObjectValue volume, NodeAttachedVolumes node) {
+  private boolean isUnused(PersistentVolume volume, NodeAttachedVolumes node) {
     return !wantedVolumes.hasUserWithBrokenBinding(volume, node.name());
   }
 
@@ -257,15 +260,15 @@ public final class AttachDetachController implements Controller {
   }
 
   /// Whether an entry in the status of a node is for one of the [KnownVolumes].
-  private boolean isKnown(Attachment entry, Map<String, ObjectValue> existing) {
-    ObjectValue attachment = existing.get(entry.name());
+  private boolean isKnown(Attachment entry, Map<String, VolumeAttachment> existing) {
+    VolumeAttachment attachment = existing.get(entry.name());
     return attachment == null
         ? !knownVolumes.withStatusName(entry.statusName()).isEmpty()
         : knownVolumes.volumeOf(attachment).isPresent();
   }
 
-  private static boolean isAttached(ObjectValue attachment) {
-    return attachment.flag("status", "attached") && !ObjectMeta.isBeingDeleted(attachment);
+  private static boolean isAttached(VolumeAttachment attachment) {
+    return attachment.status().attached() && !attachment.isBeingDeleted();
   }
 
   /// Writes to the status of the node which volumes are attached and are not about to be detached.
@@ -274,9 +277,9 @@ public final class AttachDetachController implements Controller {
   private void reportAttached(
       NodeAttachedVolumes node,
       Map<String, Wanted> wanted,
-      Map<String, ObjectValue> existing,
+      Map<String, VolumeAttachment> existing,
       Set<String> attached,
-      ControllerClient client)
+      TypedClient client)
       throws SpiException {
     Set<String> reported = new LinkedHashSet<>(node.attachedVolumes());
     reported.removeIf(
@@ -292,14 +295,16 @@ public final class AttachDetachController implements Controller {
             .filter(volume -> reported.add(volume.attachment().statusName()))
             .toList();
     if (node.node().isPresent() && !reported.equals(node.attachedVolumes())) {
-      Value volumes = new ListValue(reported.stream().map(node::attachedVolume).toList());
+      Value volumes =
+          new ListValue(
+              reported.stream().<Value>map(name -> node.attachedVolume(name).json()).toList());
       ObjectValue change = ObjectValue.of("status", ObjectValue.of("volumesAttached", volumes));
       if (detachesInTree) {
         // This write is the whole detachment, so it must fail if the kubelet has begun to mount.
-        Value version = node.node().get().at("metadata", "resourceVersion").orElseThrow();
+        Value version = Value.of(node.node().get().metadata().resourceVersion());
         change = change.withAt(version, "metadata", "resourceVersion");
       }
-      var _ = client.patch(NODES, new ObjectKey("", node.name()), "status", Patch.merge(change));
+      client.patch(Node.TYPE, new ObjectKey("", node.name()), "status", Patch.merge(change));
       added.forEach(volume -> events.succeeded(volume, client));
     }
   }
@@ -307,53 +312,52 @@ public final class AttachDetachController implements Controller {
   /// Deletes attachments, unless the kubelet has begun to mount a volume in the meantime: it does
   /// so only as long as the status reports the volume as attached.
   private void detach(
-      NodeAttachedVolumes node, List<ObjectValue> detachable, ControllerClient client)
+      NodeAttachedVolumes node, List<VolumeAttachment> detachable, TypedClient client)
       throws SpiException, InterruptedException {
-    List<ObjectValue> remaining =
-        detachable.stream().filter(attachment -> !ObjectMeta.isBeingDeleted(attachment)).toList();
+    List<VolumeAttachment> remaining =
+        detachable.stream().filter(attachment -> !attachment.isBeingDeleted()).toList();
     if (remaining.isEmpty()) {
       return;
     }
     NodeAttachedVolumes current =
         new NodeAttachedVolumes(
-            node.name(), client.fetch(NODES, new ObjectKey("", node.name()), ""));
+            node.name(), client.fetch(Node.TYPE, new ObjectKey("", node.name())));
     ConcurrentCalls.forEach(
             remaining.stream()
                 .filter(
                     attachment ->
-                        !current.uses(ObjectMeta.name(attachment))
-                            || detachPolicy.isForced(node, ObjectMeta.name(attachment)))
+                        !current.uses(attachment.name())
+                            || detachPolicy.isForced(node, attachment.name()))
                 .toList(),
             attachment ->
-                client.delete(Attachment.RESOURCE, ObjectMeta.key(attachment), ObjectValue.empty()))
+                client.delete(VolumeAttachment.TYPE, attachment.key(), new DeleteOptions()))
         .check();
   }
 
   private void attach(
       Map<String, Wanted> wanted,
-      Map<String, ObjectValue> existing,
+      Map<String, VolumeAttachment> existing,
       Set<String> attached,
-      ControllerClient client)
+      TypedClient client)
       throws SpiException, InterruptedException {
-    List<ObjectValue> missing = new ArrayList<>();
+    List<VolumeAttachment> missing = new ArrayList<>();
     wanted.forEach(
         (name, volume) -> {
           if (existing.containsKey(name)) {
             Optional.ofNullable(existing.get(name))
-                .flatMap(attachment -> attachment.text("status", "attachError", "message"))
+                .map(attachment -> attachment.status().attachError().message())
+                .filter(error -> !error.isEmpty())
                 .ifPresent(error -> events.failed(volume, error, client));
           } else if (!attached.contains(name) && isBlocked(volume)) {
-            List<ObjectValue> aliases =
+            List<PersistentVolume> aliases =
                 knownVolumes.withStatusName(volume.attachment().statusName());
             events.blocked(
                 volume, wantedVolumes.usersElsewhere(volume.attachment(), aliases), client);
           } else if (volume.attachment() instanceof Attachment csi) {
-            missing.add(csi.toValue(volume.volume()));
+            missing.add(csi.toVolumeAttachment(volume.volume()));
           }
         });
-    ConcurrentCalls.forEach(
-            missing, attachment -> client.create(Attachment.RESOURCE, "", attachment))
-        .check();
+    ConcurrentCalls.forEach(missing, client::create).check();
   }
 
   /// Whether a volume that can be attached to only one node is attached to another one.
@@ -374,7 +378,7 @@ public final class AttachDetachController implements Controller {
   private List<String> namesOf(String statusName) {
     return Stream.concat(
             Stream.of(statusName),
-            knownVolumes.withStatusName(statusName).stream().map(ObjectMeta::name))
+            knownVolumes.withStatusName(statusName).stream().map(PersistentVolume::name))
         .toList();
   }
 }

@@ -1,11 +1,10 @@
 package io.binnacle.controllers.volumeattachment;
 
 import io.binnacle.apimachinery.hash.Sha256;
-import io.binnacle.controllers.meta.CsiVolume;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.controllers.common.claim.CsiVolume;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.storage.v1.VolumeAttachment;
+import io.binnacle.views.storage.v1.VolumeAttachmentSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,15 +14,12 @@ import java.util.regex.Pattern;
 ///
 /// @param handle the driver's name for the volume
 record Attachment(String driver, String handle, String node) implements VolumeOnNode {
-  static final GroupVersionResource RESOURCE =
-      new GroupVersionResource("storage.k8s.io", "v1", "volumeattachments");
   private static final String NODE_STATUS_PREFIX = "kubernetes.io/csi/";
   private static final char SEPARATOR = '^';
   private static final Pattern NAME = Pattern.compile("csi-[0-9a-f]{64}");
 
-  /// @param volume a PersistentVolume
   /// @return empty if no CSI driver handles it
-  static Optional<Attachment> of(ObjectValue volume, String node) {
+  static Optional<Attachment> of(PersistentVolume volume, String node) {
     return CsiVolume.of(volume).map(csi -> new Attachment(csi.driver(), csi.handle(), node));
   }
 
@@ -41,8 +37,8 @@ record Attachment(String driver, String handle, String node) implements VolumeOn
   }
 
   /// Whether this controller has created a VolumeAttachment, judging by its name.
-  static boolean isManaged(ObjectValue attachment) {
-    return NAME.matcher(ObjectMeta.name(attachment)).matches();
+  static boolean isManaged(VolumeAttachment attachment) {
+    return NAME.matcher(attachment.name()).matches();
   }
 
   /// Returns the name of the VolumeAttachment.
@@ -56,31 +52,21 @@ record Attachment(String driver, String handle, String node) implements VolumeOn
     return NODE_STATUS_PREFIX + driver + SEPARATOR + handle;
   }
 
-  /// Returns the VolumeAttachment.
-  ObjectValue toValue(ObjectValue volume) {
-    ObjectValue source =
+  VolumeAttachment toVolumeAttachment(PersistentVolume volume) {
+    VolumeAttachmentSource source =
         InlineVolumes.isInline(volume)
-            ? ObjectValue.of("inlineVolumeSpec", volume.at("spec").orElseThrow())
-            : ObjectValue.of("persistentVolumeName", Value.of(ObjectMeta.name(volume)));
-    return ObjectValue.builder()
-        .put("apiVersion", RESOURCE.apiVersion())
-        .put("kind", "VolumeAttachment")
-        .put("metadata", ObjectValue.of("name", Value.of(name())))
-        .put(
-            "spec",
-            ObjectValue.builder()
-                .put("attacher", driver)
-                .put("nodeName", node)
-                .put("source", source)
-                .build())
-        .build();
+            ? new VolumeAttachmentSource().withInlineVolumeSpec(volume.spec())
+            : new VolumeAttachmentSource().withPersistentVolumeName(volume.name());
+    return new VolumeAttachment()
+        .withName(name())
+        .withSpec(spec -> spec.withAttacher(driver).withNodeName(node).withSource(source));
   }
 
   /// Whether a volume may be attached to several nodes. Without access modes this is left to the
   /// driver.
-  static boolean canBeShared(ObjectValue volume) {
-    List<String> modes = volume.texts("spec", "accessModes");
-    if (volume.object("spec", "gcePersistentDisk").isPresent()) {
+  static boolean canBeShared(PersistentVolume volume) {
+    List<String> modes = volume.spec().accessModes();
+    if (volume.spec().gcePersistentDisk().isPresent()) {
       // Kubernetes ignores ReadWriteMany for these disks, which never supported it.
       return modes.stream().allMatch("ReadOnlyMany"::equals);
     }

@@ -1,11 +1,9 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.volumeattachment.WantedVolumes.Wanted;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,32 +33,29 @@ final class AttachmentEvents {
     return problems.computeIfAbsent(wanted.attachment().node(), _ -> new HashMap<>());
   }
 
-  void succeeded(Wanted wanted, ControllerClient client) {
+  void succeeded(Wanted wanted, TypedClient client) {
     problemsOf(wanted).remove(wanted.attachment().name());
     record(wanted, EventType.NORMAL, "AttachVolume.Attach succeeded", _ -> "", client);
   }
 
-  void failed(Wanted wanted, String why, ControllerClient client) {
+  void failed(Wanted wanted, String why, TypedClient client) {
     reportProblem(wanted, "AttachVolume.Attach failed", _ -> ": " + why, client);
   }
 
   /// Reports that a volume which can be attached to only one node is attached to another.
   ///
   /// @param users the pods that use the volume there
-  void blocked(Wanted wanted, List<ObjectValue> users, ControllerClient client) {
+  void blocked(Wanted wanted, List<Pod> users, TypedClient client) {
     reportProblem(wanted, "Multi-Attach error", namespace -> describe(users, namespace), client);
   }
 
   /// Describes the users of a volume without revealing the pods of other namespaces.
-  static String describe(List<ObjectValue> users, String namespace) {
+  static String describe(List<Pod> users, String namespace) {
     if (users.isEmpty()) {
       return "Volume is already exclusively attached to one node and can't be attached to another";
     }
     List<String> names =
-        users.stream()
-            .filter(user -> ObjectMeta.namespace(user).equals(namespace))
-            .map(ObjectMeta::name)
-            .toList();
+        users.stream().filter(user -> user.namespace().equals(namespace)).map(Pod::name).toList();
     List<String> parts = new ArrayList<>();
     if (!names.isEmpty()) {
       parts.add("pod(s) " + String.join(", ", names));
@@ -73,24 +68,20 @@ final class AttachmentEvents {
 
   /// @param why returns the reason for the pods of a namespace
   private void reportProblem(
-      Wanted wanted, String what, UnaryOperator<String> why, ControllerClient client) {
-    String problem = why.apply(ObjectMeta.namespace(wanted.pods().getFirst()));
+      Wanted wanted, String what, UnaryOperator<String> why, TypedClient client) {
+    String problem = why.apply(wanted.pods().getFirst().namespace());
     if (!problem.equals(problemsOf(wanted).put(wanted.attachment().name(), problem))) {
       record(wanted, EventType.WARNING, what, why, client);
     }
   }
 
   private static void record(
-      Wanted wanted,
-      EventType type,
-      String what,
-      UnaryOperator<String> why,
-      ControllerClient client) {
-    String prefix = "%s for volume \"%s\" ".formatted(what, ObjectMeta.name(wanted.volume()));
+      Wanted wanted, EventType type, String what, UnaryOperator<String> why, TypedClient client) {
+    String prefix = "%s for volume \"%s\" ".formatted(what, wanted.volume().name());
     String reason = type == EventType.NORMAL ? "SuccessfulAttachVolume" : "FailedAttachVolume";
-    for (ObjectValue pod : wanted.pods()) {
-      String message = prefix + why.apply(ObjectMeta.namespace(pod));
-      client.recordEvent(ObjectMeta.withType(pod, Pods.KIND), type, reason, message);
+    for (Pod pod : wanted.pods()) {
+      String message = prefix + why.apply(pod.namespace());
+      client.recordEvent(pod, type, reason, message);
     }
   }
 }

@@ -1,7 +1,10 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.AttachedVolume;
+import io.binnacle.views.core.v1.FCVolumeSource;
+import io.binnacle.views.core.v1.ISCSIPersistentVolumeSource;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.PersistentVolume;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,30 +14,26 @@ record InTreeAttachment(String statusName, String node) implements VolumeOnNode 
   private static final String ISCSI = "kubernetes.io/iscsi/";
   private static final String FIBRE_CHANNEL = "kubernetes.io/fc/";
 
-  /// @param volume a PersistentVolume
-  static Optional<InTreeAttachment> of(ObjectValue volume, String node) {
+  static Optional<InTreeAttachment> of(PersistentVolume volume, String node) {
     return volume
-        .object("spec", "iscsi")
+        .spec()
+        .iscsi()
+        .toOptional()
         .map(InTreeAttachment::iscsiName)
-        .or(() -> volume.object("spec", "fc").map(InTreeAttachment::fibreChannelName))
+        .or(() -> volume.spec().fc().toOptional().map(InTreeAttachment::fibreChannelName))
         .map(name -> new InTreeAttachment(name, node));
   }
 
-  private static String iscsiName(ObjectValue source) {
-    return ISCSI
-        + source.text("targetPortal").orElse("")
-        + ":"
-        + source.text("iqn").orElse("")
-        + ":"
-        + FieldValues.number(source, "lun");
+  private static String iscsiName(ISCSIPersistentVolumeSource source) {
+    return ISCSI + source.targetPortal() + ":" + source.iqn() + ":" + source.lun();
   }
 
-  private static String fibreChannelName(ObjectValue source) {
-    List<String> targets = source.texts("targetWWNs");
+  private static String fibreChannelName(FCVolumeSource source) {
+    List<String> targets = source.targetWWNs();
     return FIBRE_CHANNEL
         + (targets.isEmpty()
-            ? asGoSlice(source.texts("wwids"))
-            : asGoSlice(targets) + ":" + FieldValues.number(source, "lun"));
+            ? asGoSlice(source.wwids())
+            : asGoSlice(targets) + ":" + source.lun().orElse(0));
   }
 
   private static String asGoSlice(List<String> items) {
@@ -47,9 +46,9 @@ record InTreeAttachment(String statusName, String node) implements VolumeOnNode 
   }
 
   /// Returns the iSCSI and Fibre Channel volumes that the status of a node reports as attached.
-  static List<String> statusNamesOn(ObjectValue node) {
-    return node.objects("status", "volumesAttached").stream()
-        .flatMap(entry -> entry.text("name").stream())
+  static List<String> statusNamesOn(Node node) {
+    return node.status().volumesAttached().stream()
+        .map(AttachedVolume::name)
         .filter(InTreeAttachment::isStatusName)
         .distinct()
         .toList();

@@ -1,13 +1,17 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.controllers.meta.CsiVolume;
-import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.common.claim.CsiVolume;
 import io.binnacle.controllers.meta.MigratedPlugin;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.CSIPersistentVolumeSource;
+import io.binnacle.views.core.v1.ObjectReference;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeSpec;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Volume;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Represents the attachable volumes that a pod specifies without a PVC as PersistentVolumes, which
@@ -15,43 +19,44 @@ import java.util.Optional;
 final class InlineVolumes {
   private InlineVolumes() {}
 
-  static List<ObjectValue> of(ObjectValue pod) {
-    return pod.objects("spec", "volumes").stream()
-        .flatMap(volume -> asPersistentVolume(volume, ObjectMeta.namespace(pod)).stream())
+  static List<PersistentVolume> of(Pod pod) {
+    return pod.spec().volumes().stream()
+        .flatMap(volume -> asPersistentVolume(volume, pod.namespace()).stream())
         .toList();
   }
 
   /// Whether a PersistentVolume comes from this class.
-  static boolean isInline(ObjectValue volume) {
-    return ObjectMeta.uid(volume).isEmpty();
+  static boolean isInline(PersistentVolume volume) {
+    return volume.uid().isEmpty();
   }
 
-  private static Optional<ObjectValue> asPersistentVolume(ObjectValue volume, String namespace) {
-    if (volume.has("iscsi") || volume.has("fc")) {
-      return Optional.of(named(volume.text("name").orElse(""), volume));
+  private static Optional<PersistentVolume> asPersistentVolume(Volume volume, String namespace) {
+    // A pod's volume has its source in the same fields as the spec of a PersistentVolume.
+    PersistentVolume inTree =
+        new PersistentVolume()
+            .withName(volume.name())
+            .withSpec(PersistentVolumeSpec.of(volume.json()));
+    if (volume.iscsi().isPresent() || volume.fc().isPresent()) {
+      return Optional.of(inTree);
     }
-    return MigratedPlugin.ofSource(volume).flatMap(plugin -> migrate(plugin, volume, namespace));
+    return MigratedPlugin.ofSource(volume.json())
+        .flatMap(plugin -> migrate(plugin, inTree, namespace));
   }
 
-  private static ObjectValue named(String name, ObjectValue spec) {
-    return ObjectValue.of("spec", spec).withAt(Value.of(name), "metadata", "name");
-  }
-
-  private static Optional<ObjectValue> migrate(
-      MigratedPlugin plugin, ObjectValue volume, String namespace) {
-    ObjectValue source = volume.object(plugin.source()).orElse(ObjectValue.empty());
-    ObjectValue inTree =
-        named(volume.text("name").orElse(""), volume)
-            .withAt(Value.of(namespace), "spec", "claimRef", "namespace");
-    return CsiVolume.of(inTree)
+  private static Optional<PersistentVolume> migrate(
+      MigratedPlugin plugin, PersistentVolume volume, String namespace) {
+    ObjectValue source = volume.spec().json().object(plugin.source()).orElse(ObjectValue.empty());
+    return CsiVolume.of(
+            volume.withSpec(
+                spec -> spec.withClaimRef(new ObjectReference().withNamespace(namespace))))
         .map(
             csi ->
-                named(
-                    nameOf(plugin, csi, source),
-                    ObjectValue.builder()
-                        .put("accessModes", ListValue.of(Value.of(accessMode(plugin, source))))
-                        .put("csi", csiSource(plugin, csi, source, namespace))
-                        .build()));
+                new PersistentVolume()
+                    .withName(nameOf(plugin, csi, source))
+                    .withSpec(
+                        new PersistentVolumeSpec()
+                            .withAccessModes(List.of(accessMode(plugin, source)))
+                            .withCsi(csiSource(plugin, csi, source, namespace))));
   }
 
   /// Returns the name that Events show.
@@ -71,25 +76,27 @@ final class InlineVolumes {
     };
   }
 
-  private static ObjectValue csiSource(
+  private static CSIPersistentVolumeSource csiSource(
       MigratedPlugin plugin, CsiVolume volume, ObjectValue source, String namespace) {
-    ObjectValue.Builder csi =
-        ObjectValue.builder()
-            .put("driver", volume.driver())
-            .put("volumeHandle", volume.handle())
-            .put("readOnly", source.flag("readOnly") && !plugin.source().equals("portworxVolume"))
-            .put("volumeAttributes", attributes(plugin, source));
-    source.text("fsType").ifPresent(type -> csi.put("fsType", type));
-    source
+    CSIPersistentVolumeSource csi =
+        new CSIPersistentVolumeSource()
+            .withDriver(volume.driver())
+            .withVolumeHandle(volume.handle())
+            .withReadOnly(source.flag("readOnly") && !plugin.source().equals("portworxVolume"))
+            .withVolumeAttributes(attributes(plugin, source))
+            .withFsType(source.text("fsType").orElse(""));
+    return source
         .text("secretName")
-        .map(name -> ObjectValue.builder().put("name", name).put("namespace", namespace).build())
-        .ifPresent(secret -> csi.put("nodeStageSecretRef", secret));
-    return csi.build();
+        .map(
+            name ->
+                csi.withNodeStageSecretRef(
+                    secret -> secret.withName(name).withNamespace(namespace)))
+        .orElse(csi);
   }
 
-  private static ObjectValue attributes(MigratedPlugin plugin, ObjectValue source) {
-    ObjectValue.Builder attributes = ObjectValue.builder();
-    int partition = FieldValues.number(source, "partition");
+  private static Map<String, String> attributes(MigratedPlugin plugin, ObjectValue source) {
+    Map<String, String> attributes = new LinkedHashMap<>();
+    int partition = source.integer("partition").orElse(0L).intValue();
     switch (plugin.source()) {
       case "awsElasticBlockStore" -> attributes.put("partition", Integer.toString(partition));
       case "gcePersistentDisk" ->
@@ -106,6 +113,6 @@ final class InlineVolumes {
               .ifPresent(policy -> attributes.put("storagepolicyname", policy));
       default -> {}
     }
-    return attributes.build();
+    return attributes;
   }
 }

@@ -1,9 +1,8 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.controllers.common.node.Nodes;
+import io.binnacle.views.core.v1.AttachedVolume;
+import io.binnacle.views.core.v1.Node;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,24 +12,24 @@ import java.util.stream.Collectors;
 /// The fields of a Node that matter for attaching and detaching its volumes.
 ///
 /// @param node empty if the node no longer exists
-record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
+record NodeAttachedVolumes(String name, Optional<Node> node) {
   private static final String MANAGED = "volumes.kubernetes.io/controller-managed-attach-detach";
   private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
   /// Whether this controller, and not the kubelet, attaches volumes to the node.
   boolean isManaged() {
-    return node.flatMap(found -> ObjectMeta.annotation(found, MANAGED)).isPresent();
+    return node.flatMap(found -> found.annotation(MANAGED)).isPresent();
   }
 
   boolean isReady() {
-    return node.filter(found -> Conditions.isTrue(found, "Ready")).isPresent();
+    return node.filter(Nodes::isReady).isPresent();
   }
 
   /// Whether an administrator has confirmed that the node is switched off.
   boolean isOutOfService() {
     return node.stream()
-        .flatMap(found -> found.objects("spec", "taints").stream())
-        .anyMatch(taint -> taint.hasTextAt(OUT_OF_SERVICE, "key"));
+        .flatMap(found -> found.spec().taints().stream())
+        .anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE));
   }
 
   /// Whether the kubelet has a volume mounted or is about to mount it. True for a node that no
@@ -38,8 +37,7 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
   ///
   /// @param attachmentName the [VolumeOnNode#name]
   boolean uses(String attachmentName) {
-    return node.isEmpty()
-        || namesOf(node.get().texts("status", "volumesInUse")).contains(attachmentName);
+    return node.isEmpty() || namesOf(node.get().status().volumesInUse()).contains(attachmentName);
   }
 
   /// Returns the [VolumeOnNode#name]s of the volumes that a node's status names.
@@ -53,22 +51,18 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
   Set<String> attachedVolumes() {
     Set<String> names = new LinkedHashSet<>();
     node.ifPresent(
-        found ->
-            found
-                .objects("status", "volumesAttached")
-                .forEach(volume -> volume.text("name").ifPresent(names::add)));
+        found -> found.status().volumesAttached().forEach(volume -> names.add(volume.name())));
     return names;
   }
 
   /// Returns an entry of `status.volumesAttached`: the existing one, whose device path an in-tree
   /// volume needs, or a new one. CSI drivers and the kubelet find the device by themselves.
-  Value attachedVolume(String statusName) {
+  AttachedVolume attachedVolume(String statusName) {
     return node.stream()
-        .flatMap(found -> found.objects("status", "volumesAttached").stream())
-        .filter(entry -> entry.hasTextAt(statusName, "name"))
+        .flatMap(found -> found.status().volumesAttached().stream())
+        .filter(entry -> entry.name().equals(statusName))
         .findFirst()
-        .orElseGet(
-            () -> ObjectValue.builder().put("name", statusName).put("devicePath", "").build());
+        .orElseGet(() -> new AttachedVolume().withName(statusName).withDevicePath(""));
   }
 
   /// Returns all fields that matter for attaching and detaching. Other changes of the node are
@@ -80,6 +74,6 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
         isReady(),
         isOutOfService(),
         attachedVolumes(),
-        node.map(found -> found.texts("status", "volumesInUse")).orElse(List.of()));
+        node.<List<String>>map(found -> found.status().volumesInUse()).orElse(List.of()));
   }
 }

@@ -1,13 +1,12 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolume;
 import java.util.Optional;
 
 /// A volume that must be attached to a node before the kubelet mounts it.
 sealed interface VolumeOnNode permits Attachment, InTreeAttachment {
-  /// @param volume a PersistentVolume
   /// @return empty if volumes of its type are not attached
-  static Optional<VolumeOnNode> of(ObjectValue volume, String node) {
+  static Optional<VolumeOnNode> of(PersistentVolume volume, String node) {
     return Attachment.of(volume, node)
         .map(VolumeOnNode.class::cast)
         .or(() -> InTreeAttachment.of(volume, node));

@@ -1,53 +1,52 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.PodClaims;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.claim.PodClaims;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.PluginContext;
-import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.BoolValue;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ContainerStatus;
+import io.binnacle.views.core.v1.ObjectReference;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Volume;
+import io.binnacle.views.storage.v1.CSIDriver;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The volumes that must be attached to nodes, because pods there use them.
 final class WantedVolumes {
-  static final GroupVersionResource CLAIMS = GroupVersionResource.core("persistentvolumeclaims");
-  static final GroupVersionResource VOLUMES = GroupVersionResource.core("persistentvolumes");
-  static final GroupVersionResource DRIVERS =
-      new GroupVersionResource("storage.k8s.io", "v1", "csidrivers");
-  private static final Function<ObjectValue, List<String>> NODE = WantedVolumes::nodeOfUser;
-  private static final Function<ObjectValue, List<String>> INLINE_VOLUME =
-      WantedVolumes::inlineStatusNames;
+  private static final Indexer<Pod> NODE = new Indexer<>(Pod.TYPE, WantedVolumes::nodeOfUser);
+  private static final Indexer<Pod> INLINE_VOLUME =
+      new Indexer<>(Pod.TYPE, WantedVolumes::inlineStatusNames);
 
-  private final Informer claims;
-  private final Informer volumes;
-  private final Informer drivers;
-  private final Informer.Index podsByNode;
-  private final Informer.Index podsByClaim;
-  private final Informer.Index podsByInlineVolume;
+  private final TypedInformer<PersistentVolumeClaim> claims;
+  private final TypedInformer<PersistentVolume> volumes;
+  private final TypedInformer<CSIDriver> drivers;
+  private final TypedInformer.Index<Pod> podsByNode;
+  private final TypedInformer.Index<Pod> podsByClaim;
+  private final TypedInformer.Index<Pod> podsByInlineVolume;
 
   /// A volume that pods on a node use.
-  record Wanted(ObjectValue volume, VolumeOnNode attachment, List<ObjectValue> pods) {}
+  record Wanted(PersistentVolume volume, VolumeOnNode attachment, List<Pod> pods) {}
 
   WantedVolumes(PluginContext context) {
-    Informer pods = context.informer(Pods.RESOURCE);
-    claims = context.informer(CLAIMS);
-    volumes = context.informer(VOLUMES);
-    drivers = context.informer(DRIVERS);
+    TypedInformer<Pod> pods = TypedInformer.of(context, Pod.TYPE);
+    claims = TypedInformer.of(context, PersistentVolumeClaim.TYPE);
+    volumes = TypedInformer.of(context, PersistentVolume.TYPE);
+    drivers = TypedInformer.of(context, CSIDriver.TYPE);
     podsByNode = pods.index(NODE);
     podsByClaim = PodClaims.index(pods);
     podsByInlineVolume = pods.index(INLINE_VOLUME);
   }
 
-  private static List<String> inlineStatusNames(ObjectValue pod) {
+  private static List<String> inlineStatusNames(Pod pod) {
     return InlineVolumes.of(pod).stream()
         .flatMap(volume -> KnownVolumes.statusName(volume).stream())
         .distinct()
@@ -56,8 +55,8 @@ final class WantedVolumes {
 
   /// Returns the node on which a pod uses PVCs or attachable inline volumes; nothing for a pod that
   /// uses none.
-  static List<String> nodeOfUser(ObjectValue pod) {
-    String node = Pods.node(pod);
+  static List<String> nodeOfUser(Pod pod) {
+    String node = pod.spec().nodeName();
     return node.isEmpty()
             || isTerminated(pod)
             || (PodClaims.of(pod).isEmpty() && InlineVolumes.of(pod).isEmpty())
@@ -67,20 +66,23 @@ final class WantedVolumes {
 
   /// Whether a pod has ended, or is being deleted and runs no container. A finalizer or a failed
   /// node can keep such a pod for a long time.
-  private static boolean isTerminated(ObjectValue pod) {
+  private static boolean isTerminated(Pod pod) {
     return Pods.hasEnded(pod)
-        || (ObjectMeta.isBeingDeleted(pod)
-            && Stream.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
-                .flatMap(field -> pod.objects("status", field).stream())
-                .map(status -> status.object("state").orElse(ObjectValue.empty()))
-                .allMatch(state -> state.has("terminated") || state.has("waiting")));
+        || (pod.isBeingDeleted()
+            && Stream.of(
+                    pod.status().initContainerStatuses(),
+                    pod.status().containerStatuses(),
+                    pod.status().ephemeralContainerStatuses())
+                .flatMap(List::stream)
+                .map(ContainerStatus::state)
+                .allMatch(state -> state.terminated().isPresent() || state.waiting().isPresent()));
   }
 
   /// Returns the volumes that must be attached to a node, by [VolumeOnNode#name].
   Map<String, Wanted> on(String node) {
     Map<String, Wanted> wanted = new LinkedHashMap<>();
-    for (ObjectValue pod : podsByNode.get(node)) {
-      for (ObjectValue volume : volumesOf(pod)) {
+    for (Pod pod : podsByNode.get(node)) {
+      for (PersistentVolume volume : volumesOf(pod)) {
         Optional<VolumeOnNode> attachment =
             VolumeOnNode.of(volume, node).filter(this::mustBeAttached);
         if (attachment.isPresent()) {
@@ -96,62 +98,57 @@ final class WantedVolumes {
     return wanted;
   }
 
-  private List<ObjectValue> volumesOf(ObjectValue pod) {
-    List<ObjectValue> found = new ArrayList<>(InlineVolumes.of(pod));
-    for (ObjectValue podVolume : pod.objects("spec", "volumes")) {
+  private List<PersistentVolume> volumesOf(Pod pod) {
+    List<PersistentVolume> found = new ArrayList<>(InlineVolumes.of(pod));
+    for (Volume podVolume : pod.spec().volumes()) {
       PodClaims.claimName(pod, podVolume)
-          .flatMap(name -> claims.get(new ObjectKey(ObjectMeta.namespace(pod), name)))
-          .filter(claim -> !podVolume.has("ephemeral") || PodClaims.wasCreatedFor(pod, claim))
+          .flatMap(name -> claims.get(pod.namespace(), name))
+          .filter(claim -> !podVolume.ephemeral().isPresent() || claim.isControlledBy(pod))
           .flatMap(this::volumeOf)
           .ifPresent(found::add);
     }
     return found.stream().distinct().toList();
   }
 
-  private Optional<ObjectValue> volumeOf(ObjectValue claim) {
-    return claim
-        .text("spec", "volumeName")
+  private Optional<PersistentVolume> volumeOf(PersistentVolumeClaim claim) {
+    return volumes
+        .get("", claim.spec().volumeName())
         .filter(_ -> isBound(claim))
-        .flatMap(name -> volumes.get(new ObjectKey("", name)))
-        .filter(volume -> volume.hasTextAt(ObjectMeta.uid(claim), "spec", "claimRef", "uid"));
+        .filter(volume -> volume.spec().claimRef().uid().equals(claim.uid()));
   }
 
   /// Whether a pod on a node may have mounted a volume although [#on] does not list it, because the
   /// pod's PVC is missing or is no longer properly bound to the volume.
-  boolean hasUserWithBrokenBinding(ObjectValue volume, String node) {
+  boolean hasUserWithBrokenBinding(PersistentVolume volume, String node) {
     return podsByNode.get(node).stream()
         .filter(pod -> PodClaims.of(pod).stream().anyMatch(claim -> mayBeBound(claim, volume)))
         .anyMatch(pod -> !volumesOf(pod).contains(volume));
   }
 
-  private boolean mayBeBound(ObjectKey claim, ObjectValue volume) {
+  private boolean mayBeBound(ObjectKey claim, PersistentVolume volume) {
     return claims
         .get(claim)
-        .map(found -> found.hasTextAt(ObjectMeta.name(volume), "spec", "volumeName"))
+        .map(found -> found.spec().volumeName().equals(volume.name()))
         .orElseGet(() -> claimOf(volume).equals(Optional.of(claim)));
   }
 
-  static boolean isBound(ObjectValue claim) {
-    return claim.hasTextAt("Bound", "status", "phase");
+  static boolean isBound(PersistentVolumeClaim claim) {
+    return claim.status().phase().equals("Bound");
   }
 
-  static boolean hasClaim(ObjectValue volume) {
-    return volume.text("spec", "claimRef", "uid").isPresent();
+  static boolean hasClaim(PersistentVolume volume) {
+    return !volume.spec().claimRef().uid().isEmpty();
   }
 
   /// Whether volumes of a driver must be attached. Those of shared file systems, for example, need
   /// not be.
   private boolean mustBeAttached(VolumeOnNode volume) {
     return !(volume instanceof Attachment csi
-        && drivers
-            .get(new ObjectKey("", csi.driver()))
-            .filter(WantedVolumes::skipsAttach)
-            .isPresent());
+        && drivers.get("", csi.driver()).filter(WantedVolumes::skipsAttach).isPresent());
   }
 
-  /// @param driver a CSIDriver
-  static boolean skipsAttach(ObjectValue driver) {
-    return driver.at("spec", "attachRequired").equals(Optional.of(BoolValue.FALSE));
+  static boolean skipsAttach(CSIDriver driver) {
+    return !driver.spec().attachRequired().orElse(true);
   }
 
   /// Returns the nodes on which pods use a claim.
@@ -165,7 +162,7 @@ final class WantedVolumes {
   /// Returns the nodes on which pods use a volume.
   List<String> nodesUsingVolume(String volumeName) {
     return volumes
-        .get(new ObjectKey("", volumeName))
+        .get("", volumeName)
         .flatMap(WantedVolumes::claimOf)
         .map(this::nodesUsing)
         .orElse(List.of());
@@ -178,25 +175,22 @@ final class WantedVolumes {
         .toList();
   }
 
-  private static Optional<ObjectKey> claimOf(ObjectValue volume) {
-    return volume
-        .object("spec", "claimRef")
-        .map(
-            claim ->
-                new ObjectKey(claim.text("namespace").orElse(""), claim.text("name").orElse("")));
+  private static Optional<ObjectKey> claimOf(PersistentVolume volume) {
+    ObjectReference claim = volume.spec().claimRef();
+    return claim.toOptional().map(_ -> new ObjectKey(claim.namespace(), claim.name()));
   }
 
   /// Returns the pods that use a volume on other nodes.
   ///
   /// @param aliases all PersistentVolumes that refer to the same storage
-  List<ObjectValue> usersElsewhere(VolumeOnNode volume, List<ObjectValue> aliases) {
+  List<Pod> usersElsewhere(VolumeOnNode volume, List<PersistentVolume> aliases) {
     return Stream.concat(
             aliases.stream()
                 .flatMap(alias -> claimOf(alias).stream())
                 .flatMap(claim -> podsByClaim.get(claim.toString()).stream()),
             podsByInlineVolume.get(volume.statusName()).stream())
         .filter(pod -> !nodeOfUser(pod).isEmpty())
-        .filter(pod -> !Pods.node(pod).equals(volume.node()))
+        .filter(pod -> !pod.spec().nodeName().equals(volume.node()))
         .distinct()
         .toList();
   }

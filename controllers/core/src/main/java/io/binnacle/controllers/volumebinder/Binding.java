@@ -1,10 +1,14 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.MapView;
+import io.binnacle.views.core.v1.ObjectReference;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.PersistentVolumeClaimStatus;
+import io.binnacle.views.core.v1.PersistentVolumeSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Computes how claims and volumes change when they are bound to each other, or when a binding
@@ -14,95 +18,80 @@ final class Binding {
   private static final String PRE_RESIZE_CAPACITY =
       "volume.alpha.kubernetes.io/pre-resize-capacity";
 
-  private static final String CURRENT_CLASS = "currentVolumeAttributesClassName";
-
   private Binding() {}
 
   /// Returns a volume that refers to its claim.
-  static ObjectValue volumeBoundTo(ObjectValue volume, ObjectValue claim) {
-    ObjectValue bound =
-        StorageFields.claimUidOf(volume).equals(ObjectMeta.uid(claim))
+  static PersistentVolume volumeBoundTo(PersistentVolume volume, PersistentVolumeClaim claim) {
+    PersistentVolume bound =
+        StorageFields.claimUidOf(volume).equals(claim.uid())
             ? volume
-            : volume.withAt(referenceTo(claim), "spec", "claimRef");
+            : volume.withSpec(spec -> spec.withClaimRef(referenceTo(claim)));
     return StorageFields.refersTo(volume, claim)
         ? bound
         : StorageFields.marked(bound, StorageFields.BOUND_BY_CONTROLLER);
   }
 
   /// Returns the reference by which a volume belongs to a claim.
-  static ObjectValue referenceTo(ObjectValue claim) {
-    return ObjectValue.builder()
-        .put("kind", "PersistentVolumeClaim")
-        .put("namespace", ObjectMeta.namespace(claim))
-        .put("name", ObjectMeta.name(claim))
-        .put("uid", ObjectMeta.uid(claim))
-        .put("apiVersion", "v1")
-        .put("resourceVersion", claim.text("metadata", "resourceVersion").orElse(""))
-        .build();
+  static ObjectReference referenceTo(PersistentVolumeClaim claim) {
+    return new ObjectReference()
+        .withKind("PersistentVolumeClaim")
+        .withNamespace(claim.namespace())
+        .withName(claim.name())
+        .withUid(claim.uid())
+        .withApiVersion("v1")
+        .withResourceVersion(claim.metadata().resourceVersion());
   }
 
   /// Returns a claim that names its volume.
-  static ObjectValue claimBoundTo(ObjectValue claim, ObjectValue volume) {
-    String name = ObjectMeta.name(volume);
-    ObjectValue bound =
-        StorageFields.volumeNameOf(claim).equals(name)
+  static PersistentVolumeClaim claimBoundTo(PersistentVolumeClaim claim, PersistentVolume volume) {
+    String name = volume.name();
+    PersistentVolumeClaim bound =
+        claim.spec().volumeName().equals(name)
             ? claim
             : StorageFields.marked(
-                claim.withAt(Value.of(name), "spec", "volumeName"),
+                claim.withSpec(spec -> spec.withVolumeName(name)),
                 StorageFields.BOUND_BY_CONTROLLER);
     return StorageFields.marked(bound, StorageFields.BIND_COMPLETED);
   }
 
   /// Returns a volume without its claim. If a user has reserved the volume, it stays reserved for
   /// the claim's name.
-  static ObjectValue unbound(ObjectValue volume) {
-    if (!StorageFields.hasAnnotation(volume, StorageFields.BOUND_BY_CONTROLLER)) {
-      return volume.withoutAt("spec", "claimRef", "uid");
-    }
-    ObjectValue free =
-        volume
-            .withoutAt("spec", "claimRef")
-            .withoutAt("metadata", "annotations", StorageFields.BOUND_BY_CONTROLLER);
-    return free.object("metadata", "annotations").filter(ObjectValue::isEmpty).isPresent()
-        ? free.withoutAt("metadata", "annotations")
-        : free;
+  static PersistentVolume unbound(PersistentVolume volume) {
+    return StorageFields.hasAnnotation(volume, StorageFields.BOUND_BY_CONTROLLER)
+        ? volume
+            .withSpec(PersistentVolumeSpec::withoutClaimRef)
+            .withoutAnnotation(StorageFields.BOUND_BY_CONTROLLER)
+        : volume.withSpec(spec -> spec.withClaimRef(spec.claimRef().withUid("")));
   }
 
   /// Returns a claim with the status that it has without a volume.
-  static ObjectValue withoutVolume(ObjectValue claim, String phase) {
-    ObjectValue changed = claim.withAt(Value.of(phase), "status", "phase");
-    for (String field : List.of("accessModes", "capacity", CURRENT_CLASS)) {
-      changed = changed.withoutAt("status", field);
-    }
-    return changed;
+  static PersistentVolumeClaim withoutVolume(PersistentVolumeClaim claim, String phase) {
+    return claim.withStatus(
+        claim
+            .status()
+            .withPhase(phase)
+            .withAccessModes(List.of())
+            .withCapacity(Map.of())
+            .withCurrentVolumeAttributesClassName(Optional.empty()));
   }
 
   /// Returns a claim with the status that it has with a volume. The capacity and
   /// VolumeAttributesClass of a bound claim are updated by the controllers that change the volume.
-  static ObjectValue withVolume(ObjectValue claim, ObjectValue volume) {
-    ObjectValue changed = copy(volume, "accessModes", claim, "accessModes");
-    String phase = StorageFields.phase(claim);
-    if (phase.equals("Bound")) {
-      return changed;
+  static PersistentVolumeClaim withVolume(PersistentVolumeClaim claim, PersistentVolume volume) {
+    PersistentVolumeSpec spec = volume.spec();
+    PersistentVolumeClaimStatus status = claim.status().withAccessModes(spec.accessModes());
+    if (status.phase().equals("Bound")) {
+      return claim.withStatus(status);
     }
-    changed = copy(volume, "capacity", changed, "capacity");
-    Optional<String> fileSystem =
-        ObjectMeta.annotation(volume, PRE_RESIZE_CAPACITY)
-            .filter(size -> Quantity.parse(size).isPresent());
-    if (fileSystem.isPresent()) {
-      changed = changed.withAt(Value.of(fileSystem.get()), "status", "capacity", "storage");
+    if (status.phase().equals("Pending")) {
+      status = status.withCurrentVolumeAttributesClassName(spec.volumeAttributesClassName());
     }
-    if (phase.equals("Pending")) {
-      changed = copy(volume, "volumeAttributesClassName", changed, CURRENT_CLASS);
-    }
-    return changed.withAt(Value.of("Bound"), "status", "phase");
-  }
-
-  private static ObjectValue copy(
-      ObjectValue volume, String specField, ObjectValue claim, String statusField) {
-    return volume
-        .at("spec", specField)
-        .map(value -> claim.withAt(value, "status", statusField))
-        .orElseGet(() -> claim.withoutAt("status", statusField));
+    MapView<Quantity> capacity =
+        volume
+            .annotation(PRE_RESIZE_CAPACITY)
+            .flatMap(Quantity::parse)
+            .map(fileSystem -> spec.capacity().with("storage", fileSystem))
+            .orElse(spec.capacity());
+    return claim.withStatus(status.withCapacity(capacity).withPhase("Bound"));
   }
 }

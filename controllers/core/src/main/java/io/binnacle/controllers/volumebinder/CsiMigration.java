@@ -1,10 +1,10 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.Finalizers;
+import io.binnacle.controllers.common.claim.SimulatedVolumes;
 import io.binnacle.controllers.meta.MigratedPlugin;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.SimulatedVolumes;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.ApiObject;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import java.util.Optional;
 
 /// Hands the claims and volumes of migrated in-tree plugins over to their CSI drivers. An external
@@ -16,30 +16,31 @@ final class CsiMigration {
   private CsiMigration() {}
 
   /// Returns a claim with the annotation that its provisioner requires.
-  static ObjectValue ofClaim(ObjectValue claim) {
-    return ObjectMeta.annotation(claim, StorageFields.STORAGE_PROVISIONER)
-        .or(() -> ObjectMeta.annotation(claim, StorageFields.BETA_STORAGE_PROVISIONER))
+  static PersistentVolumeClaim ofClaim(PersistentVolumeClaim claim) {
+    return claim
+        .annotation(StorageFields.STORAGE_PROVISIONER)
+        .or(() -> claim.annotation(StorageFields.BETA_STORAGE_PROVISIONER))
         .map(provisioner -> annotated(claim, provisioner))
         .orElse(claim);
   }
 
   /// Returns a volume with the annotation that its provisioner requires, and without the in-tree
   /// finalizer unless an in-tree plugin must still delete the storage.
-  static ObjectValue ofVolume(ObjectValue volume) {
-    Optional<String> provisioner = ObjectMeta.annotation(volume, SimulatedVolumes.PROVISIONED_BY);
+  static PersistentVolume ofVolume(PersistentVolume volume) {
+    Optional<String> provisioner = volume.annotation(SimulatedVolumes.PROVISIONED_BY);
     if (provisioner.isEmpty()) {
       return volume;
     }
-    ObjectValue annotated = annotated(volume, provisioner.get());
+    PersistentVolume annotated = annotated(volume, provisioner.get());
     boolean needsFinalizer =
         MigratedPlugin.named(provisioner.get()).isEmpty()
-            && StorageFields.reclaimPolicy(volume).equals("Delete");
-    return needsFinalizer ? annotated : Finalizers.without(annotated, IN_TREE_FINALIZER);
+            && volume.spec().persistentVolumeReclaimPolicy().equals("Delete");
+    return needsFinalizer ? annotated : annotated.withoutFinalizer(IN_TREE_FINALIZER);
   }
 
-  private static ObjectValue annotated(ObjectValue object, String provisioner) {
+  private static <T extends ApiObject<T>> T annotated(T object, String provisioner) {
     return MigratedPlugin.named(provisioner)
-        .map(plugin -> StorageFields.annotated(object, StorageFields.MIGRATED_TO, plugin.driver()))
-        .orElseGet(() -> object.withoutAt("metadata", "annotations", StorageFields.MIGRATED_TO));
+        .map(plugin -> object.withAnnotation(StorageFields.MIGRATED_TO, plugin.driver()))
+        .orElseGet(() -> object.withoutAnnotation(StorageFields.MIGRATED_TO));
   }
 }

@@ -1,27 +1,26 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.controllers.common.claim.SimulatedVolumes;
 import io.binnacle.controllers.manifest.Manifests;
 import io.binnacle.controllers.manifest.RoleOwner;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.SimulatedVolumes;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.core.v1.ConfigMap;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.util.List;
 import java.util.Map;
 
 /// Gives a cluster a default StorageClass with simulated volumes, once. A ConfigMap records that,
 /// so that the class stays as the user leaves it: changed, no longer the default, or deleted.
-public final class DefaultStorageClassController implements Controller, RoleOwner {
-  private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
+public final class DefaultStorageClassController implements TypedController, RoleOwner {
 
-  private final ObjectValue storageClass = load("default-storage-class.yaml");
-  private final ObjectValue marker = load("default-storage-class-marker.yaml");
+  private final StorageClass storageClass = StorageClass.of(load("default-storage-class.yaml"));
+  private final ConfigMap marker = ConfigMap.of(load("default-storage-class-marker.yaml"));
 
   private static ObjectValue load(String file) {
     return Manifests.loadOne(
@@ -38,7 +37,7 @@ public final class DefaultStorageClassController implements Controller, RoleOwne
 
   @Override
   public void setQueue(ReconcileQueue queue) {
-    queue.add(ObjectMeta.key(marker));
+    queue.add(marker.key());
   }
 
   @Override
@@ -47,19 +46,18 @@ public final class DefaultStorageClassController implements Controller, RoleOwne
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    if (client.fetch(CONFIG_MAPS, key, "").isPresent()) {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    if (client.fetch(ConfigMap.TYPE, key).isPresent()) {
       return new Result.Done();
     }
-    if (client.fetchAll(StorageFields.CLASSES, "", "").stream().noneMatch(this::takesPrecedence)) {
-      var _ = client.create(StorageFields.CLASSES, "", storageClass);
+    if (client.fetchAll(StorageClass.TYPE, "", "").stream().noneMatch(this::takesPrecedence)) {
+      client.create(storageClass);
     }
-    var _ = client.create(CONFIG_MAPS, key.namespace(), marker);
+    client.create(key.namespace(), marker);
     return new Result.Done();
   }
 
-  private boolean takesPrecedence(ObjectValue existing) {
-    return StorageObjects.isDefault(existing)
-        || ObjectMeta.name(existing).equals(ObjectMeta.name(storageClass));
+  private boolean takesPrecedence(StorageClass existing) {
+    return StorageObjects.isDefault(existing) || existing.name().equals(storageClass.name());
   }
 }

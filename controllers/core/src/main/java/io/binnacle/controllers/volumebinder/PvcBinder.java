@@ -1,17 +1,16 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /// Binds claims to volumes, or requests new volumes for them.
 final class PvcBinder {
@@ -26,18 +25,18 @@ final class PvcBinder {
     this.provisioner = provisioner;
   }
 
-  void reconcile(ObjectValue claim, StorageWrites writes) throws SpiException {
+  void reconcile(PersistentVolumeClaim claim, StorageWrites writes) throws SpiException {
     if (StorageFields.hasAnnotation(claim, StorageFields.BIND_COMPLETED)) {
       keepBound(claim, writes);
-    } else if (StorageFields.volumeNameOf(claim).isEmpty()) {
+    } else if (claim.spec().volumeName().isEmpty()) {
       findVolume(claim, writes);
     } else {
       bindToRequestedVolume(claim, writes);
     }
   }
 
-  private void keepBound(ObjectValue claim, StorageWrites writes) throws SpiException {
-    String name = StorageFields.volumeNameOf(claim);
+  private void keepBound(PersistentVolumeClaim claim, StorageWrites writes) throws SpiException {
+    String name = claim.spec().volumeName();
     if (name.isEmpty()) {
       lose(
           claim,
@@ -46,7 +45,7 @@ final class PvcBinder {
           writes);
       return;
     }
-    Optional<ObjectValue> volume = boundVolume(name, claim, writes);
+    Optional<PersistentVolume> volume = boundVolume(name, claim, writes);
     if (volume.isEmpty()) {
       lose(
           claim,
@@ -54,7 +53,7 @@ final class PvcBinder {
           "Bound claim has lost its PersistentVolume. Data on the volume is lost!",
           writes);
     } else if (StorageFields.claimOf(volume.get()).isPresent()
-        && !StorageFields.claimUidOf(volume.get()).equals(ObjectMeta.uid(claim))) {
+        && !StorageFields.claimUidOf(volume.get()).equals(claim.uid())) {
       lose(
           claim,
           "ClaimMisbound",
@@ -67,30 +66,32 @@ final class PvcBinder {
 
   /// Returns the volume of a bound claim. A new volume may not have reached the informer yet, so
   /// the API is asked before a claim is marked as lost.
-  private Optional<ObjectValue> boundVolume(String name, ObjectValue claim, StorageWrites writes)
-      throws SpiException {
-    Optional<ObjectValue> cached = objects.volume(name);
-    return cached.isPresent() || StorageFields.phase(claim).equals("Lost")
+  private Optional<PersistentVolume> boundVolume(
+      String name, PersistentVolumeClaim claim, StorageWrites writes) throws SpiException {
+    Optional<PersistentVolume> cached = objects.volume(name);
+    return cached.isPresent() || claim.status().phase().equals("Lost")
         ? cached
-        : writes.client().fetch(StorageFields.VOLUMES, new ObjectKey("", name), "");
+        : writes.client().fetch(PersistentVolume.TYPE, new ObjectKey("", name));
   }
 
-  private static void lose(ObjectValue claim, String reason, String message, StorageWrites writes)
+  private static void lose(
+      PersistentVolumeClaim claim, String reason, String message, StorageWrites writes)
       throws SpiException {
-    if (!StorageFields.phase(claim).equals("Lost")) {
-      ObjectValue lost = writes.saveClaimStatus(claim, Binding.withoutVolume(claim, "Lost"));
+    if (!claim.status().phase().equals("Lost")) {
+      PersistentVolumeClaim lost = writes.saveStatus(claim, Binding.withoutVolume(claim, "Lost"));
       writes.event(lost, EventType.WARNING, reason, message);
     }
   }
 
-  private void bindToRequestedVolume(ObjectValue claim, StorageWrites writes) throws SpiException {
-    Optional<ObjectValue> found = objects.volume(StorageFields.volumeNameOf(claim));
+  private void bindToRequestedVolume(PersistentVolumeClaim claim, StorageWrites writes)
+      throws SpiException {
+    Optional<PersistentVolume> found = objects.volume(claim.spec().volumeName());
     if (found.isEmpty()) {
       keepPending(claim, writes);
       return;
     }
-    ObjectValue volume = found.get();
-    String name = ObjectMeta.name(volume);
+    PersistentVolume volume = found.get();
+    String name = volume.name();
     if (StorageFields.claimOf(volume).isEmpty()) {
       Optional<String> mismatch = VolumeMatch.mismatch(volume, claim);
       if (mismatch.isEmpty()) {
@@ -115,13 +116,14 @@ final class PvcBinder {
     keepPending(claim, writes);
   }
 
-  private static void keepPending(ObjectValue claim, StorageWrites writes) throws SpiException {
-    var _ = writes.saveClaimStatus(claim, Binding.withoutVolume(claim, "Pending"));
+  private static void keepPending(PersistentVolumeClaim claim, StorageWrites writes)
+      throws SpiException {
+    var _ = writes.saveStatus(claim, Binding.withoutVolume(claim, "Pending"));
   }
 
-  private void findVolume(ObjectValue claim, StorageWrites writes) throws SpiException {
-    Optional<ObjectValue> reserved =
-        VolumeMatch.reserved(claim, objects.volumesOfClaim(ObjectMeta.key(claim)));
+  private void findVolume(PersistentVolumeClaim claim, StorageWrites writes) throws SpiException {
+    Optional<PersistentVolume> reserved =
+        VolumeMatch.reserved(claim, objects.volumesOfClaim(claim.key()));
     if (reserved.isPresent()) {
       writes.bind(reserved.get(), claim);
       return;
@@ -130,8 +132,8 @@ final class PvcBinder {
     boolean waitsForFirstConsumer =
         objects
             .storageClass(className)
-            .filter(
-                storageClass -> storageClass.hasTextAt("WaitForFirstConsumer", "volumeBindingMode"))
+            .flatMap(StorageClass::volumeBindingMode)
+            .filter("WaitForFirstConsumer"::equals)
             .isPresent();
     if ((!waitsForFirstConsumer && bindToAvailableVolume(claim, writes))
         || assignDefaultClass(claim, writes)) {
@@ -155,20 +157,18 @@ final class PvcBinder {
   /// Binds the best volume that is available and that no other worker is binding.
   ///
   /// @return whether there was one
-  private boolean bindToAvailableVolume(ObjectValue claim, StorageWrites writes)
+  private boolean bindToAvailableVolume(PersistentVolumeClaim claim, StorageWrites writes)
       throws SpiException {
-    List<ObjectValue> available = objects.availableVolumes(StorageFields.classOfClaim(claim));
+    List<PersistentVolume> available = objects.availableVolumes(StorageFields.classOfClaim(claim));
     while (true) {
-      Optional<ObjectValue> best =
+      Optional<PersistentVolume> best =
           VolumeMatch.best(
               claim,
-              available.stream()
-                  .filter(volume -> !takenVolumes.contains(ObjectMeta.name(volume)))
-                  .toList());
+              available.stream().filter(volume -> !takenVolumes.contains(volume.name())).toList());
       if (best.isEmpty()) {
         return false;
       }
-      String name = ObjectMeta.name(best.get());
+      String name = best.get().name();
       if (takenVolumes.add(name)) {
         try {
           writes.bind(best.get(), claim);
@@ -184,23 +184,23 @@ final class PvcBinder {
   /// claim.
   ///
   /// @return whether there is one
-  private boolean assignDefaultClass(ObjectValue claim, StorageWrites writes) throws SpiException {
+  private boolean assignDefaultClass(PersistentVolumeClaim claim, StorageWrites writes)
+      throws SpiException {
     if (StorageFields.namesClass(claim)) {
       return false;
     }
-    Optional<String> name = objects.defaultClass().map(ObjectMeta::name);
+    Optional<String> name = objects.defaultClass().map(StorageClass::name);
     if (name.isPresent()) {
-      var _ =
-          writes.saveClaim(claim, claim.withAt(Value.of(name.get()), "spec", "storageClassName"));
+      var _ = writes.save(claim, claim.withSpec(spec -> spec.withStorageClassName(name)));
     }
     return name.isPresent();
   }
 
-  private void reportMissingConsumer(ObjectValue claim, StorageWrites writes) {
+  private void reportMissingConsumer(PersistentVolumeClaim claim, StorageWrites writes) {
     List<String> pods =
-        objects.podsOnClaim(ObjectMeta.key(claim)).stream()
-            .filter(pod -> Pods.node(pod).isEmpty())
-            .map(ObjectMeta::name)
+        objects.podsOnClaim(claim.key()).stream()
+            .filter(pod -> pod.spec().nodeName().isEmpty())
+            .map(Pod::name)
             .toList();
     if (pods.isEmpty()) {
       writes.report(
@@ -214,9 +214,7 @@ final class PvcBinder {
           EventType.NORMAL,
           "WaitForPodScheduled",
           "waiting for %s %s to be scheduled"
-              .formatted(
-                  pods.size() == 1 ? "pod" : "pods",
-                  pods.stream().collect(Collectors.joining(","))));
+              .formatted(pods.size() == 1 ? "pod" : "pods", String.join(",", pods)));
     }
   }
 }

@@ -1,10 +1,14 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.HostPathVolumeSource;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.PodSpec;
+import io.binnacle.views.core.v1.Volume;
+import io.binnacle.views.core.v1.VolumeMount;
+import java.util.List;
 import java.util.Optional;
 
 /// The pod that deletes all files on a volume.
@@ -25,59 +29,46 @@ final class RecyclerPod {
 
   /// Whether a pod can delete the files on a volume. Upstream supports this for the same kinds of
   /// volumes only.
-  static boolean canRecycle(ObjectValue volume) {
-    return volume.at("spec", "hostPath").isPresent() || volume.at("spec", "nfs").isPresent();
+  static boolean canRecycle(PersistentVolume volume) {
+    return volume.spec().hostPath().isPresent() || volume.spec().nfs().isPresent();
   }
 
-  static ObjectKey keyFor(ObjectValue volume) {
-    return new ObjectKey(NAMESPACE, NAME_PREFIX + ObjectMeta.name(volume));
+  static ObjectKey keyFor(PersistentVolume volume) {
+    return new ObjectKey(NAMESPACE, NAME_PREFIX + volume.name());
   }
 
   /// Returns the key of the volume that a pod recycles; empty for other pods.
-  static Optional<ObjectKey> volumeOf(ObjectValue pod) {
-    String name = ObjectMeta.name(pod);
-    return name.startsWith(NAME_PREFIX) && ObjectMeta.namespace(pod).equals(NAMESPACE)
+  static Optional<ObjectKey> volumeOf(Pod pod) {
+    String name = pod.name();
+    return name.startsWith(NAME_PREFIX) && pod.namespace().equals(NAMESPACE)
         ? Optional.of(new ObjectKey("", name.substring(NAME_PREFIX.length())))
         : Optional.empty();
   }
 
-  static ObjectValue of(ObjectValue volume) {
-    Optional<Value> directory = volume.at("spec", "hostPath", "path");
-    ObjectValue.Builder source = ObjectValue.builder().put("name", "vol");
-    directory.ifPresent(path -> source.put("hostPath", ObjectValue.of("path", path)));
-    volume.at("spec", "nfs").ifPresent(nfs -> source.put("nfs", nfs));
-    ObjectValue container =
-        ObjectValue.builder()
-            .put("name", "pv-recycler")
-            .put("image", IMAGE)
-            .put("command", ListValue.of(Value.of("/bin/sh")))
-            .put("args", ListValue.of(Value.of("-c"), Value.of(DELETE_FILES)))
-            .put(
-                "volumeMounts",
-                ListValue.of(
-                    ObjectValue.builder().put("name", "vol").put("mountPath", "/scrub").build()))
-            .build();
+  static Pod of(PersistentVolume volume) {
+    HostPathVolumeSource directory = volume.spec().hostPath();
+    Volume source = new Volume().withName("vol").withNfs(volume.spec().nfs());
+    if (directory.isPresent()) {
+      source = source.withHostPath(new HostPathVolumeSource().withPath(directory.path()));
+    }
+    Container container =
+        new Container()
+            .withName("pv-recycler")
+            .withImage(IMAGE)
+            .withCommand(List.of("/bin/sh"))
+            .withArgs(List.of("-c", DELETE_FILES))
+            .withVolumeMounts(List.of(new VolumeMount().withName("vol").withMountPath("/scrub")));
     long minimum = directory.isPresent() ? 60 : 300;
     long gibibytes = StorageFields.capacityOf(volume).amount().longValue() / GIBIBYTE;
-    ObjectValue spec =
-        ObjectValue.builder()
-            .put(
-                "activeDeadlineSeconds",
-                Math.clamp(gibibytes * SECONDS_PER_GIBIBYTE, minimum, Integer.MAX_VALUE))
-            .put("restartPolicy", "Never")
-            .put("volumes", ListValue.of(source.build()))
-            .put("containers", ListValue.of(container))
-            .build();
-    return ObjectValue.builder()
-        .put("apiVersion", "v1")
-        .put("kind", "Pod")
-        .put(
-            "metadata",
-            ObjectValue.builder()
-                .put("name", keyFor(volume).name())
-                .put("annotations", ObjectValue.of(HOLLOW_DURATION, Value.of("1s")))
-                .build())
-        .put("spec", spec)
-        .build();
+    long deadline = Math.clamp(gibibytes * SECONDS_PER_GIBIBYTE, minimum, Integer.MAX_VALUE);
+    return new Pod()
+        .withName(keyFor(volume).name())
+        .withAnnotation(HOLLOW_DURATION, "1s")
+        .withSpec(
+            new PodSpec()
+                .withActiveDeadlineSeconds(deadline)
+                .withRestartPolicy("Never")
+                .withVolumes(List.of(source))
+                .withContainers(List.of(container)));
   }
 }

@@ -1,10 +1,17 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.SimulatedVolumes;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.NodeSelector;
+import io.binnacle.views.core.v1.NodeSelectorRequirement;
+import io.binnacle.views.core.v1.NodeSelectorTerm;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.PersistentVolumeSpec;
+import io.binnacle.views.core.v1.VolumeNodeAffinity;
+import io.binnacle.views.storage.v1.StorageClass;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Creates PersistentVolumes without storage, for pods on simulated nodes.
@@ -16,49 +23,34 @@ final class SimulatedVolumeFactory {
   /// Returns a volume that is bound to a claim from the beginning.
   ///
   /// @param node the only node that can use the volume; empty if all nodes can
-  static ObjectValue of(ObjectValue claim, ObjectValue storageClass, Optional<ObjectValue> node) {
-    String name = "pvc-" + ObjectMeta.uid(claim);
-    ObjectValue annotations =
-        ObjectValue.builder()
-            .put(StorageFields.BOUND_BY_CONTROLLER, "yes")
-            .put(SimulatedVolumes.PROVISIONED_BY, SimulatedVolumes.PROVISIONER)
-            .build();
-    ObjectValue.Builder spec = ObjectValue.builder();
-    spec.put(
-        "capacity",
-        ObjectValue.of("storage", Value.of(StorageFields.requestOf(claim).canonical())));
-    spec.put(
-        "hostPath",
-        ObjectValue.builder()
-            .put("path", "/var/lib/simulated/" + name)
-            .put("type", "DirectoryOrCreate")
-            .build());
-    spec.put("claimRef", Binding.referenceTo(claim));
-    spec.put("persistentVolumeReclaimPolicy", storageClass.text("reclaimPolicy").orElse("Delete"));
-    spec.put("storageClassName", ObjectMeta.name(storageClass));
-    claim.at("spec", "accessModes").ifPresent(modes -> spec.put("accessModes", modes));
-    claim.at("spec", "volumeMode").ifPresent(mode -> spec.put("volumeMode", mode));
-    node.ifPresent(chosen -> spec.put("nodeAffinity", affinityTo(chosen)));
-    return ObjectValue.builder()
-        .put("apiVersion", "v1")
-        .put("kind", "PersistentVolume")
-        .put(
-            "metadata",
-            ObjectValue.builder().put("name", name).put("annotations", annotations).build())
-        .put("spec", spec.build())
-        .build();
+  static PersistentVolume of(
+      PersistentVolumeClaim claim, StorageClass storageClass, Optional<Node> node) {
+    String name = "pvc-" + claim.uid();
+    PersistentVolumeSpec spec =
+        new PersistentVolumeSpec()
+            .withCapacity(Map.of("storage", StorageFields.requestOf(claim)))
+            .withHostPath(
+                path -> path.withPath("/var/lib/simulated/" + name).withType("DirectoryOrCreate"))
+            .withClaimRef(Binding.referenceTo(claim))
+            .withPersistentVolumeReclaimPolicy(storageClass.reclaimPolicy().orElse("Delete"))
+            .withStorageClassName(storageClass.name())
+            .withAccessModes(claim.spec().accessModes())
+            .withVolumeMode(claim.spec().volumeMode());
+    return new PersistentVolume()
+        .withName(name)
+        .withAnnotation(StorageFields.BOUND_BY_CONTROLLER, "yes")
+        .withAnnotation(SimulatedVolumes.PROVISIONED_BY, SimulatedVolumes.PROVISIONER)
+        .withSpec(node.map(chosen -> spec.withNodeAffinity(affinityTo(chosen))).orElse(spec));
   }
 
-  private static ObjectValue affinityTo(ObjectValue node) {
-    String hostName =
-        ObjectMeta.labels(node).text(HOST_NAME).orElseGet(() -> ObjectMeta.name(node));
-    ObjectValue expression =
-        ObjectValue.builder()
-            .put("key", HOST_NAME)
-            .put("operator", "In")
-            .put("values", ListValue.of(Value.of(hostName)))
-            .build();
-    ObjectValue term = ObjectValue.of("matchExpressions", ListValue.of(expression));
-    return ObjectValue.of("required", ObjectValue.of("nodeSelectorTerms", ListValue.of(term)));
+  private static VolumeNodeAffinity affinityTo(Node node) {
+    NodeSelectorRequirement expression =
+        new NodeSelectorRequirement()
+            .withKey(HOST_NAME)
+            .withOperator("In")
+            .withValues(List.of(node.label(HOST_NAME).orElse(node.name())));
+    NodeSelectorTerm term = new NodeSelectorTerm().withMatchExpressions(List.of(expression));
+    return new VolumeNodeAffinity()
+        .withRequired(new NodeSelector().withNodeSelectorTerms(List.of(term)));
   }
 }

@@ -1,19 +1,15 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.ApiObject;
+import io.binnacle.views.core.v1.ObjectReference;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import java.util.Optional;
 
 /// Reads and sets fields and annotations of PersistentVolumes and PersistentVolumeClaims.
 final class StorageFields {
-  static final GroupVersionResource CLAIMS = GroupVersionResource.core("persistentvolumeclaims");
-  static final GroupVersionResource VOLUMES = GroupVersionResource.core("persistentvolumes");
-  static final GroupVersionResource CLASSES =
-      new GroupVersionResource("storage.k8s.io", "v1", "storageclasses");
 
   /// Set on a claim that has been bound to a volume, even if the volume no longer exists.
   static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
@@ -37,82 +33,54 @@ final class StorageFields {
 
   private StorageFields() {}
 
-  static boolean hasAnnotation(ObjectValue object, String name) {
-    return ObjectMeta.annotation(object, name).isPresent();
+  static boolean hasAnnotation(ApiObject<?> object, String name) {
+    return object.annotation(name).isPresent();
   }
 
   /// Returns the object with an annotation whose value does not matter.
-  static ObjectValue marked(ObjectValue object, String annotation) {
-    return hasAnnotation(object, annotation) ? object : annotated(object, annotation, YES);
-  }
-
-  static ObjectValue annotated(ObjectValue object, String annotation, String value) {
-    return object.withAt(Value.of(value), "metadata", "annotations", annotation);
+  static <T extends ApiObject<T>> T marked(T object, String annotation) {
+    return hasAnnotation(object, annotation) ? object : object.withAnnotation(annotation, YES);
   }
 
   /// Returns the name of the StorageClass that a claim requests; empty if it requests none.
-  static String classOfClaim(ObjectValue claim) {
-    return ObjectMeta.annotation(claim, BETA_CLASS)
-        .or(() -> claim.text("spec", "storageClassName"))
-        .orElse("");
+  static String classOfClaim(PersistentVolumeClaim claim) {
+    return claim.annotation(BETA_CLASS).or(() -> claim.spec().storageClassName()).orElse("");
   }
 
   /// Whether a claim names a StorageClass, even if the name is empty. Other claims get the default
   /// class.
-  static boolean namesClass(ObjectValue claim) {
-    return hasAnnotation(claim, BETA_CLASS) || claim.text("spec", "storageClassName").isPresent();
+  static boolean namesClass(PersistentVolumeClaim claim) {
+    return hasAnnotation(claim, BETA_CLASS) || claim.spec().storageClassName().isPresent();
   }
 
-  static String classOfVolume(ObjectValue volume) {
-    return ObjectMeta.annotation(volume, BETA_CLASS)
-        .or(() -> volume.text("spec", "storageClassName"))
-        .orElse("");
+  static String classOfVolume(PersistentVolume volume) {
+    return volume.annotation(BETA_CLASS).orElse(volume.spec().storageClassName());
   }
 
-  static Quantity requestOf(ObjectValue claim) {
-    return quantity(claim.text("spec", "resources", "requests", "storage"));
+  static Quantity requestOf(PersistentVolumeClaim claim) {
+    return claim.spec().resources().requests().getOrDefault("storage", Quantity.ZERO);
   }
 
-  static Quantity capacityOf(ObjectValue volume) {
-    return quantity(volume.text("spec", "capacity", "storage"));
-  }
-
-  private static Quantity quantity(Optional<String> text) {
-    return text.flatMap(Quantity::parse).orElse(Quantity.ZERO);
-  }
-
-  /// Returns the name of the volume that a claim is bound to or requests.
-  static String volumeNameOf(ObjectValue claim) {
-    return claim.text("spec", "volumeName").orElse("");
+  static Quantity capacityOf(PersistentVolume volume) {
+    return volume.spec().capacity().getOrDefault("storage", Quantity.ZERO);
   }
 
   /// Returns the key of the claim that a volume is bound to or reserved for.
-  static Optional<ObjectKey> claimOf(ObjectValue volume) {
-    return volume
-        .object("spec", "claimRef")
-        .map(
-            claim ->
-                new ObjectKey(claim.text("namespace").orElse(""), claim.text("name").orElse("")));
+  static Optional<ObjectKey> claimOf(PersistentVolume volume) {
+    ObjectReference claim = volume.spec().claimRef();
+    return claim.toOptional().map(_ -> new ObjectKey(claim.namespace(), claim.name()));
   }
 
   /// Returns the uid of the claim that a volume is bound to; empty while it is only reserved for a
   /// name.
-  static String claimUidOf(ObjectValue volume) {
-    return volume.text("spec", "claimRef", "uid").orElse("");
+  static String claimUidOf(PersistentVolume volume) {
+    return volume.spec().claimRef().uid();
   }
 
   /// Whether a volume is bound to a claim or reserved for it.
-  static boolean refersTo(ObjectValue volume, ObjectValue claim) {
+  static boolean refersTo(PersistentVolume volume, PersistentVolumeClaim claim) {
     String uid = claimUidOf(volume);
-    return claimOf(volume).equals(Optional.of(ObjectMeta.key(claim)))
-        && (uid.isEmpty() || uid.equals(ObjectMeta.uid(claim)));
-  }
-
-  static String phase(ObjectValue object) {
-    return object.text("status", "phase").orElse("");
-  }
-
-  static String reclaimPolicy(ObjectValue volume) {
-    return volume.text("spec", "persistentVolumeReclaimPolicy").orElse("");
+    return claimOf(volume).equals(Optional.of(claim.key()))
+        && (uid.isEmpty() || uid.equals(claim.uid()));
   }
 }

@@ -1,28 +1,32 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.PodClaims;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.claim.PodClaims;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.ApiObject;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Binds claims and volumes to each other. It reconciles claims, whose keys have a namespace, and
 /// volumes, whose keys have none.
-public final class VolumeBinder implements Controller {
+public final class VolumeBinder implements TypedController {
   /// The key whose reconciliation queues all unbound claims, in case a trigger has missed one.
   private static final ObjectKey RETRY = new ObjectKey("", "");
 
@@ -62,19 +66,19 @@ public final class VolumeBinder implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        ChangeTrigger.of(new Trigger(StorageFields.CLAIMS, this::claimAndVolumes)),
-        new ChangeTrigger(StorageFields.VOLUMES, this::volumeAndClaims),
-        ChangeTrigger.of(new Trigger(StorageFields.CLASSES, this::claimsOfClass)),
-        new ChangeTrigger(Pods.RESOURCE, this::storageOfPod));
+        Triggers.of(PersistentVolumeClaim.TYPE, this::claimAndVolumes),
+        Triggers.onChange(PersistentVolume.TYPE, this::volumeAndClaims),
+        Triggers.of(StorageClass.TYPE, this::claimsOfClass),
+        Triggers.onChange(Pod.TYPE, this::storageOfPod));
   }
 
   private void scheduleRetry() {
     queue.ifPresent(keys -> keys.addAfter(RETRY, RETRY_AFTER_CHANGE));
   }
 
-  private List<ObjectKey> claimAndVolumes(ObjectValue claim) {
+  private List<ObjectKey> claimAndVolumes(PersistentVolumeClaim claim) {
     scheduleRetry();
-    ObjectKey key = ObjectMeta.key(claim);
+    ObjectKey key = claim.key();
     List<ObjectKey> keys = keysOf(objects.volumesOfClaim(key));
     keys.add(key);
     return keys;
@@ -83,32 +87,32 @@ public final class VolumeBinder implements Controller {
   /// Returns a volume and the claims that refer to it; while it is available, also the claims that
   /// it could be bound to.
   private Collection<ObjectKey> volumeAndClaims(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+      Optional<PersistentVolume> before, Optional<PersistentVolume> after) {
     scheduleRetry();
-    ObjectValue volume = after.or(() -> before).orElseThrow();
-    List<ObjectKey> keys = keysOf(objects.claimsOnVolume(ObjectMeta.name(volume)));
-    keys.add(ObjectMeta.key(volume));
+    PersistentVolume volume = after.or(() -> before).orElseThrow();
+    List<ObjectKey> keys = keysOf(objects.claimsOnVolume(volume.name()));
+    keys.add(volume.key());
     StorageFields.claimOf(volume).ifPresent(keys::add);
     if (after.filter(VolumeBinder::isAvailable).isPresent()) {
       objects.unboundClaims(StorageFields.classOfVolume(volume)).stream()
           .filter(claim -> VolumeMatch.isAvailableTo(volume, claim))
-          .map(ObjectMeta::key)
+          .map(PersistentVolumeClaim::key)
           .forEach(keys::add);
     }
     return keys;
   }
 
-  private static boolean isAvailable(ObjectValue volume) {
-    return StorageFields.phase(volume).equals("Available");
+  private static boolean isAvailable(PersistentVolume volume) {
+    return volume.status().phase().equals("Available");
   }
 
-  private static List<ObjectKey> keysOf(List<ObjectValue> found) {
-    return new ArrayList<>(found.stream().map(ObjectMeta::key).toList());
+  private static List<ObjectKey> keysOf(List<? extends ApiObject<?>> found) {
+    return found.stream().map(ApiObject::key).collect(Collectors.toCollection(ArrayList::new));
   }
 
-  private List<ObjectKey> claimsOfClass(ObjectValue storageClass) {
+  private List<ObjectKey> claimsOfClass(StorageClass storageClass) {
     scheduleRetry();
-    List<ObjectKey> keys = keysOf(objects.unboundClaims(ObjectMeta.name(storageClass)));
+    List<ObjectKey> keys = keysOf(objects.unboundClaims(storageClass.name()));
     if (StorageObjects.isDefault(storageClass)) {
       keys.addAll(keysOf(objects.unboundClaims("")));
     }
@@ -117,12 +121,11 @@ public final class VolumeBinder implements Controller {
 
   /// Returns the claims of a pod and their volumes when the pod is new or has ended, and the volume
   /// that it has recycled.
-  private Collection<ObjectKey> storageOfPod(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private Collection<ObjectKey> storageOfPod(Optional<Pod> before, Optional<Pod> after) {
     if (before.isPresent() && after.filter(pod -> !Pods.hasEnded(pod)).isPresent()) {
       return List.of();
     }
-    ObjectValue pod = after.or(() -> before).orElseThrow();
+    Pod pod = after.or(() -> before).orElseThrow();
     List<ObjectKey> keys = new ArrayList<>(PodClaims.of(pod));
     PodClaims.of(pod).forEach(claim -> keys.addAll(keysOf(objects.volumesOfClaim(claim))));
     RecyclerPod.volumeOf(pod).ifPresent(keys::add);
@@ -130,23 +133,26 @@ public final class VolumeBinder implements Controller {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     if (key.equals(RETRY)) {
       return retryUnboundClaims();
     }
     StorageWrites writes = new StorageWrites(client, reports);
-    boolean isClaim = !key.namespace().isEmpty();
-    Optional<ObjectValue> found = isClaim ? objects.claim(key) : objects.volume(key.name());
-    if (found.isEmpty()) {
-      reports.forget(key);
-      return new Result.Done();
+    if (key.namespace().isEmpty()) {
+      Optional<PersistentVolume> volume = objects.volume(key.name());
+      if (volume.isPresent()) {
+        return reclaimer.reconcile(
+            writes.save(volume.get(), CsiMigration.ofVolume(volume.get())), writes);
+      }
+    } else {
+      Optional<PersistentVolumeClaim> claim = objects.claim(key);
+      if (claim.isPresent()) {
+        binder.reconcile(writes.save(claim.get(), CsiMigration.ofClaim(claim.get())), writes);
+        return new Result.Done();
+      }
     }
-    ObjectValue object = found.get();
-    if (isClaim) {
-      binder.reconcile(writes.saveClaim(object, CsiMigration.ofClaim(object)), writes);
-      return new Result.Done();
-    }
-    return reclaimer.reconcile(writes.saveVolume(object, CsiMigration.ofVolume(object)), writes);
+    reports.forget(key);
+    return new Result.Done();
   }
 
   private Result retryUnboundClaims() {

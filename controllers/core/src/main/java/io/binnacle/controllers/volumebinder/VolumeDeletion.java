@@ -1,8 +1,7 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.SimulatedVolumes;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.views.core.v1.PersistentVolume;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -21,27 +20,25 @@ sealed interface VolumeDeletion {
   Pattern DELETABLE_DIRECTORY = Pattern.compile("/tmp/.+");
 
   /// @param simulatedVolumes whether this controller creates simulated volumes
-  static VolumeDeletion of(ObjectValue volume, boolean simulatedVolumes) {
+  static VolumeDeletion of(PersistentVolume volume, boolean simulatedVolumes) {
     Optional<String> provisioner =
-        ObjectMeta.annotation(volume, SimulatedVolumes.PROVISIONED_BY)
-            .filter(name -> !name.isEmpty());
+        volume.annotation(SimulatedVolumes.PROVISIONED_BY).filter(name -> !name.isEmpty());
     if (provisioner.isPresent()) {
       return ofProvisioned(volume, provisioner.get(), simulatedVolumes);
     }
-    if (volume.at("spec", "csi").isPresent()) {
+    if (volume.spec().csi().isPresent()) {
       return new ByProvisioner();
     }
-    if (volume.at("spec", "hostPath").isPresent()) {
+    if (volume.spec().hostPath().isPresent()) {
       return ofDirectory(volume);
     }
     return new Impossible(
         "error getting deleter volume plugin for volume \"%s\": no %svolume plugin matched"
-            .formatted(
-                ObjectMeta.name(volume), volume.at("spec", "nfs").isPresent() ? "deletable " : ""));
+            .formatted(volume.name(), volume.spec().nfs().isPresent() ? "deletable " : ""));
   }
 
   private static VolumeDeletion ofProvisioned(
-      ObjectValue volume, String provisioner, boolean simulatedVolumes) {
+      PersistentVolume volume, String provisioner, boolean simulatedVolumes) {
     if (simulatedVolumes && SimulatedVolumes.isSimulated(volume)) {
       return new OfObject();
     }
@@ -54,8 +51,8 @@ sealed interface VolumeDeletion {
   }
 
   /// The directory itself is on a node, which the server cannot reach.
-  private static VolumeDeletion ofDirectory(ObjectValue volume) {
-    String path = volume.text("spec", "hostPath", "path").orElse("");
+  private static VolumeDeletion ofDirectory(PersistentVolume volume) {
+    String path = volume.spec().hostPath().path();
     return DELETABLE_DIRECTORY.matcher(path).find()
         ? new OfObject()
         : new Impossible("host_path deleter only supports /tmp/.+ but received provided " + path);

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.kinds.meta.Selectors;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
@@ -10,18 +10,17 @@ import java.util.Optional;
 /// Finds volumes that satisfy a claim.
 final class VolumeMatch {
   /// The volume that exceeds the request least comes first.
-  private static final Comparator<ObjectValue> BY_SURPLUS =
-      Comparator.<ObjectValue>comparingInt(volume -> volume.texts("spec", "accessModes").size())
+  private static final Comparator<PersistentVolume> BY_SURPLUS =
+      Comparator.<PersistentVolume>comparingInt(volume -> volume.spec().accessModes().size())
           .thenComparing(StorageFields::capacityOf)
-          .thenComparing(ObjectMeta::name);
+          .thenComparing(PersistentVolume::name);
 
   private VolumeMatch() {}
 
   /// Returns why a volume cannot be bound to a claim that requests it by name; empty if it can.
-  static Optional<String> mismatch(ObjectValue volume, ObjectValue claim) {
-    if (ObjectMeta.isBeingDeleted(volume)) {
-      return Optional.of(
-          "the volume is marked for deletion \"%s\"".formatted(ObjectMeta.name(volume)));
+  static Optional<String> mismatch(PersistentVolume volume, PersistentVolumeClaim claim) {
+    if (volume.isBeingDeleted()) {
+      return Optional.of("the volume is marked for deletion \"%s\"".formatted(volume.name()));
     }
     if (!isLargeEnough(volume, claim)) {
       return Optional.of("requested PV is too small");
@@ -42,62 +41,62 @@ final class VolumeMatch {
 
   /// Returns the volume that is reserved for a claim, if it satisfies the claim. Its class and
   /// labels do not matter.
-  static Optional<ObjectValue> reserved(ObjectValue claim, Collection<ObjectValue> volumes) {
+  static Optional<PersistentVolume> reserved(
+      PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
     return volumes.stream()
         .filter(volume -> StorageFields.refersTo(volume, claim) && satisfies(volume, claim))
         .min(BY_SURPLUS);
   }
 
   /// Returns the best volume for a claim among those that are available.
-  static Optional<ObjectValue> best(ObjectValue claim, Collection<ObjectValue> volumes) {
+  static Optional<PersistentVolume> best(
+      PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
     return volumes.stream().filter(volume -> isAvailableTo(volume, claim)).min(BY_SURPLUS);
   }
 
   /// Whether a volume is available and could be bound to a claim.
-  static boolean isAvailableTo(ObjectValue volume, ObjectValue claim) {
+  static boolean isAvailableTo(PersistentVolume volume, PersistentVolumeClaim claim) {
     return StorageFields.claimOf(volume).isEmpty()
-        && StorageFields.phase(volume).equals("Available")
+        && volume.status().phase().equals("Available")
         && hasSameClass(volume, claim)
         && satisfies(volume, claim)
         && isSelected(volume, claim);
   }
 
-  private static boolean satisfies(ObjectValue volume, ObjectValue claim) {
+  private static boolean satisfies(PersistentVolume volume, PersistentVolumeClaim claim) {
     return isLargeEnough(volume, claim)
         && hasSameMode(volume, claim)
         && hasSameAttributesClass(volume, claim)
         && hasAccessModes(volume, claim)
-        && !ObjectMeta.isBeingDeleted(volume);
+        && !volume.isBeingDeleted();
   }
 
   /// A claim without a selector takes any volume.
-  private static boolean isSelected(ObjectValue volume, ObjectValue claim) {
-    Optional<ObjectValue> selector = claim.object("spec", "selector");
-    return selector.isEmpty() || LabelSelector.of(selector).selects(volume);
+  private static boolean isSelected(PersistentVolume volume, PersistentVolumeClaim claim) {
+    return !claim.spec().selector().isPresent()
+        || Selectors.of(claim.spec().selector()).selects(volume.json());
   }
 
-  private static boolean isLargeEnough(ObjectValue volume, ObjectValue claim) {
+  private static boolean isLargeEnough(PersistentVolume volume, PersistentVolumeClaim claim) {
     return StorageFields.capacityOf(volume).compareTo(StorageFields.requestOf(claim)) >= 0;
   }
 
-  private static boolean hasSameClass(ObjectValue volume, ObjectValue claim) {
+  private static boolean hasSameClass(PersistentVolume volume, PersistentVolumeClaim claim) {
     return StorageFields.classOfVolume(volume).equals(StorageFields.classOfClaim(claim));
   }
 
-  private static boolean hasSameAttributesClass(ObjectValue volume, ObjectValue claim) {
-    String field = "volumeAttributesClassName";
-    return volume.text("spec", field).orElse("").equals(claim.text("spec", field).orElse(""));
+  private static boolean hasSameAttributesClass(
+      PersistentVolume volume, PersistentVolumeClaim claim) {
+    String wanted = claim.spec().volumeAttributesClassName().orElse("");
+    return volume.spec().volumeAttributesClassName().orElse("").equals(wanted);
   }
 
-  static boolean hasSameMode(ObjectValue volume, ObjectValue claim) {
-    return mode(volume).equals(mode(claim));
+  static boolean hasSameMode(PersistentVolume volume, PersistentVolumeClaim claim) {
+    String wanted = claim.spec().volumeMode().orElse("Filesystem");
+    return volume.spec().volumeMode().orElse("Filesystem").equals(wanted);
   }
 
-  private static String mode(ObjectValue object) {
-    return object.text("spec", "volumeMode").orElse("Filesystem");
-  }
-
-  private static boolean hasAccessModes(ObjectValue volume, ObjectValue claim) {
-    return volume.texts("spec", "accessModes").containsAll(claim.texts("spec", "accessModes"));
+  private static boolean hasAccessModes(PersistentVolume volume, PersistentVolumeClaim claim) {
+    return volume.spec().accessModes().containsAll(claim.spec().accessModes());
   }
 }

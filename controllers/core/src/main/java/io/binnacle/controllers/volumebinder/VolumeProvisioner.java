@@ -1,11 +1,13 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.controllers.common.claim.SimulatedVolumes;
 import io.binnacle.controllers.meta.MigratedPlugin;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.SimulatedVolumes;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.util.Optional;
 
 /// Provisions volumes for claims without a matching one: annotates the claim with the provisioner
@@ -24,17 +26,18 @@ final class VolumeProvisioner {
     this.objects = objects;
   }
 
-  void provision(ObjectValue claim, String className, StorageWrites writes) throws SpiException {
+  void provision(PersistentVolumeClaim claim, String className, StorageWrites writes)
+      throws SpiException {
     if (!settings.enableDynamicProvisioning()) {
       return;
     }
-    Optional<ObjectValue> found = objects.storageClass(className);
+    Optional<StorageClass> found = objects.storageClass(className);
     if (found.isEmpty()) {
       fail(claim, "storageclass.storage.k8s.io \"%s\" not found".formatted(className), writes);
       return;
     }
-    ObjectValue storageClass = found.get();
-    String provisioner = storageClass.text("provisioner").orElse("");
+    StorageClass storageClass = found.get();
+    String provisioner = storageClass.provisioner();
     Optional<String> driver = MigratedPlugin.named(provisioner).map(MigratedPlugin::driver);
     if (settings.simulatedVolumes() && provisioner.equals(SimulatedVolumes.PROVISIONER)) {
       simulate(claim, storageClass, writes);
@@ -55,14 +58,14 @@ final class VolumeProvisioner {
     };
   }
 
-  private static void fail(ObjectValue claim, String message, StorageWrites writes) {
+  private static void fail(PersistentVolumeClaim claim, String message, StorageWrites writes) {
     writes.report(claim, EventType.WARNING, FAILED, message);
   }
 
   /// Asks an external provisioner for a volume.
-  private static void request(ObjectValue claim, String provisioner, StorageWrites writes)
+  private static void request(PersistentVolumeClaim claim, String provisioner, StorageWrites writes)
       throws SpiException {
-    ObjectValue requesting = writes.saveClaim(claim, withProvisioner(claim, provisioner));
+    PersistentVolumeClaim requesting = writes.save(claim, withProvisioner(claim, provisioner));
     writes.report(
         requesting,
         EventType.NORMAL,
@@ -73,46 +76,41 @@ final class VolumeProvisioner {
             .formatted(provisioner));
   }
 
-  private static ObjectValue withProvisioner(ObjectValue claim, String provisioner) {
-    return ObjectMeta.annotation(claim, StorageFields.STORAGE_PROVISIONER)
-            .equals(Optional.of(provisioner))
+  private static PersistentVolumeClaim withProvisioner(
+      PersistentVolumeClaim claim, String provisioner) {
+    return claim.annotation(StorageFields.STORAGE_PROVISIONER).equals(Optional.of(provisioner))
         ? claim
-        : StorageFields.annotated(
-            StorageFields.annotated(claim, StorageFields.BETA_STORAGE_PROVISIONER, provisioner),
-            StorageFields.STORAGE_PROVISIONER,
-            provisioner);
+        : claim
+            .withAnnotation(StorageFields.BETA_STORAGE_PROVISIONER, provisioner)
+            .withAnnotation(StorageFields.STORAGE_PROVISIONER, provisioner);
   }
 
-  private void simulate(ObjectValue claim, ObjectValue storageClass, StorageWrites writes)
+  private void simulate(
+      PersistentVolumeClaim claim, StorageClass storageClass, StorageWrites writes)
       throws SpiException {
-    if (claim.text("spec", "volumeAttributesClassName").isPresent()) {
+    if (claim.spec().volumeAttributesClassName().isPresent()) {
       fail(claim, "Simulated volumes have no VolumeAttributesClass", writes);
       return;
     }
-    Optional<String> nodeName = ObjectMeta.annotation(claim, StorageFields.SELECTED_NODE);
-    Optional<ObjectValue> node = nodeName.flatMap(objects::node);
+    Optional<String> nodeName = claim.annotation(StorageFields.SELECTED_NODE);
+    Optional<Node> node = nodeName.flatMap(objects::node);
     if (nodeName.isPresent() && node.isEmpty()) {
       fail(
           claim,
           "Failed to get target node: node \"%s\" not found".formatted(nodeName.get()),
           writes);
       // Without the annotation the scheduler chooses another node.
-      var _ =
-          writes.saveClaim(
-              claim, claim.withoutAt("metadata", "annotations", StorageFields.SELECTED_NODE));
+      var _ = writes.save(claim, claim.withoutAnnotation(StorageFields.SELECTED_NODE));
       return;
     }
-    ObjectValue volume =
-        writes
-            .client()
-            .create(
-                StorageFields.VOLUMES, "", SimulatedVolumeFactory.of(claim, storageClass, node));
+    PersistentVolume volume =
+        writes.client().create(SimulatedVolumeFactory.of(claim, storageClass, node));
     writes.event(
         claim,
         EventType.NORMAL,
         "ProvisioningSucceeded",
         "Successfully provisioned volume %s using %s"
-            .formatted(ObjectMeta.name(volume), SimulatedVolumes.PROVISIONER));
+            .formatted(volume.name(), SimulatedVolumes.PROVISIONER));
     writes.bind(volume, withProvisioner(claim, SimulatedVolumes.PROVISIONER));
   }
 }

@@ -1,19 +1,18 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.Finalizers;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.SimulatedVolumes;
+import io.binnacle.controllers.common.claim.SimulatedVolumes;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.meta.v1.DeleteOptions;
+import io.binnacle.views.meta.v1.Preconditions;
 import java.util.Optional;
 
 /// Updates the phases of volumes, and reclaims volumes whose claims are deleted.
 final class VolumeReclaimer {
-  private static final int NOT_FOUND = 404;
 
   private final StorageObjects objects;
   private final VolumeRecycler recycler;
@@ -25,22 +24,22 @@ final class VolumeReclaimer {
     this.deletesSimulatedVolumes = simulatedVolumes;
   }
 
-  Result reconcile(ObjectValue volume, StorageWrites writes) throws SpiException {
+  Result reconcile(PersistentVolume volume, StorageWrites writes) throws SpiException {
     if (StorageFields.claimUidOf(volume).isEmpty()) {
       var _ = writes.setPhase(volume, "Available", "");
       return new Result.Done();
     }
-    Optional<ObjectValue> claim = claimOf(volume, writes);
+    Optional<PersistentVolumeClaim> claim = claimOf(volume, writes);
     if (claim.isEmpty()) {
       return release(volume, writes);
     }
-    String boundVolume = StorageFields.volumeNameOf(claim.get());
+    String boundVolume = claim.get().spec().volumeName();
     if (boundVolume.isEmpty()) {
       reportIncompatibleMode(volume, claim.get(), writes);
-    } else if (boundVolume.equals(ObjectMeta.name(volume))) {
+    } else if (boundVolume.equals(volume.name())) {
       var _ = writes.setPhase(volume, "Bound", "");
     } else if (StorageFields.hasAnnotation(volume, SimulatedVolumes.PROVISIONED_BY)
-        && StorageFields.reclaimPolicy(volume).equals("Delete")) {
+        && volume.spec().persistentVolumeReclaimPolicy().equals("Delete")) {
       return release(volume, writes);
     } else {
       writes.unbind(volume);
@@ -50,27 +49,27 @@ final class VolumeReclaimer {
 
   /// Returns the claim that a volume is bound to. A new claim may not have reached the informer
   /// yet, so the API is asked before a volume is released or deleted.
-  private Optional<ObjectValue> claimOf(ObjectValue volume, StorageWrites writes)
+  private Optional<PersistentVolumeClaim> claimOf(PersistentVolume volume, StorageWrites writes)
       throws SpiException {
     ObjectKey key = StorageFields.claimOf(volume).orElseThrow();
     String uid = StorageFields.claimUidOf(volume);
-    Optional<ObjectValue> cached =
-        objects.claim(key).filter(claim -> ObjectMeta.uid(claim).equals(uid));
+    Optional<PersistentVolumeClaim> cached =
+        objects.claim(key).filter(claim -> claim.uid().equals(uid));
     return cached.isPresent()
         ? cached
         : writes
             .client()
-            .fetch(StorageFields.CLAIMS, key, "")
-            .filter(claim -> ObjectMeta.uid(claim).equals(uid));
+            .fetch(PersistentVolumeClaim.TYPE, key)
+            .filter(claim -> claim.uid().equals(uid));
   }
 
-  private static boolean isReleased(ObjectValue volume) {
-    String phase = StorageFields.phase(volume);
+  private static boolean isReleased(PersistentVolume volume) {
+    String phase = volume.status().phase();
     return phase.equals("Released") || phase.equals("Failed");
   }
 
   private static void reportIncompatibleMode(
-      ObjectValue volume, ObjectValue claim, StorageWrites writes) {
+      PersistentVolume volume, PersistentVolumeClaim claim, StorageWrites writes) {
     if (VolumeMatch.hasSameMode(volume, claim)) {
       return;
     }
@@ -80,23 +79,24 @@ final class VolumeReclaimer {
         "VolumeMismatch",
         ("Cannot bind PersistentVolume to requested PersistentVolumeClaim \"%s\" due to"
                 + " incompatible volumeMode.")
-            .formatted(ObjectMeta.name(claim)));
+            .formatted(claim.name()));
     writes.report(
         claim,
         EventType.WARNING,
         "VolumeMismatch",
         ("Cannot bind PersistentVolume \"%s\" to requested PersistentVolumeClaim due to"
                 + " incompatible volumeMode.")
-            .formatted(ObjectMeta.name(volume)));
+            .formatted(volume.name()));
   }
 
-  private Result release(ObjectValue volume, StorageWrites writes) throws SpiException {
+  private Result release(PersistentVolume volume, StorageWrites writes) throws SpiException {
     // A failed volume keeps its phase, so that users see that something went wrong.
-    ObjectValue released = isReleased(volume) ? volume : writes.setPhase(volume, "Released", "");
+    PersistentVolume released =
+        isReleased(volume) ? volume : writes.setPhase(volume, "Released", "");
     if (StorageFields.hasAnnotation(volume, StorageFields.MIGRATED_TO)) {
       return new Result.Done();
     }
-    switch (StorageFields.reclaimPolicy(volume)) {
+    switch (volume.spec().persistentVolumeReclaimPolicy()) {
       case "Retain" -> {}
       case "Recycle" -> {
         return recycler.recycle(released, writes);
@@ -111,15 +111,15 @@ final class VolumeReclaimer {
     return new Result.Done();
   }
 
-  private void delete(ObjectValue volume, StorageWrites writes) throws SpiException {
+  private void delete(PersistentVolume volume, StorageWrites writes) throws SpiException {
     switch (VolumeDeletion.of(volume, deletesSimulatedVolumes)) {
       case VolumeDeletion.ByProvisioner _ -> {}
       case VolumeDeletion.Impossible(String reason) ->
           writes.fail(volume, "VolumeFailedDelete", reason);
       case VolumeDeletion.OfObject _ -> {
-        ObjectValue unprotected =
-            writes.saveVolume(volume, Finalizers.without(volume, CsiMigration.IN_TREE_FINALIZER));
-        if (!ObjectMeta.isBeingDeleted(unprotected)) {
+        PersistentVolume unprotected =
+            writes.save(volume, volume.withoutFinalizer(CsiMigration.IN_TREE_FINALIZER));
+        if (!unprotected.isBeingDeleted()) {
           deleteObject(unprotected, writes);
         }
       }
@@ -128,23 +128,10 @@ final class VolumeReclaimer {
 
   /// Deletes a volume, unless it was changed in the meantime: its users may have decided to keep
   /// it.
-  private static void deleteObject(ObjectValue volume, StorageWrites writes) throws SpiException {
-    ObjectValue unchanged =
-        ObjectValue.builder()
-            .put("uid", ObjectMeta.uid(volume))
-            .put("resourceVersion", volume.text("metadata", "resourceVersion").orElse(""))
-            .build();
-    try {
-      writes
-          .client()
-          .delete(
-              StorageFields.VOLUMES,
-              ObjectMeta.key(volume),
-              ObjectValue.of("preconditions", unchanged));
-    } catch (ApiFailure e) {
-      if (e.status().code() != NOT_FOUND) {
-        throw e;
-      }
-    }
+  private static void deleteObject(PersistentVolume volume, StorageWrites writes)
+      throws SpiException {
+    Preconditions unchanged =
+        new Preconditions().withResourceVersion(volume.metadata().resourceVersion());
+    writes.client().delete(volume, new DeleteOptions().withPreconditions(unchanged));
   }
 }

@@ -1,12 +1,12 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,15 +30,13 @@ final class VolumeRecycler {
     this.clock = clock;
   }
 
-  Result recycle(ObjectValue volume, StorageWrites writes) throws SpiException {
+  Result recycle(PersistentVolume volume, StorageWrites writes) throws SpiException {
     ObjectKey claim = StorageFields.claimOf(volume).orElseThrow();
-    List<ObjectValue> users = objects.podsOnClaim(claim);
+    List<Pod> users = objects.podsOnClaim(claim);
     // Pods of a new claim with the same name use another volume.
     if (!users.isEmpty() && objects.claim(claim).isEmpty()) {
       String names =
-          users.stream()
-              .map(pod -> ObjectMeta.key(pod).toString())
-              .collect(Collectors.joining(","));
+          users.stream().map(pod -> pod.key().toString()).collect(Collectors.joining(","));
       writes.report(volume, EventType.NORMAL, FAILED, "Volume is used by pods: " + names);
       return new Result.Done();
     }
@@ -46,28 +44,27 @@ final class VolumeRecycler {
       writes.fail(volume, FAILED, "No recycler plugin found for the volume!");
       return new Result.Done();
     }
-    Optional<ObjectValue> pod = objects.pod(RecyclerPod.keyFor(volume));
+    Optional<Pod> pod = objects.pod(RecyclerPod.keyFor(volume));
     if (pod.isEmpty()) {
-      var _ = writes.client().create(Pods.RESOURCE, RecyclerPod.NAMESPACE, RecyclerPod.of(volume));
+      writes.client().create(RecyclerPod.NAMESPACE, RecyclerPod.of(volume));
       return new Result.Done();
     }
-    return ObjectMeta.isBeingDeleted(pod.get())
-        ? new Result.Done()
-        : finish(volume, pod.get(), writes);
+    return pod.get().isBeingDeleted() ? new Result.Done() : finish(volume, pod.get(), writes);
   }
 
   /// Continues when the pod has ended.
-  private Result finish(ObjectValue volume, ObjectValue pod, StorageWrites writes)
+  private Result finish(PersistentVolume volume, Pod pod, StorageWrites writes)
       throws SpiException {
-    if (Pods.phase(pod).equals("Succeeded")) {
+    if (pod.status().phase().equals("Succeeded")) {
       delete(pod, writes);
       writes.event(volume, EventType.NORMAL, "VolumeRecycled", "Volume recycled");
       writes.unbind(volume);
-    } else if (Pods.phase(pod).equals("Failed")) {
-      String why = pod.text("status", "message").orElse("pod failed, pod.Status.Message unknown");
+    } else if (pod.status().phase().equals("Failed")) {
+      String message = pod.status().message();
+      String why = message.isEmpty() ? "pod failed, pod.Status.Message unknown" : message;
       writes.fail(volume, FAILED, "Recycle failed: failed to recycle volume: " + why);
       Instant now = clock.instant();
-      Instant retry = ObjectMeta.created(pod).orElse(now).plus(RETRY_INTERVAL);
+      Instant retry = pod.metadata().creationTimestamp().orElse(now).plus(RETRY_INTERVAL);
       if (retry.isAfter(now)) {
         return new Result.Again(Duration.between(now, retry));
       }
@@ -76,7 +73,8 @@ final class VolumeRecycler {
     return new Result.Done();
   }
 
-  private static void delete(ObjectValue pod, StorageWrites writes) throws SpiException {
-    writes.client().delete(Pods.RESOURCE, ObjectMeta.key(pod), ObjectValue.empty());
+  /// Fails if the pod is gone, since a stale cache may still show that of an earlier recycling.
+  private static void delete(Pod pod, StorageWrites writes) throws SpiException {
+    writes.client().untyped().delete(Pod.TYPE.resource(), pod.key(), ObjectValue.empty());
   }
 }

@@ -1,86 +1,77 @@
 package io.binnacle.controllers.volumeexpander;
 
+import io.binnacle.controllers.common.claim.SimulatedVolumes;
 import io.binnacle.controllers.meta.MigratedPlugin;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.SimulatedVolumes;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Enlarges simulated volumes when their claims request more storage. All other volumes are
 /// enlarged by external controllers, which watch the claims themselves.
-public final class VolumeExpander implements Controller {
-  private static final GroupVersionResource CLAIMS =
-      GroupVersionResource.core("persistentvolumeclaims");
-  private static final GroupVersionKind CLAIM =
-      new GroupVersionKind("", "v1", "PersistentVolumeClaim");
-  private static final GroupVersionResource VOLUMES =
-      GroupVersionResource.core("persistentvolumes");
+public final class VolumeExpander implements TypedController {
 
   /// Names the CSI driver that must enlarge the volume of an in-tree plugin that it has replaced.
   private static final String RESIZER = "volume.kubernetes.io/storage-resizer";
 
-  private final Informer claims;
+  private final TypedInformer<PersistentVolumeClaim> claims;
 
   public VolumeExpander(PluginContext context) {
-    claims = context.informer(CLAIMS);
+    claims = TypedInformer.of(context, PersistentVolumeClaim.TYPE);
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
-    return List.of(new ChangeTrigger(CLAIMS, VolumeExpander::keyOfGrowing));
+    return List.of(Triggers.onChange(PersistentVolumeClaim.TYPE, VolumeExpander::keyOfGrowing));
   }
 
   /// Returns the key of a claim whose request has grown above its capacity.
   private static Collection<ObjectKey> keyOfGrowing(
-      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+      Optional<PersistentVolumeClaim> before, Optional<PersistentVolumeClaim> after) {
     Optional<Quantity> requestAfter =
         after.filter(VolumeExpander::needsMore).map(VolumeExpander::request);
     Optional<Quantity> requestBefore =
         before.filter(VolumeExpander::needsMore).map(VolumeExpander::request);
     return requestAfter.isEmpty() || requestAfter.equals(requestBefore)
         ? List.of()
-        : List.of(ObjectMeta.key(after.get()));
+        : List.of(after.get().key());
   }
 
-  private static boolean needsMore(ObjectValue claim) {
-    return claim.hasTextAt("Bound", "status", "phase")
-        && request(claim).compareTo(capacity(claim, "status")) > 0;
+  private static boolean needsMore(PersistentVolumeClaim claim) {
+    return claim.status().phase().equals("Bound")
+        && request(claim).compareTo(storage(claim.status().capacity())) > 0;
   }
 
-  private static Quantity request(ObjectValue claim) {
-    return claim
-        .text("spec", "resources", "requests", "storage")
-        .flatMap(Quantity::parse)
-        .orElse(Quantity.ZERO);
+  private static Quantity request(PersistentVolumeClaim claim) {
+    return storage(claim.spec().resources().requests());
   }
 
-  private static Quantity capacity(ObjectValue object, String part) {
-    return object.text(part, "capacity", "storage").flatMap(Quantity::parse).orElse(Quantity.ZERO);
+  private static Quantity storage(Map<String, Quantity> amounts) {
+    return amounts.getOrDefault("storage", Quantity.ZERO);
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> claim = claims.get(key).filter(VolumeExpander::needsMore);
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<PersistentVolumeClaim> claim = claims.get(key).filter(VolumeExpander::needsMore);
     if (claim.isEmpty()) {
       return new Result.Done();
     }
-    String volumeName = claim.get().text("spec", "volumeName").orElse("");
-    Optional<ObjectValue> volume = client.fetch(VOLUMES, new ObjectKey("", volumeName), "");
+    String volumeName = claim.get().spec().volumeName();
+    Optional<PersistentVolume> volume =
+        client.fetch(PersistentVolume.TYPE, new ObjectKey("", volumeName));
     if (volume.isEmpty() || !belongsTo(volume.get(), claim.get())) {
       return new Result.GiveUp("the claim has lost its volume");
     }
@@ -92,30 +83,34 @@ public final class VolumeExpander implements Controller {
     return new Result.Done();
   }
 
-  private static boolean belongsTo(ObjectValue volume, ObjectValue claim) {
-    return volume.hasTextAt(ObjectMeta.uid(claim), "spec", "claimRef", "uid");
+  private static boolean belongsTo(PersistentVolume volume, PersistentVolumeClaim claim) {
+    return volume.spec().claimRef().uid().equals(claim.uid());
   }
 
-  private static void expand(ObjectValue volume, ObjectValue claim, ControllerClient client)
+  private static void expand(
+      PersistentVolume volume, PersistentVolumeClaim claim, TypedClient client)
       throws SpiException {
-    Value size = Value.of(request(claim).canonical());
-    if (capacity(volume, "spec").compareTo(request(claim)) < 0) {
-      var _ = client.update(VOLUMES, "", volume.withAt(size, "spec", "capacity", "storage"));
+    Quantity size = request(claim);
+    if (storage(volume.spec().capacity()).compareTo(size) < 0) {
+      client.update(
+          volume.withSpec(spec -> spec.withCapacity(spec.capacity().with("storage", size))));
     }
-    var _ = client.update(CLAIMS, "status", claim.withAt(size, "status", "capacity", "storage"));
+    client.updateStatus(
+        claim.withStatus(status -> status.withCapacity(status.capacity().with("storage", size))));
     client.recordEvent(
-        ObjectMeta.withType(claim, CLAIM),
+        claim,
         EventType.NORMAL,
         "VolumeResizeSuccessful",
-        "ExpandVolume succeeded for volume " + ObjectMeta.key(claim));
+        "ExpandVolume succeeded for volume " + claim.key());
   }
 
   /// Records that an external controller must enlarge a volume.
   private static void requestExpansion(
-      ObjectValue volume, ObjectValue claim, ControllerClient client) throws SpiException {
-    Optional<MigratedPlugin> migrated = MigratedPlugin.of(volume);
+      PersistentVolume volume, PersistentVolumeClaim claim, TypedClient client)
+      throws SpiException {
+    Optional<MigratedPlugin> migrated = MigratedPlugin.of(volume.json());
     client.recordEvent(
-        ObjectMeta.withType(claim, CLAIM),
+        claim,
         EventType.NORMAL,
         "ExternalExpanding",
         migrated
@@ -125,10 +120,9 @@ public final class VolumeExpander implements Controller {
                         .formatted(plugin.name()))
             .orElse("waiting for an external controller to expand this PVC"));
     if (migrated.isPresent()) {
-      Value driver = Value.of(migrated.get().driver());
-      ObjectValue annotated = claim.withAt(driver, "metadata", "annotations", RESIZER);
+      PersistentVolumeClaim annotated = claim.withAnnotation(RESIZER, migrated.get().driver());
       if (!annotated.equals(claim)) {
-        var _ = client.update(CLAIMS, "status", annotated);
+        client.updateStatus(annotated);
       }
     }
   }

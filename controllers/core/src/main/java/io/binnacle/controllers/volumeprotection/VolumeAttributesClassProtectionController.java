@@ -2,67 +2,74 @@ package io.binnacle.controllers.volumeprotection;
 
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.storage.v1.VolumeAttributesClass;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Delays the deletion of VolumeAttributesClasses until no claim and no volume uses them.
-public final class VolumeAttributesClassProtectionController implements Controller {
+public final class VolumeAttributesClassProtectionController implements TypedController {
   private static final ProtectedResource CLASSES = ProtectedResource.ATTRIBUTES_CLASSES;
 
-  /// The classes of a volume or a claim: the one that it has, and the one that it is changing to.
-  private static final Function<ObjectValue, List<String>> CLASSES_OF =
-      VolumeAttributesClassProtectionController::classesOf;
+  private static final Indexer<PersistentVolumeClaim> CLASSES_OF_CLAIM =
+      new Indexer<>(
+          PersistentVolumeClaim.TYPE, VolumeAttributesClassProtectionController::classesOf);
+  private static final Indexer<PersistentVolume> CLASS_OF_VOLUME =
+      new Indexer<>(PersistentVolume.TYPE, VolumeAttributesClassProtectionController::classOf);
 
-  private final Informer classes;
-  private final Informer.Index claimsByClass;
-  private final Informer.Index volumesByClass;
+  private final TypedInformer<VolumeAttributesClass> classes;
+  private final TypedInformer.Index<PersistentVolumeClaim> claimsByClass;
+  private final TypedInformer.Index<PersistentVolume> volumesByClass;
 
   public VolumeAttributesClassProtectionController(PluginContext context) {
-    classes = context.informer(CLASSES.resource());
-    claimsByClass = context.informer(ProtectedResource.CLAIMS.resource()).index(CLASSES_OF);
-    volumesByClass = context.informer(ProtectedResource.VOLUMES.resource()).index(CLASSES_OF);
+    classes = TypedInformer.of(context, VolumeAttributesClass.TYPE);
+    claimsByClass = TypedInformer.of(context, PersistentVolumeClaim.TYPE).index(CLASSES_OF_CLAIM);
+    volumesByClass = TypedInformer.of(context, PersistentVolume.TYPE).index(CLASS_OF_VOLUME);
   }
 
-  private static List<String> classesOf(ObjectValue object) {
+  /// Returns the class that a claim has, and the one that it is changing to.
+  private static List<String> classesOf(PersistentVolumeClaim claim) {
     return Stream.of(
-            object.text("spec", "volumeAttributesClassName"),
-            object.text("status", "currentVolumeAttributesClassName"),
-            object.text("status", "modifyVolumeStatus", "targetVolumeAttributesClassName"))
-        .flatMap(Optional::stream)
+            claim.spec().volumeAttributesClassName().orElse(""),
+            claim.status().currentVolumeAttributesClassName().orElse(""),
+            claim.status().modifyVolumeStatus().targetVolumeAttributesClassName())
         .filter(name -> !name.isEmpty())
         .distinct()
         .toList();
   }
 
+  private static List<String> classOf(PersistentVolume volume) {
+    return volume.spec().volumeAttributesClassName().filter(name -> !name.isEmpty()).stream()
+        .toList();
+  }
+
   @Override
-  public List<Trigger> triggers() {
+  public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        Trigger.self(CLASSES.resource()),
-        new Trigger(
-            ProtectedResource.CLAIMS.resource(), VolumeAttributesClassProtectionController::keysOf),
-        new Trigger(
-            ProtectedResource.VOLUMES.resource(),
-            VolumeAttributesClassProtectionController::keysOf));
+        Triggers.self(VolumeAttributesClass.TYPE),
+        Triggers.of(PersistentVolumeClaim.TYPE, claim -> keysOf(classesOf(claim))),
+        Triggers.of(PersistentVolume.TYPE, volume -> keysOf(classOf(volume))));
   }
 
-  private static List<ObjectKey> keysOf(ObjectValue object) {
-    return classesOf(object).stream().map(name -> new ObjectKey("", name)).toList();
+  private static List<ObjectKey> keysOf(List<String> names) {
+    return names.stream().map(name -> new ObjectKey("", name)).toList();
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> found = classes.get(key);
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<VolumeAttributesClass> found = classes.get(key);
     if (found.isPresent()) {
-      ObjectValue attributesClass = found.get();
+      VolumeAttributesClass attributesClass = found.get();
       if (CLASSES.isUnprotected(attributesClass)) {
         CLASSES.protect(attributesClass, client);
       } else if (CLASSES.isDeletionCandidate(attributesClass) && !isUsed(key.name())) {

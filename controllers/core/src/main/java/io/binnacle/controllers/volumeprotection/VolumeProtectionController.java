@@ -2,36 +2,37 @@ package io.binnacle.controllers.volumeprotection;
 
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.client.TypedController;
+import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.PersistentVolume;
 import java.util.List;
 import java.util.Optional;
 
 /// Delays the deletion of PersistentVolumes until they are no longer bound to a claim.
-public final class VolumeProtectionController implements Controller {
+public final class VolumeProtectionController implements TypedController {
   private static final ProtectedResource VOLUMES = ProtectedResource.VOLUMES;
 
-  private final Informer volumes;
+  private final TypedInformer<PersistentVolume> volumes;
 
   public VolumeProtectionController(PluginContext context) {
-    volumes = context.informer(VOLUMES.resource());
+    volumes = TypedInformer.of(context, PersistentVolume.TYPE);
   }
 
   @Override
-  public List<Trigger> triggers() {
-    return List.of(Trigger.self(VOLUMES.resource()));
+  public List<ChangeTrigger> changeTriggers() {
+    return List.of(Triggers.self(PersistentVolume.TYPE));
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> found = volumes.get(key);
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<PersistentVolume> found = volumes.get(key);
     if (found.isPresent()) {
-      ObjectValue volume = found.get();
+      PersistentVolume volume = found.get();
       if (VOLUMES.isUnprotected(volume)) {
         VOLUMES.protect(volume, client);
       } else if (VOLUMES.isDeletionCandidate(volume) && !isBound(volume)) {
@@ -41,7 +42,7 @@ public final class VolumeProtectionController implements Controller {
     return new Result.Done();
   }
 
-  private static boolean isBound(ObjectValue volume) {
-    return volume.hasTextAt("Bound", "status", "phase");
+  private static boolean isBound(PersistentVolume volume) {
+    return volume.status().phase().equals("Bound");
   }
 }

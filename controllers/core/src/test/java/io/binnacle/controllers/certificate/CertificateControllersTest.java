@@ -7,13 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllers.certificate.crypto.TestRequest;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.meta.v1.Condition;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -75,7 +78,7 @@ class CertificateControllersTest {
   private static void create(String name, String signer, byte[] request, String usages) {
     var _ =
         cluster.create(
-            Csrs.RESOURCE,
+            CertificateSigningRequest.TYPE.resource(),
             """
             metadata: {name: %s}
             spec: {signerName: %s, request: %s, usages: [%s], expirationSeconds: 3600}
@@ -84,7 +87,7 @@ class CertificateControllersTest {
   }
 
   private static ObjectValue get(String name) {
-    return cluster.get(Csrs.RESOURCE, name);
+    return cluster.get(CertificateSigningRequest.TYPE.resource(), name);
   }
 
   private static void approve(String name) {
@@ -93,9 +96,11 @@ class CertificateControllersTest {
             cluster
                 .client()
                 .update(
-                    Csrs.RESOURCE,
+                    CertificateSigningRequest.TYPE.resource(),
                     "approval",
-                    Csrs.withCondition(get(name), "Approved", "Test", "")));
+                    Csrs.withCondition(
+                            CertificateSigningRequest.of(get(name)), "Approved", "Test", "")
+                        .json()));
   }
 
   private static X509Certificate certificateOf(String name) throws Exception {
@@ -111,9 +116,11 @@ class CertificateControllersTest {
   void approvedRequestsAreSigned() throws Exception {
     byte[] request = TestRequest.of("O=developers,CN=jane", List.of());
     create("jane", CLIENT, request, "client auth");
-    remains("it waits for an approval", () -> !Csrs.isSigned(get("jane")));
+    remains(
+        "it waits for an approval",
+        () -> !Csrs.isSigned(CertificateSigningRequest.of(get("jane"))));
     approve("jane");
-    eventually("it is signed", () -> Csrs.isSigned(get("jane")));
+    eventually("it is signed", () -> Csrs.isSigned(CertificateSigningRequest.of(get("jane"))));
     X509Certificate certificate = certificateOf("jane");
     assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=jane,O=developers");
     assertThat(certificate.getIssuerX500Principal().getName()).isEqualTo("CN=authority");
@@ -137,7 +144,7 @@ class CertificateControllersTest {
 
     approve(name);
 
-    eventually("it is signed", () -> Csrs.isSigned(get(name)));
+    eventually("it is signed", () -> Csrs.isSigned(CertificateSigningRequest.of(get(name))));
     assertThat(certificateOf(name).getSubjectX500Principal().getName())
         .isEqualTo("CN=jane,O=interns");
   }
@@ -153,7 +160,7 @@ class CertificateControllersTest {
             "O=system:nodes,CN=system:node:one", List.of("DNS=one.example.com", "IP=10.0.0.1"));
     create("serving", "kubernetes.io/kubelet-serving", request, "digital signature, server auth");
     approve("serving");
-    eventually("it is signed", () -> Csrs.isSigned(get("serving")));
+    eventually("it is signed", () -> Csrs.isSigned(CertificateSigningRequest.of(get("serving"))));
     assertThat(certificateOf("serving").getSigAlgName()).isEqualTo("SHA256withRSA");
     assertThat(certificateOf("serving").getSubjectAlternativeNames())
         .containsExactlyInAnyOrder(List.of(2, "one.example.com"), List.of(7, "10.0.0.1"));
@@ -163,8 +170,9 @@ class CertificateControllersTest {
   void requestsAgainstTheRulesFail() throws Exception {
     create("server", CLIENT, TestRequest.of("CN=web", List.of()), "server auth");
     approve("server");
-    eventually("it has failed", () -> Conditions.isTrue(get("server"), "Failed"));
-    ObjectValue condition = Conditions.find(get("server"), "Failed").orElseThrow();
+    eventually("it has failed", () -> Conditions.isTrue(AnyObject.of(get("server")), "Failed"));
+    ObjectValue condition =
+        Conditions.find(AnyObject.of(get("server")), "Failed").orElseThrow().json();
     assertThat(condition.text("reason")).contains("SignerValidationFailure");
     assertThat(condition.text("message"))
         .contains("invalid usage for client certificate: server auth");
@@ -175,7 +183,7 @@ class CertificateControllersTest {
   void othersSignTheirOwnRequests() throws Exception {
     create("own", "example.com/own", TestRequest.of("CN=web", List.of()), "server auth");
     approve("own");
-    remains("it is left alone", () -> !Csrs.isSigned(get("own")));
+    remains("it is left alone", () -> !Csrs.isSigned(CertificateSigningRequest.of(get("own"))));
   }
 
   @Test
@@ -186,24 +194,24 @@ class CertificateControllersTest {
         "kubernetes.io/kube-apiserver-client-kubelet",
         request,
         "digital signature, client auth");
-    eventually("it is signed", () -> Csrs.isSigned(get("kubelet")));
-    assertThat(Conditions.find(get("kubelet"), "Approved").flatMap(found -> found.text("message")))
+    eventually("it is signed", () -> Csrs.isSigned(CertificateSigningRequest.of(get("kubelet"))));
+    assertThat(Conditions.find(AnyObject.of(get("kubelet")), "Approved").map(Condition::message))
         .isEqualTo(
             Optional.of("Auto approving kubelet client certificate after SubjectAccessReview."));
   }
 
   @Test
   void kubeletsGetServingCertificatesOnceTheirNodeHasTheAddresses() throws Exception {
-    var _ = cluster.create(Nodes.RESOURCE, "metadata: {name: worker}");
-    var _ = cluster.create(Nodes.RESOURCE, "metadata: {name: other}");
+    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: worker}");
+    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: other}");
     createAsNode("worker", "own-address", "IP=10.0.0.7");
     createAsNode("worker", "service-address", "IP=10.96.0.1");
     createAsNode("worker", "other-node", "DNS=other");
-    assertThat(Csrs.isSigned(get("own-address"))).isFalse();
+    assertThat(Csrs.isSigned(CertificateSigningRequest.of(get("own-address")))).isFalse();
 
     var _ =
         cluster.patch(
-            Nodes.RESOURCE,
+            Node.TYPE.resource(),
             "worker",
             "status",
             """
@@ -214,7 +222,8 @@ class CertificateControllersTest {
               - {type: Hostname, address: other}
             """);
 
-    eventually("it is signed", () -> Csrs.isSigned(get("own-address")));
+    eventually(
+        "it is signed", () -> Csrs.isSigned(CertificateSigningRequest.of(get("own-address"))));
     assertThat(get("service-address").items("status", "conditions")).isEmpty();
     assertThat(get("other-node").items("status", "conditions")).isEmpty();
     eventually(
@@ -234,7 +243,7 @@ class CertificateControllersTest {
     assertThat(published.object("data").orElseThrow().names()).as("with this server").hasSize(2);
     var _ =
         cluster.create(
-            Nodes.RESOURCE,
+            Node.TYPE.resource(),
             """
             metadata: {name: impostor}
             status:
@@ -248,7 +257,7 @@ class CertificateControllersTest {
     createAsNode("impostor", "server-name", "DNS=b.example.com");
     createAsNode("impostor", "node-ip", "IP=10.0.0.8");
 
-    eventually("it is signed", () -> Csrs.isSigned(get("node-ip")));
+    eventually("it is signed", () -> Csrs.isSigned(CertificateSigningRequest.of(get("node-ip"))));
     assertThat(get("server-ip").items("status", "conditions")).isEmpty();
     assertThat(get("server-name").items("status", "conditions")).isEmpty();
   }
@@ -269,7 +278,7 @@ class CertificateControllersTest {
         new LoopbackClient(cluster.client(), raw -> cluster.handle(raw.withHeaders(headers)));
     var _ =
         worker.create(
-            Csrs.RESOURCE,
+            CertificateSigningRequest.TYPE.resource(),
             "",
             TestCluster.parse(
                 """
@@ -285,7 +294,8 @@ class CertificateControllersTest {
   @Test
   void oldRequestsAreDeleted() throws Exception {
     create("old", "example.com/own", TestRequest.of("CN=web", List.of()), "server auth");
-    ObjectValue denied = Csrs.withCondition(get("old"), "Denied", "Test", "");
+    ObjectValue denied =
+        Csrs.withCondition(CertificateSigningRequest.of(get("old")), "Denied", "Test", "").json();
     ObjectValue old =
         denied.with(
             "status",
@@ -297,7 +307,10 @@ class CertificateControllersTest {
                   lastUpdateTime: "2020-01-01T00:00:00Z"
                   lastTransitionTime: "2020-01-01T00:00:00Z"
                 """));
-    TestCluster.call(() -> cluster.client().update(Csrs.RESOURCE, "approval", old));
-    eventually("it is deleted", () -> cluster.find(Csrs.RESOURCE, "old").isEmpty());
+    TestCluster.call(
+        () -> cluster.client().update(CertificateSigningRequest.TYPE.resource(), "approval", old));
+    eventually(
+        "it is deleted",
+        () -> cluster.find(CertificateSigningRequest.TYPE.resource(), "old").isEmpty());
   }
 }

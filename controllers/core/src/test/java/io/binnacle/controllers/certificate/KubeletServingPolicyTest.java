@@ -12,6 +12,9 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Service;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -48,7 +51,7 @@ class KubeletServingPolicyTest {
     }
 
     @Override
-    public Optional<ObjectValue> node(String name) {
+    public Optional<Node> node(String name) {
       List<Value> items = new ArrayList<>();
       for (String host : addresses) {
         String type = IpAddress.parse(host).isPresent() ? "InternalIP" : "Hostname";
@@ -57,13 +60,14 @@ class KubeletServingPolicyTest {
       return Optional.of(
               parse("metadata: {name: n1, creationTimestamp: '%s'}".formatted(created))
                   .withAt(new ListValue(items), "status", "addresses"))
-          .filter(_ -> name.equals("n1"));
+          .filter(_ -> name.equals("n1"))
+          .map(Node::of);
     }
 
     @Override
-    public List<ObjectValue> servicesWith(String host) {
+    public List<Service> servicesWith(String host) {
       return services.stream()
-          .map(yaml -> parse(yaml))
+          .map(yaml -> Service.of(parse(yaml)))
           .filter(service -> HostNames.ofService(service).contains(host))
           .toList();
     }
@@ -157,7 +161,7 @@ class KubeletServingPolicyTest {
 
     KubeletServingPolicy policy =
         new KubeletServingPolicy(new FakeCluster(List.of("n1"), LATER), settings("{}"));
-    assertThat(policy.objection(request).orElseThrow()).contains(why);
+    assertThat(policy.objection(CertificateSigningRequest.of(request)).orElseThrow()).contains(why);
   }
 
   @ParameterizedTest
@@ -221,7 +225,7 @@ class KubeletServingPolicyTest {
     FakeCluster cluster = new FakeCluster(List.of("n1"), LATER, List.of(service));
     assertObjection(
         new KubeletServingPolicy(cluster, settings("{}"))
-            .objection(request(SUBJECT, List.of("DNS=n1"))),
+            .objection(CertificateSigningRequest.of(request(SUBJECT, List.of("DNS=n1")))),
         why);
   }
 
@@ -267,7 +271,7 @@ class KubeletServingPolicyTest {
     List<String> addresses = new ArrayList<>(otherAddresses);
     addresses.addAll(List.of("n1", name.substring(name.indexOf('=') + 1)));
     return new KubeletServingPolicy(new FakeCluster(addresses, created), settings(settings))
-        .objection(request(SUBJECT, List.of("DNS=n1", name)));
+        .objection(CertificateSigningRequest.of(request(SUBJECT, List.of("DNS=n1", name))));
   }
 
   private static ObjectValue request(String subject, List<String> names) throws Exception {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.controllers.certificate.crypto.TestRequest;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
+import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 import io.binnacle.x509.Csr;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +96,7 @@ class SignerTest {
   @CsvSource({
     "'', '', 24",
     "Approved, '', 25",
-    "Approved, x, 2",
+    "Approved, eA==, 2",
     "Denied, '', 2",
     "Failed, '', 2",
     "Approved Failed, '', 2",
@@ -109,12 +110,13 @@ class SignerTest {
             .reduce("", String::concat);
     assertThat(
             Retention.endOf(
-                TestCluster.parse(
-                    """
-                    metadata: {creationTimestamp: "2026-01-01T00:00:00Z"}
-                    status: {certificate: "%s", conditions: [%s]}
-                    """
-                        .formatted(certificate, list))))
+                CertificateSigningRequest.of(
+                    TestCluster.parse(
+                        """
+                        metadata: {creationTimestamp: "2026-01-01T00:00:00Z"}
+                        status: {certificate: "%s", conditions: [%s]}
+                        """
+                            .formatted(certificate, list)))))
         .isEqualTo(Optional.ofNullable(end).map(hours -> NOW.plus(Duration.ofHours(hours))));
   }
 }

@@ -2,9 +2,8 @@ package io.binnacle.controllers.endpoints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.EndpointAddress;
+import io.binnacle.views.core.v1.EndpointSubset;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,23 +20,18 @@ class AddressLimitTest {
   })
   void keepsReadyAddressesFirst(
       int ready1, int other1, int ready2, int other2, int kept1, int rest1, int kept2, int rest2) {
-    List<ObjectValue> limited =
+    List<EndpointSubset> limited =
         AddressLimit.limit(List.of(subset(ready1, other1), subset(ready2, other2)));
     assertThat(limited).containsExactly(subset(kept1, rest1), subset(kept2, rest2));
   }
 
-  private static ObjectValue subset(int ready, int other) {
-    ObjectValue.Builder subset = ObjectValue.builder();
-    if (ready > 0) {
-      subset.put("addresses", addresses(ready));
-    }
-    if (other > 0) {
-      subset.put("notReadyAddresses", addresses(other));
-    }
-    return subset.build();
+  private static EndpointSubset subset(int ready, int other) {
+    return new EndpointSubset()
+        .withAddresses(addresses(ready))
+        .withNotReadyAddresses(addresses(other));
   }
 
-  private static Value addresses(int count) {
-    return new ListValue(Collections.nCopies(count, ObjectValue.of("ip", Value.of("192.0.2.1"))));
+  private static List<EndpointAddress> addresses(int count) {
+    return Collections.nCopies(count, new EndpointAddress().withIp("192.0.2.1"));
   }
 }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.ServicePods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Service;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ class EndpointsControllerTest {
   void followsThePodsOfAService() {
     var _ =
         cluster.create(
-            ServicePods.SERVICES,
+            Service.TYPE.resource(),
             """
             metadata: {name: web, labels: {team: blue}}
             spec:
@@ -65,7 +65,7 @@ class EndpointsControllerTest {
                 """));
     ObjectValue pod =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: first, labels: {app: web}}
             spec:
@@ -90,9 +90,9 @@ class EndpointsControllerTest {
 
     cluster.delete(ENDPOINTS, "web", "");
     eventually("they are made again", () -> cluster.find(ENDPOINTS, "web").isPresent());
-    cluster.delete(Pods.RESOURCE, "first", "gracePeriodSeconds: 60");
+    cluster.delete(Pod.TYPE.resource(), "first", "gracePeriodSeconds: 60");
     eventually("a pod that ends has left", () -> subsets("web").isEmpty());
-    cluster.delete(ServicePods.SERVICES, "web", "");
+    cluster.delete(Service.TYPE.resource(), "web", "");
     eventually("they go with the Service", () -> cluster.find(ENDPOINTS, "web").isEmpty());
   }
 
@@ -119,7 +119,7 @@ class EndpointsControllerTest {
     remains("they exist", () -> cluster.find(ENDPOINTS, "own").isPresent());
     var _ =
         cluster.create(
-            ServicePods.SERVICES, "{metadata: {name: own}, spec: {ports: [{port: 80}]}}");
+            Service.TYPE.resource(), "{metadata: {name: own}, spec: {ports: [{port: 80}]}}");
     remains("they are the same", () -> subsets("own").size() == 1);
   }
 

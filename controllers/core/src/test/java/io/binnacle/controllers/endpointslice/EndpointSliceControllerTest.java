@@ -5,14 +5,15 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.ManagedSlices;
-import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.ServicePods;
-import io.binnacle.controllers.pod.TriggerTimes;
+import io.binnacle.controllers.common.service.ManagedSlices;
+import io.binnacle.controllers.common.service.TriggerTimes;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.discovery.v1.Endpoint;
+import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -61,21 +62,21 @@ class EndpointSliceControllerTest {
 
   @AfterEach
   void deleteAll() {
-    cluster.list(ServicePods.SERVICES).stream()
-        .map(ObjectMeta::name)
+    cluster.list(Service.TYPE.resource()).stream()
+        .map(each -> AnyObject.of(each).name())
         .filter(name -> !name.equals("kubernetes"))
-        .forEach(name -> cluster.delete(ServicePods.SERVICES, name, ""));
-    cluster.list(Pods.RESOURCE).stream()
-        .map(ObjectMeta::name)
-        .forEach(name -> cluster.delete(Pods.RESOURCE, name, "gracePeriodSeconds: 0"));
+        .forEach(name -> cluster.delete(Service.TYPE.resource(), name, ""));
+    cluster.list(Pod.TYPE.resource()).stream()
+        .map(each -> AnyObject.of(each).name())
+        .forEach(name -> cluster.delete(Pod.TYPE.resource(), name, "gracePeriodSeconds: 0"));
     slices().stream()
-        .map(ObjectMeta::name)
-        .forEach(name -> cluster.delete(ManagedSlices.RESOURCE, name, ""));
+        .map(each -> AnyObject.of(each).name())
+        .forEach(name -> cluster.delete(EndpointSlice.TYPE.resource(), name, ""));
   }
 
   private static ObjectValue createService(String name, String spec) {
     return cluster.create(
-        ServicePods.SERVICES,
+        Service.TYPE.resource(),
         """
         metadata: {name: %s, labels: {team: blue}}
         spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: web}], %s}
@@ -87,7 +88,7 @@ class EndpointSliceControllerTest {
   private static void createPod(String name, String node, int port, boolean isReady) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: %s, labels: {app: web}}
             spec:
@@ -98,7 +99,7 @@ class EndpointSliceControllerTest {
     String ip = "10.1.0." + name.substring(name.length() - 1);
     var _ =
         cluster.patch(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             name,
             "status",
             """
@@ -114,10 +115,12 @@ class EndpointSliceControllerTest {
 
   /// Returns the slices of the controller; the API server has one of its own.
   private static List<ObjectValue> slices() {
-    return cluster.list(ManagedSlices.RESOURCE).stream()
+    return cluster.list(EndpointSlice.TYPE.resource()).stream()
         .filter(
             slice ->
-                ObjectMeta.labels(slice)
+                AnyObject.of(slice)
+                    .labels()
+                    .json()
                     .text(ManagedSlices.MANAGED_BY)
                     .equals(Optional.of(NewSlice.MANAGER)))
         .toList();
@@ -137,7 +140,9 @@ class EndpointSliceControllerTest {
   }
 
   private static Optional<Boolean> isReady(String pod) {
-    return Optional.ofNullable(endpoints().get(pod)).map(DesiredEndpoints::isReady);
+    return Optional.ofNullable(endpoints().get(pod))
+        .map(Endpoint::of)
+        .map(DesiredEndpoints::isReady);
   }
 
   @Test
@@ -145,9 +150,9 @@ class EndpointSliceControllerTest {
     ObjectValue service = createService("web", "");
     eventually("an empty slice exists", () -> slices().size() == 1);
     ObjectValue slice = slices().getFirst();
-    assertThat(ObjectMeta.name(slice)).matches("web-[a-z0-9]{5}");
+    assertThat(AnyObject.of(slice).name()).matches("web-[a-z0-9]{5}");
     assertThat(slice.text("addressType")).contains("IPv4");
-    assertThat(ObjectMeta.labels(slice))
+    assertThat(AnyObject.of(slice).labels().json())
         .isEqualTo(
             TestCluster.parse(
                 """
@@ -155,14 +160,16 @@ class EndpointSliceControllerTest {
                 kubernetes.io/service-name: web
                 endpointslice.kubernetes.io/managed-by: endpointslice-controller.k8s.io
                 """));
-    assertThat(OwnerReference.controllerOf(slice).orElseThrow().uid())
-        .isEqualTo(ObjectMeta.uid(service));
-    assertThat(ObjectMeta.annotation(slice, TriggerTimes.ANNOTATION))
+    assertThat(AnyObject.of(slice).controllerRef().orElseThrow().uid())
+        .isEqualTo(AnyObject.of(service).uid());
+    assertThat(AnyObject.of(slice).annotation(TriggerTimes.ANNOTATION))
         .isEqualTo(service.text("metadata", "creationTimestamp"));
 
     createPod("pod-1", "east", 8080, false);
     eventually("it has the pod", () -> isReady("pod-1").equals(Optional.of(false)));
-    assertThat(slices()).extracting(ObjectMeta::name).containsExactly(ObjectMeta.name(slice));
+    assertThat(slices())
+        .extracting(each -> AnyObject.of(each).name())
+        .containsExactly(AnyObject.of(slice).name());
     assertThat(slices().getFirst().items("ports"))
         .containsExactly(TestCluster.parse("{name: http, port: 8080, protocol: TCP}"));
     assertThat(endpoint("pod-1").without("targetRef"))
@@ -177,11 +184,11 @@ class EndpointSliceControllerTest {
 
     cluster.runPod("pod-1");
     eventually("it is ready", () -> isReady("pod-1").equals(Optional.of(true)));
-    cluster.delete(Pods.RESOURCE, "pod-1", "gracePeriodSeconds: 60");
+    cluster.delete(Pod.TYPE.resource(), "pod-1", "gracePeriodSeconds: 60");
     eventually("it is not ready while it ends", () -> isReady("pod-1").equals(Optional.of(false)));
     assertThat(endpoint("pod-1").at("conditions"))
         .contains(TestCluster.parse("{ready: false, serving: true, terminating: true}"));
-    cluster.delete(Pods.RESOURCE, "pod-1", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "pod-1", "gracePeriodSeconds: 0");
     eventually("the slice is empty again", () -> endpoints().isEmpty());
     remains("one slice", () -> slices().size() == 1);
   }
@@ -197,7 +204,7 @@ class EndpointSliceControllerTest {
     assertThat(slices())
         .extracting(slice -> slice.items("endpoints").size())
         .containsExactlyInAnyOrder(3, 1, 1);
-    var _ = cluster.patch(Pods.RESOURCE, "pod-2", "", "metadata: {labels: {app: other}}");
+    var _ = cluster.patch(Pod.TYPE.resource(), "pod-2", "", "metadata: {labels: {app: other}}");
     eventually("a pod with other labels leaves", () -> endpoints().size() == 4);
     remains("the slices", () -> slices().size() == 3);
   }
@@ -211,7 +218,8 @@ class EndpointSliceControllerTest {
     assertThat(endpoint("pod-2").at("hints"))
         .contains(TestCluster.parse("{forZones: [{name: b}], forNodes: [{name: west}]}"));
     var _ =
-        cluster.patch(ServicePods.SERVICES, "web", "", "spec: {trafficDistribution: PreferClose}");
+        cluster.patch(
+            Service.TYPE.resource(), "web", "", "spec: {trafficDistribution: PreferClose}");
     eventually(
         "nodes do not count",
         () ->
@@ -220,7 +228,7 @@ class EndpointSliceControllerTest {
                 .equals(Optional.of(TestCluster.parse("forZones: [{name: b}]"))));
     var _ =
         cluster.patch(
-            ServicePods.SERVICES,
+            Service.TYPE.resource(),
             "web",
             "",
             """
@@ -253,10 +261,10 @@ class EndpointSliceControllerTest {
   void leavesServicesWithoutSelectorAlone() {
     var _ =
         cluster.create(
-            ServicePods.SERVICES, "{metadata: {name: own}, spec: {ports: [{port: 80}]}}");
+            Service.TYPE.resource(), "{metadata: {name: own}, spec: {ports: [{port: 80}]}}");
     var _ =
         cluster.create(
-            ServicePods.SERVICES,
+            Service.TYPE.resource(),
             "{metadata: {name: far}, spec: {type: ExternalName, externalName: example.com}}");
     remains("no slices", () -> slices().isEmpty());
   }

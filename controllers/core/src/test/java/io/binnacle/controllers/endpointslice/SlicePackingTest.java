@@ -2,10 +2,9 @@ package io.binnacle.controllers.endpointslice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.discovery.v1.Endpoint;
+import io.binnacle.views.discovery.v1.EndpointConditions;
+import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,8 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SlicePackingTest {
   private static final String NONE = "-";
-  private static final ObjectValue TEMPLATE =
-      ObjectValue.of("metadata", ObjectValue.of("labels", ObjectValue.of("a", Value.of("b"))));
+  private static final EndpointSlice TEMPLATE = new EndpointSlice().withLabel("a", "b");
 
   /// Slices are written as `name:endpoints`; an endpoint is a letter, in capitals if it is not as
   /// it should be. Columns: existing slices, desired endpoints; slices that are created, updated
@@ -38,50 +36,42 @@ class SlicePackingTest {
     SliceChanges changes = new SlicePacking(TEMPLATE, 4).pack(slices(existing), endpoints(desired));
     assertThat(texts(changes.created(), false)).isEqualTo(created);
     assertThat(texts(changes.updated(), true)).isEqualTo(updated);
-    assertThat(changes.deleted().stream().map(ObjectMeta::name).findFirst().orElse(NONE))
+    assertThat(changes.deleted().stream().map(EndpointSlice::name).findFirst().orElse(NONE))
         .isEqualTo(deleted);
   }
 
-  private static List<ObjectValue> slices(String text) {
+  private static List<EndpointSlice> slices(String text) {
     return Arrays.stream(text.split(" "))
         .filter(slice -> !slice.equals(NONE))
         .map(slice -> slice.split(":"))
-        .map(
-            slice ->
-                TEMPLATE
-                    .withAt(Value.of(slice[0]), "metadata", "name")
-                    .with("endpoints", new ListValue(List.copyOf(endpoints(slice[1])))))
+        .map(slice -> TEMPLATE.withName(slice[0]).withEndpoints(endpoints(slice[1])))
         .toList();
   }
 
-  private static List<ObjectValue> endpoints(String letters) {
+  private static List<Endpoint> endpoints(String letters) {
     return letters
         .chars()
         .filter(Character::isLetter)
         .mapToObj(
             letter ->
-                ObjectValue.builder()
-                    .put(
-                        "addresses",
-                        ListValue.of(Value.of(Character.toString(Character.toLowerCase(letter)))))
-                    .put(
-                        "conditions",
-                        ObjectValue.of("ready", Value.of(Character.isLowerCase(letter))))
-                    .build())
+                new Endpoint()
+                    .withAddresses(List.of(Character.toString(Character.toLowerCase(letter))))
+                    .withConditions(
+                        new EndpointConditions().withReady(Character.isLowerCase(letter))))
         .toList();
   }
 
-  private static String texts(List<ObjectValue> slices, boolean isNamed) {
+  private static String texts(List<EndpointSlice> slices, boolean isNamed) {
     return slices.isEmpty()
         ? NONE
         : slices.stream()
-            .map(slice -> (isNamed ? ObjectMeta.name(slice) + ":" : "") + letters(slice))
+            .map(slice -> (isNamed ? slice.name() + ":" : "") + letters(slice))
             .collect(Collectors.joining(" "));
   }
 
-  private static String letters(ObjectValue slice) {
-    return slice.objects("endpoints").stream()
-        .map(endpoint -> endpoint.texts("addresses").getFirst())
+  private static String letters(EndpointSlice slice) {
+    return slice.endpoints().stream()
+        .map(endpoint -> endpoint.addresses().getFirst())
         .collect(Collectors.joining());
   }
 }

@@ -3,9 +3,8 @@ package io.binnacle.controllers.endpointslice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.endpointslice.ZoneAllocation.Outcome;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.views.discovery.v1.Endpoint;
+import io.binnacle.views.discovery.v1.EndpointConditions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +37,7 @@ class ZoneAllocationTest {
 
   @Test
   void keepsAllocationsThatAreGoodEnough() {
-    List<ObjectValue> endpoints = endpoints("aabbcc");
+    List<Endpoint> endpoints = endpoints("aabbcc");
     Map<EndpointIdentity, String> current = new LinkedHashMap<>();
     for (int i = 0; i < endpoints.size(); i++) {
       current.put(EndpointIdentity.of(endpoints.get(i)), "bbccaa".substring(i, i + 1));
@@ -54,21 +53,20 @@ class ZoneAllocationTest {
         .startsWith("Insufficient Node information");
   }
 
-  private static List<ObjectValue> endpoints(String zones) {
-    List<ObjectValue> endpoints = new ArrayList<>();
+  private static List<Endpoint> endpoints(String zones) {
+    List<Endpoint> endpoints = new ArrayList<>();
     for (String zone : zones.codePoints().mapToObj(Character::toString).toList()) {
-      ObjectValue endpoint =
-          ObjectValue.builder()
-              .put("addresses", ListValue.of(Value.of("10.0.0." + endpoints.size())))
-              .put("conditions", ObjectValue.of("ready", Value.of(true)))
-              .build();
-      endpoints.add(zone.equals("-") ? endpoint : endpoint.with("zone", Value.of(zone)));
+      Endpoint endpoint =
+          new Endpoint()
+              .withAddresses(List.of("10.0.0." + endpoints.size()))
+              .withConditions(new EndpointConditions().withReady(true));
+      endpoints.add(zone.equals("-") ? endpoint : endpoint.withZone(zone));
     }
     return endpoints;
   }
 
   private static String allocate(
-      List<ObjectValue> endpoints, Map<EndpointIdentity, String> current, ZoneShares shares) {
+      List<Endpoint> endpoints, Map<EndpointIdentity, String> current, ZoneShares shares) {
     return switch (ZoneAllocation.allocate(endpoints, current, shares)) {
       case Outcome.Impossible(String why) -> why;
       case Outcome.Allocated(Map<EndpointIdentity, String> zones) ->

@@ -5,10 +5,11 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.ManagedSlices;
+import io.binnacle.controllers.common.service.ManagedSlices;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,10 +37,12 @@ class EndpointSliceMirroringControllerTest {
 
   /// Returns the slices of the controller; the API server has one of its own.
   private static List<ObjectValue> slices() {
-    return cluster.list(ManagedSlices.RESOURCE).stream()
+    return cluster.list(EndpointSlice.TYPE.resource()).stream()
         .filter(
             slice ->
-                ObjectMeta.labels(slice)
+                AnyObject.of(slice)
+                    .labels()
+                    .json()
                     .text(ManagedSlices.MANAGED_BY)
                     .equals(Optional.of(MirroredSlices.MANAGER)))
         .toList();
@@ -75,7 +78,7 @@ class EndpointSliceMirroringControllerTest {
     assertThat(slice.items("ports"))
         .containsExactly(TestCluster.parse("{name: '', port: 5432, protocol: TCP}"));
     assertThat(slice.at("metadata", "annotations")).contains(TestCluster.parse("note: here"));
-    assertThat(ObjectMeta.labels(slice))
+    assertThat(AnyObject.of(slice).labels().json())
         .isEqualTo(
             TestCluster.parse(
                 """
@@ -91,9 +94,9 @@ class EndpointSliceMirroringControllerTest {
             "",
             "subsets: [{addresses: [{ip: 192.0.2.3}], ports: [{port: 5433}]}]");
     eventually("one slice is left", () -> slices().size() == 1);
-    assertThat(ObjectMeta.name(slices().getFirst()))
+    assertThat(AnyObject.of(slices().getFirst()).name())
         .as("it is the same one with other contents")
-        .isEqualTo(ObjectMeta.name(slice));
+        .isEqualTo(AnyObject.of(slice).name());
     assertThat(slices().getFirst().text("metadata", "generateName")).contains("database-");
 
     var _ = cluster.patch(ENDPOINTS, "database", "", "metadata: {labels: {team: red}}");
@@ -115,6 +118,6 @@ class EndpointSliceMirroringControllerTest {
             """);
     remains(
         "no slice",
-        () -> slices().stream().noneMatch(slice -> ObjectMeta.name(slice).startsWith("skip")));
+        () -> slices().stream().noneMatch(slice -> AnyObject.of(slice).name().startsWith("skip")));
   }
 }

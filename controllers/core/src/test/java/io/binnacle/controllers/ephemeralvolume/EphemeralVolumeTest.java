@@ -4,12 +4,10 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.pod.PodClaims;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -38,7 +36,7 @@ class EphemeralVolumeTest {
 
   private static ObjectValue createPod(String name) {
     return cluster.create(
-        Pods.RESOURCE,
+        Pod.TYPE.resource(),
         """
         metadata: {name: %s}
         spec:
@@ -58,10 +56,11 @@ class EphemeralVolumeTest {
     ObjectValue pod = createPod("web");
     eventually("the claim exists", () -> cluster.find(CLAIMS, "web-scratch").isPresent());
     ObjectValue claim = cluster.get(CLAIMS, "web-scratch");
-    assertThat(PodClaims.wasCreatedFor(pod, claim)).isTrue();
-    assertThat(OwnerReference.controllerOf(claim).orElseThrow().blocksDeletion()).isTrue();
-    assertThat(ObjectMeta.labels(claim).text("type")).contains("scratch");
-    assertThat(ObjectMeta.annotation(claim, "note")).contains("temporary");
+    assertThat(AnyObject.of(claim).isControlledBy(Pod.of(pod))).isTrue();
+    assertThat(AnyObject.of(claim).controllerRef().orElseThrow().blockOwnerDeletion())
+        .contains(true);
+    assertThat(AnyObject.of(claim).labels().json().text("type")).contains("scratch");
+    assertThat(AnyObject.of(claim).annotation("note")).contains("temporary");
     assertThat(claim.text("spec", "resources", "requests", "storage")).contains("1Gi");
 
     cluster.delete(CLAIMS, "web-scratch", "");
@@ -70,7 +69,7 @@ class EphemeralVolumeTest {
         () ->
             cluster
                 .find(CLAIMS, "web-scratch")
-                .filter(found -> !ObjectMeta.uid(found).equals(ObjectMeta.uid(claim)))
+                .filter(found -> !AnyObject.of(found).uid().equals(AnyObject.of(claim).uid()))
                 .isPresent());
   }
 
@@ -97,7 +96,7 @@ class EphemeralVolumeTest {
         () ->
             cluster
                 .find(CLAIMS, "db-scratch")
-                .filter(claim -> PodClaims.wasCreatedFor(pod, claim))
+                .filter(claim -> AnyObject.of(claim).isControlledBy(Pod.of(pod)))
                 .isPresent());
   }
 
@@ -106,7 +105,7 @@ class EphemeralVolumeTest {
     var _ = cluster.create(CLAIMS, "{metadata: {name: heir-a}, spec: %s}".formatted(SPEC));
     ObjectValue pod =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: heir}
             spec:
@@ -130,7 +129,7 @@ class EphemeralVolumeTest {
             metadata:
               ownerReferences: [{apiVersion: v1, kind: Pod, name: heir, uid: %s, controller: true}]
             """
-                .formatted(ObjectMeta.uid(pod)));
+                .formatted(AnyObject.of(pod).uid()));
     eventually("the other claim exists", () -> cluster.find(CLAIMS, "heir-b").isPresent());
   }
 }

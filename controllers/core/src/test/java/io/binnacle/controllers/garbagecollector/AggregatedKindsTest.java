@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.FakeApi;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apiregistration.v1.APIService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,8 @@ class AggregatedKindsTest {
   private final List<ObjectValue> apiServices =
       new ArrayList<>(
           List.of(TestCluster.parse("spec: {group: example.com, version: v1, service: {}}")));
-  private final AggregatedKinds kinds = new AggregatedKinds(() -> apiServices, _ -> false, graph);
+  private final AggregatedKinds kinds =
+      new AggregatedKinds(() -> APIService.TYPE.views(apiServices), _ -> false, graph);
 
   @BeforeEach
   void poll() {
@@ -82,7 +83,7 @@ class AggregatedKindsTest {
 
   @Test
   void doesNotTakeAWrongNameForAnotherNamespace() {
-    OwnerReference reference = reference("Widget", "typo", "a");
+    OwnerRef reference = reference("Widget", "typo", "a");
 
     assertThat(graph.isInOtherNamespace(dependent(SECOND), reference)).isFalse();
     assertThat(graph.isInOtherNamespace(dependent(new ObjectKey("other", "b")), reference))
@@ -110,7 +111,7 @@ class AggregatedKindsTest {
     return GraphNode.of(kinds.find(KIND).orElseThrow(), key, ObjectValue.empty());
   }
 
-  private static OwnerReference reference(String kind, String name, String uid) {
-    return new OwnerReference(new GroupVersionKind(GROUP, "v1", kind), name, uid, false, false);
+  private static OwnerRef reference(String kind, String name, String uid) {
+    return new OwnerRef(new GroupVersionKind(GROUP, "v1", kind), name, uid, false, false);
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apiextensions.v1.CustomResourceDefinition;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,24 +17,25 @@ class CustomKindsTest {
           new ApiResource(
               new GroupVersionResource("example.com", "v1", "boats"), "Boat", true, Set.of()));
 
-  private static Optional<ObjectValue> definition(String strategy) {
+  private static Optional<CustomResourceDefinition> crd(String strategy) {
     return Optional.of(
-        TestCluster.parse(
-            "{metadata: {name: boats.example.com}, spec: {conversion: {strategy: %s}}}"
-                .formatted(strategy)));
+            TestCluster.parse(
+                "{metadata: {name: boats.example.com}, spec: {conversion: {strategy: %s}}}"
+                    .formatted(strategy)))
+        .map(CustomResourceDefinition::of);
   }
 
   @Test
-  void remembersARemovedConversionWebhookUntilTheDefinitionIsDeleted() {
+  void remembersARemovedConversionWebhookUntilTheCrdIsDeleted() {
     var kinds = new CustomKinds(List::of);
-    kinds.changed(Optional.empty(), definition("None"));
+    kinds.changed(Optional.empty(), crd("None"));
     assertThat(kinds.hasUsedConversionWebhook(BOAT)).isFalse();
 
-    kinds.changed(definition("None"), definition("Webhook"));
-    kinds.changed(definition("Webhook"), definition("None"));
+    kinds.changed(crd("None"), crd("Webhook"));
+    kinds.changed(crd("Webhook"), crd("None"));
     assertThat(kinds.hasUsedConversionWebhook(BOAT)).isTrue();
 
-    kinds.changed(definition("None"), Optional.empty());
+    kinds.changed(crd("None"), Optional.empty());
     assertThat(kinds.hasUsedConversionWebhook(BOAT)).isFalse();
   }
 }

@@ -5,10 +5,9 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -76,7 +75,7 @@ class DeploymentDeletionTest {
   @Test
   void deletesTheDeploymentLastInTheForeground() {
     createDeployment();
-    String pod = ObjectMeta.name(cluster.list(PODS).getFirst());
+    String pod = AnyObject.of(cluster.list(PODS).getFirst()).name();
     var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
     cluster.delete(DEPLOYMENTS, "web", "propagationPolicy: Foreground");
     eventually("one pod is left", () -> cluster.list(PODS).size() == 1);
@@ -90,16 +89,20 @@ class DeploymentDeletionTest {
   @Test
   void keepsWhatIsOrphaned() {
     createDeployment();
-    List<String> pods = cluster.list(PODS).stream().map(ObjectMeta::uid).toList();
+    List<String> pods = cluster.list(PODS).stream().map(each -> AnyObject.of(each).uid()).toList();
     cluster.delete(DEPLOYMENTS, "web", "propagationPolicy: Orphan");
     eventually("the Deployment is gone", () -> cluster.list(DEPLOYMENTS).isEmpty());
     ObjectValue replicaSet = cluster.list(REPLICA_SETS).getFirst();
-    assertThat(OwnerReference.of(replicaSet)).isEmpty();
+    assertThat(OwnerRef.of(AnyObject.of(replicaSet))).isEmpty();
     remains(
         "the same pods",
-        () -> cluster.list(PODS).stream().map(ObjectMeta::uid).toList().equals(pods));
+        () ->
+            cluster.list(PODS).stream()
+                .map(each -> AnyObject.of(each).uid())
+                .toList()
+                .equals(pods));
 
-    cluster.delete(REPLICA_SETS, ObjectMeta.name(replicaSet), "");
+    cluster.delete(REPLICA_SETS, AnyObject.of(replicaSet).name(), "");
     eventually("all is gone", DeploymentDeletionTest::isAllGone);
   }
 }

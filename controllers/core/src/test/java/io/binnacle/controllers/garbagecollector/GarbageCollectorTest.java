@@ -7,18 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ class GarbageCollectorTest {
 
   /// Returns a reference to a ConfigMap that blocks its deletion.
   private static String ownedBy(ObjectValue owner) {
-    return ownedBy(ObjectMeta.name(owner), ObjectMeta.uid(owner));
+    return ownedBy(AnyObject.of(owner).name(), AnyObject.of(owner).uid());
   }
 
   private static String ownedBy(String name, String uid) {
@@ -79,7 +78,10 @@ class GarbageCollectorTest {
   }
 
   private static boolean isBeingDeleted(String name) {
-    return cluster.find(CONFIG_MAPS, name).filter(ObjectMeta::isBeingDeleted).isPresent();
+    return cluster
+        .find(CONFIG_MAPS, name)
+        .filter(each -> AnyObject.of(each).isBeingDeleted())
+        .isPresent();
   }
 
   @Test
@@ -131,14 +133,14 @@ class GarbageCollectorTest {
     var _ = create("or-grandchild", ownedBy(child));
     cluster.delete(CONFIG_MAPS, "or-owner", "propagationPolicy: Orphan");
     eventually("the owner is gone", () -> !exists("or-owner"));
-    assertThat(OwnerReference.of(cluster.get(CONFIG_MAPS, "or-child"))).isEmpty();
+    assertThat(OwnerRef.of(AnyObject.of(cluster.get(CONFIG_MAPS, "or-child")))).isEmpty();
     remains("the others stay", () -> exists("or-child") && exists("or-grandchild"));
   }
 
   @Test
   void deletesObjectsWhoseOwnerNeverExisted() {
     ObjectValue owner = create("ab-owner");
-    var _ = create("ab-no-such-name", ownedBy("ab-nobody", ObjectMeta.uid(owner)));
+    var _ = create("ab-no-such-name", ownedBy("ab-nobody", AnyObject.of(owner).uid()));
     var _ = create("ab-no-such-uid", ownedBy("ab-owner", "11111111-1111-1111-1111-111111111111"));
     eventually("they are gone", () -> !exists("ab-no-such-name") && !exists("ab-no-such-uid"));
     assertThat(exists("ab-owner")).isTrue();
@@ -154,8 +156,8 @@ class GarbageCollectorTest {
     eventually(
         "the reference to it too",
         () ->
-            OwnerReference.of(cluster.get(CONFIG_MAPS, "two-child")).stream()
-                .map(OwnerReference::name)
+            OwnerRef.of(AnyObject.of(cluster.get(CONFIG_MAPS, "two-child"))).stream()
+                .map(OwnerRef::name)
                 .toList()
                 .equals(List.of("two-second")));
     cluster.delete(CONFIG_MAPS, "two-second", "");
@@ -170,7 +172,7 @@ class GarbageCollectorTest {
         GraphNode.of(
             new Kind(
                 "ConfigMap", new GroupVersionKind("", "v1", "ConfigMap"), CONFIG_MAPS, true, false),
-            ObjectMeta.key(before),
+            AnyObject.of(before).key(),
             before);
     ObjectWrites writes = new ObjectWrites(cluster.client());
 
@@ -215,7 +217,7 @@ class GarbageCollectorTest {
                                     Optional.of(
                                         "ownerRef [v1/ConfigMap, namespace: default, name:"
                                             + " ns-owner, uid: "
-                                            + ObjectMeta.uid(owner)
+                                            + AnyObject.of(owner).uid()
                                             + "] does not exist in namespace \"default\""))
                             && event
                                 .text("reason")
@@ -243,7 +245,7 @@ class GarbageCollectorTest {
         "the role is gone",
         () ->
             cluster.list(CLUSTER_ROLES).stream()
-                .noneMatch(role -> ObjectMeta.name(role).startsWith("f:g")));
+                .noneMatch(role -> AnyObject.of(role).name().startsWith("f:g")));
   }
 
   @Test
@@ -334,7 +336,7 @@ class GarbageCollectorTest {
           assertThat(hasWaited).as("the owner waits").isTrue();
           eventually("the owner is gone", () -> !exists("harbor"));
         });
-    assertThat(OwnerReference.of(cluster.get(boats, "dinghy"))).isEmpty();
+    assertThat(OwnerRef.of(AnyObject.of(cluster.get(boats, "dinghy")))).isEmpty();
     cluster.delete(DEFINITIONS, "boats.example.com", "");
   }
 
@@ -374,7 +376,9 @@ class GarbageCollectorTest {
             """);
     eventually(
         "the definition is established",
-        () -> Conditions.isTrue(cluster.get(DEFINITIONS, "rafts.example.com"), "Established"));
+        () ->
+            Conditions.isTrue(
+                AnyObject.of(cluster.get(DEFINITIONS, "rafts.example.com")), "Established"));
     eventually(
         "nothing is reconciled for a while",
         () -> {
@@ -413,7 +417,7 @@ class GarbageCollectorTest {
                   call(
                       () ->
                           cluster.client().fetchAll(CONFIG_MAPS, "default", "").stream()
-                              .map(ObjectMeta::name)
+                              .map(each -> AnyObject.of(each).name())
                               .filter(name -> name.startsWith("many-"))
                               .toList()))
               .isEmpty();
@@ -477,7 +481,7 @@ class GarbageCollectorTest {
     ObjectValue owner = create("renamed-owner");
     var _ = create("renamed-child", ownedBy(owner));
 
-    setOwners("renamed-child", ownedBy("wrong", ObjectMeta.uid(owner)));
+    setOwners("renamed-child", ownedBy("wrong", AnyObject.of(owner).uid()));
     assertThat(exists("renamed-child")).isTrue();
 
     cluster.delete(CONFIG_MAPS, "renamed-owner", "");
@@ -500,7 +504,7 @@ class GarbageCollectorTest {
         TestCluster.parse(
             "metadata: {ownerReferences: [{uid: a, blockOwnerDeletion: true}, {uid: b}]}");
 
-    assertThat(MetadataPatch.unblockingOwners(object))
+    assertThat(MetadataPatch.unblockingOwners(AnyObject.of(object)))
         .isEqualTo(
             Patch.merge(
                 TestCluster.parse(

@@ -9,6 +9,7 @@ import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.apiextensions.v1.CustomResourceDefinition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +83,7 @@ class ServedKindsTest {
     public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) {
       return definition.filter(
           _ ->
-              resource.equals(CustomKinds.DEFINITIONS)
+              resource.equals(CustomResourceDefinition.TYPE.resource())
                   && key.equals(new ObjectKey("", "ships.example.com")));
     }
 

@@ -2,7 +2,6 @@ package io.binnacle.controllers.garbagecollector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.GroupVersionKind;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,11 +28,11 @@ class VerdictTest {
           DELETES_DEPENDENTS ABSENT  | true  | Background | Delete[policy=Foreground]
           """)
   void dependsOnAllOwners(String states, boolean hasDependents, String policy, String verdict) {
-    Map<OwnerReference, OwnerState> owners = new LinkedHashMap<>();
+    Map<OwnerRef, OwnerState> owners = new LinkedHashMap<>();
     for (String state : states.split(" ", -1)) {
       if (!state.isEmpty()) {
         owners.put(
-            new OwnerReference(
+            new OwnerRef(
                 new GroupVersionKind("", "v1", "ConfigMap"),
                 "owner",
                 String.valueOf(owners.size()),

@@ -5,10 +5,12 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.resource.v1.DeviceClass;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,11 +44,12 @@ class ResourceQuotaControllerTest {
   @AfterEach
   void deleteAll() {
     for (GroupVersionResource resource :
-        List.of(QUOTAS, PODS, CONFIG_MAPS, DeviceClassAndPodCache.CLAIMS)) {
+        List.of(QUOTAS, PODS, CONFIG_MAPS, ResourceClaim.TYPE.resource())) {
       cluster
           .list(resource)
           .forEach(
-              object -> cluster.delete(resource, ObjectMeta.name(object), "gracePeriodSeconds: 0"));
+              object ->
+                  cluster.delete(resource, AnyObject.of(object).name(), "gracePeriodSeconds: 0"));
     }
   }
 
@@ -93,7 +96,7 @@ class ResourceQuotaControllerTest {
   private static void createClaim(String metadata, int devices) {
     var _ =
         cluster.create(
-            DeviceClassAndPodCache.CLAIMS,
+            ResourceClaim.TYPE.resource(),
             """
             metadata: {%s}
             spec: {devices: {requests: [{name: a, exactly: {deviceClassName: gpu, count: %d}}]}}
@@ -110,7 +113,7 @@ class ResourceQuotaControllerTest {
     createClaim("name: before", 2);
     var _ =
         cluster.create(
-            DeviceClassAndPodCache.CLASSES,
+            DeviceClass.TYPE.resource(),
             "{metadata: {name: gpu}, spec: {extendedResourceName: example.com/gpu}}");
     eventuallyUsed(used.formatted(2, 2));
 
@@ -126,13 +129,13 @@ class ResourceQuotaControllerTest {
         annotations: {resource.kubernetes.io/extended-resource-claim: 'true'},
           ownerReferences: [{apiVersion: v1, kind: Pod, name: pod, uid: %s, controller: true}]\
         """
-            .formatted(ObjectMeta.uid(pod));
+            .formatted(AnyObject.of(pod).uid());
     createClaim("name: first, " + ofPod, 2);
     eventuallyUsed(used.formatted(4, 4));
     assertThatThrownBy(() -> createClaim("name: second, " + ofPod, 2))
         .hasMessageContaining("exceeded quota: quota, requested: requests.example.com/gpu=2");
 
-    cluster.delete(DeviceClassAndPodCache.CLAIMS, "before", "{}");
+    cluster.delete(ResourceClaim.TYPE.resource(), "before", "{}");
     eventuallyUsed(used.formatted(2, 2));
   }
 

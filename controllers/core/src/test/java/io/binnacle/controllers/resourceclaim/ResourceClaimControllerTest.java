@@ -5,13 +5,13 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Finalizers;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.PodClaims;
-import io.binnacle.controllers.pod.PodResourceClaim;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.ResourceClaimTemplate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ResourceClaimControllerTest {
-  private static final GroupVersionResource CLAIMS = ResourceClaimController.CLAIMS;
+  private static final GroupVersionResource CLAIMS = ResourceClaim.TYPE.resource();
   private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
   private static final String DEVICES =
       "{devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu.example.com}}]}}";
@@ -42,14 +42,14 @@ class ResourceClaimControllerTest {
   private static void createTemplate(String name) {
     var _ =
         cluster.create(
-            ResourceClaimController.TEMPLATES,
+            ResourceClaimTemplate.TYPE.resource(),
             "{metadata: {name: %s}, spec: {metadata: {labels: {a: b}}, spec: %s}}"
                 .formatted(name, DEVICES));
   }
 
   private static ObjectValue createPod(String name, String claimSource, String spec) {
     return cluster.create(
-        Pods.RESOURCE,
+        Pod.TYPE.resource(),
         """
         metadata: {name: %s}
         spec:
@@ -61,7 +61,7 @@ class ResourceClaimControllerTest {
   }
 
   private static Optional<String> claimNameInStatus(String pod) {
-    return PodResourceClaim.of(cluster.get(Pods.RESOURCE, pod)).getFirst().claim();
+    return PodDeviceClaim.of(Pod.of(cluster.get(Pod.TYPE.resource(), pod))).getFirst().claim();
   }
 
   /// Allocates devices for a claim and reserves it for a pod, as the scheduler does.
@@ -78,7 +78,7 @@ class ResourceClaimControllerTest {
                 devices: {results: [{request: gpu, driver: example.com, pool: a, device: "0"}]}
               reservedFor: [{resource: pods, name: %s, uid: %s}]
             """
-                .formatted(ObjectMeta.name(pod), ObjectMeta.uid(pod)));
+                .formatted(AnyObject.of(pod).name(), AnyObject.of(pod).uid()));
   }
 
   @Test
@@ -89,12 +89,12 @@ class ResourceClaimControllerTest {
     String name = claimNameInStatus("train").orElseThrow();
     assertThat(name).matches("train-gpu-[a-z0-9]{5}");
     ObjectValue claim = cluster.get(CLAIMS, name);
-    assertThat(PodClaims.wasCreatedFor(pod, claim)).isTrue();
-    assertThat(ObjectMeta.labels(claim).text("a")).contains("b");
-    assertThat(GeneratedClaim.entryOf(claim)).contains("gpu");
+    assertThat(AnyObject.of(claim).isControlledBy(Pod.of(pod))).isTrue();
+    assertThat(AnyObject.of(claim).labels().json().text("a")).contains("b");
+    assertThat(GeneratedClaim.entryOf(ResourceClaim.of(claim))).contains("gpu");
     assertThat(claim.objects("metadata", "ownerReferences").getFirst().names())
         .doesNotContain("blockOwnerDeletion");
-    assertThat(cluster.get(Pods.RESOURCE, "train").objects("metadata", "managedFields"))
+    assertThat(cluster.get(Pod.TYPE.resource(), "train").objects("metadata", "managedFields"))
         .filteredOn(
             entry -> entry.at("fieldsV1", "f:status", "f:resourceClaimStatuses").isPresent())
         .singleElement()
@@ -102,12 +102,13 @@ class ResourceClaimControllerTest {
 
     allocate(name, pod);
     remains("the claim is kept", () -> cluster.find(CLAIMS, name).isPresent());
-    var _ = cluster.patch(Pods.RESOURCE, "train", "status", "status: {phase: Succeeded}");
+    var _ = cluster.patch(Pod.TYPE.resource(), "train", "status", "status: {phase: Succeeded}");
     eventually("the claim is deleted", () -> cluster.find(CLAIMS, name).isEmpty());
     remains(
         "no other is created",
         () ->
-            cluster.list(CLAIMS).stream().noneMatch(found -> PodClaims.wasCreatedFor(pod, found)));
+            cluster.list(CLAIMS).stream()
+                .noneMatch(found -> AnyObject.of(found).isControlledBy(Pod.of(pod))));
   }
 
   @Test
@@ -138,14 +139,14 @@ class ResourceClaimControllerTest {
     remains(
         "the reservation is kept",
         () -> !cluster.get(CLAIMS, "shared").items("status", "reservedFor").isEmpty());
-    cluster.delete(Pods.RESOURCE, "user", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "user", "gracePeriodSeconds: 0");
     eventually(
         "the claim has no devices",
         () -> {
           ObjectValue claim = cluster.get(CLAIMS, "shared");
           return claim.items("status", "reservedFor").isEmpty()
               && claim.at("status", "allocation").isEmpty()
-              && !Finalizers.has(claim, FINALIZER);
+              && !AnyObject.of(claim).hasFinalizer(FINALIZER);
         });
   }
 
@@ -161,7 +162,7 @@ class ResourceClaimControllerTest {
             cluster.get(CLAIMS, "direct").objects("status", "reservedFor").stream()
                 .map(consumer -> consumer.text("uid").orElse(""))
                 .toList()
-                .equals(List.of(ObjectMeta.uid(first), ObjectMeta.uid(second))));
+                .equals(List.of(AnyObject.of(first).uid(), AnyObject.of(second).uid())));
   }
 
   @Test
@@ -184,8 +185,8 @@ class ResourceClaimControllerTest {
               ownerReferences: [{apiVersion: v1, kind: Pod, name: resumed, uid: %s, controller: true}]
             spec: %s
             """
-                .formatted(ObjectMeta.uid(pod), DEVICES));
-    var _ = cluster.patch(Pods.RESOURCE, "resumed", "", "metadata: {labels: {retry: now}}");
+                .formatted(AnyObject.of(pod).uid(), DEVICES));
+    var _ = cluster.patch(Pod.TYPE.resource(), "resumed", "", "metadata: {labels: {retry: now}}");
     eventually(
         "the status names the claim",
         () -> claimNameInStatus("resumed").equals(Optional.of("resumed-gpu")));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.serviceaccount.LegacyTokenUse.Verdict;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Secret;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,12 +52,12 @@ class LegacyTokenUseTest {
             + (invalidSince == null
                 ? ""
                 : "kubernetes.io/legacy-token-invalid-since: \"" + invalidSince + "\"");
-    assertThat(USE.verdictOn(secret(created, labels, LEGACY))).isEqualTo(verdict);
+    assertThat(USE.verdictOn(Secret.of(secret(created, labels, LEGACY)))).isEqualTo(verdict);
   }
 
   @Test
   void keepsTokensWhoseUseIsNotNoted() {
-    assertThat(USE.verdictOn(secret("2020-01-01", "", "{\"kubernetes.io\":{}}")))
+    assertThat(USE.verdictOn(Secret.of(secret("2020-01-01", "", "{\"kubernetes.io\":{}}"))))
         .isEqualTo(Verdict.KEEP);
   }
 }

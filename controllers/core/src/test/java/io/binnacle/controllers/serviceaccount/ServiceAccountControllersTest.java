@@ -6,11 +6,13 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Secret;
+import io.binnacle.views.core.v1.ServiceAccount;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ServiceAccountControllersTest {
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
-  private static final GroupVersionResource ACCOUNTS = DefaultAccountController.ACCOUNTS;
-  private static final GroupVersionResource SECRETS = TokenController.SECRETS;
+  private static final GroupVersionResource ACCOUNTS = ServiceAccount.TYPE.resource();
+  private static final GroupVersionResource SECRETS = Secret.TYPE.resource();
 
   @TempDir static Path directory;
   private static Path keys;
@@ -86,14 +88,14 @@ class ServiceAccountControllersTest {
     ObjectValue first = defaultAccount("team").orElseThrow();
     call(
         () -> {
-          cluster.client().delete(ACCOUNTS, ObjectMeta.key(first), ObjectValue.empty());
+          cluster.client().delete(ACCOUNTS, AnyObject.of(first).key(), ObjectValue.empty());
           return true;
         });
     eventually(
         "there is a new one",
         () ->
             defaultAccount("team")
-                .filter(account -> !ObjectMeta.uid(account).equals(ObjectMeta.uid(first)))
+                .filter(account -> !AnyObject.of(account).uid().equals(AnyObject.of(first).uid()))
                 .isPresent());
   }
 
@@ -104,8 +106,8 @@ class ServiceAccountControllersTest {
     eventually("the Secret has a token", () -> data("builder-token", "token").isPresent());
 
     ObjectValue secret = cluster.get(SECRETS, "builder-token");
-    assertThat(ObjectMeta.annotation(secret, TokenSecret.ACCOUNT_UID))
-        .contains(ObjectMeta.uid(account));
+    assertThat(AnyObject.of(secret).annotation(TokenSecret.ACCOUNT_UID))
+        .contains(AnyObject.of(account).uid());
     assertThat(data("builder-token", "namespace")).contains("default");
     assertThat(data("builder-token", "ca.crt")).contains(Files.readString(keys.resolve("ca.crt")));
 
@@ -123,7 +125,9 @@ class ServiceAccountControllersTest {
         .contains("\"iss\":\"https://here\"")
         .contains("\"sub\":\"system:serviceaccount:default:builder\"")
         .contains(
-            "\"secret\":{\"name\":\"builder-token\",\"uid\":\"" + ObjectMeta.uid(secret) + "\"}");
+            "\"secret\":{\"name\":\"builder-token\",\"uid\":\""
+                + AnyObject.of(secret).uid()
+                + "\"}");
     remains("the token", () -> data("builder-token", "token").equals(Optional.of(token)));
   }
 

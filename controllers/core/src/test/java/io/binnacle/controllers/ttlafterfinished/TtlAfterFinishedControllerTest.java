@@ -4,8 +4,8 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.views.AnyObject;
 import io.binnacle.views.batch.v1.Job;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
@@ -30,7 +30,7 @@ class TtlAfterFinishedControllerTest {
 
   /// Without a garbage collector, a deletion in the foreground does not end.
   private static boolean isDeleted(TestCluster cluster, String name) {
-    return cluster.find(JOBS, name).filter(job -> !ObjectMeta.isBeingDeleted(job)).isEmpty();
+    return cluster.find(JOBS, name).filter(job -> !AnyObject.of(job).isBeingDeleted()).isEmpty();
   }
 
   private static void create(TestCluster cluster, String name, String spec) {

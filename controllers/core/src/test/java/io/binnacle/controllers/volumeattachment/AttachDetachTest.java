@@ -5,10 +5,14 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.storage.v1.CSIDriver;
+import io.binnacle.views.storage.v1.VolumeAttachment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +88,7 @@ class AttachDetachTest {
                 .formatted(name, accessMode, source));
     var _ =
         cluster.create(
-            WantedVolumes.CLAIMS,
+            PersistentVolumeClaim.TYPE.resource(),
             """
             metadata: {name: %s}
             spec:
@@ -102,7 +106,7 @@ class AttachDetachTest {
   private static void createPodWith(String volume, String name, String node) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: %s}
             spec:
@@ -115,7 +119,8 @@ class AttachDetachTest {
 
   private static Optional<ObjectValue> attachment(String volume, String node) {
     return cluster.find(
-        Attachment.RESOURCE, new Attachment("csi.example.com", "disk-" + volume, node).name());
+        VolumeAttachment.TYPE.resource(),
+        new Attachment("csi.example.com", "disk-" + volume, node).name());
   }
 
   private static void awaitAttachment(String volume, String node) {
@@ -123,7 +128,7 @@ class AttachDetachTest {
   }
 
   private static boolean isReported(String volume, String node) {
-    return new NodeAttachedVolumes(node, cluster.find(NODES, node))
+    return new NodeAttachedVolumes(node, cluster.find(NODES, node).map(Node::of))
         .attachedVolumes()
         .contains("kubernetes.io/csi/csi.example.com^disk-" + volume);
   }
@@ -149,19 +154,22 @@ class AttachDetachTest {
     String name = new Attachment("csi.example.com", "disk-a", "one").name();
     var _ =
         cluster.patch(
-            Attachment.RESOURCE,
+            VolumeAttachment.TYPE.resource(),
             name,
             "status",
             "status: {attached: false, attachError: {message: no such disk}}");
     awaitEvent("AttachVolume.Attach failed for volume \"a\" : no such disk");
     var _ =
         cluster.patch(
-            Attachment.RESOURCE, name, "status", "status: {attached: true, attachError: null}");
+            VolumeAttachment.TYPE.resource(),
+            name,
+            "status",
+            "status: {attached: true, attachError: null}");
     eventually("the kubelet is told", () -> isReported("a", "one"));
     awaitEvent("AttachVolume.Attach succeeded for volume \"a\"");
 
     setInUse("one", "kubernetes.io/csi/csi.example.com^disk-a");
-    cluster.delete(Pods.RESOURCE, "user", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "user", "gracePeriodSeconds: 0");
     remains("it is still mounted", () -> attachment("a", "one").isPresent());
     assertThat(isReported("a", "one")).isTrue();
     setInUse("one", "");
@@ -177,7 +185,7 @@ class AttachDetachTest {
     createPod("second", "b", "two");
     awaitEvent("Multi-Attach error for volume \"b\" Volume is already used by pod(s) first");
     assertThat(attachment("b", "two")).isEmpty();
-    cluster.delete(Pods.RESOURCE, "first", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "first", "gracePeriodSeconds: 0");
     awaitAttachment("b", "two");
     assertThat(attachment("b", "one")).isEmpty();
   }
@@ -193,8 +201,8 @@ class AttachDetachTest {
 
   private static List<String> nodesWith(String statusName) {
     return cluster.list(NODES).stream()
-        .filter(node -> InTreeAttachment.statusNamesOn(node).contains(statusName))
-        .map(ObjectMeta::name)
+        .filter(node -> InTreeAttachment.statusNamesOn(Node.of(node)).contains(statusName))
+        .map(each -> AnyObject.of(each).name())
         .toList();
   }
 
@@ -210,7 +218,7 @@ class AttachDetachTest {
     createPod("lun-second", "lun", "two");
     awaitEvent("Multi-Attach error for volume \"lun\" Volume is already used by pod(s) lun-first");
 
-    cluster.delete(Pods.RESOURCE, "lun-first", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "lun-first", "gracePeriodSeconds: 0");
     assertThat(nodesWith(statusName)).containsExactly("one");
 
     setInUse("one", "");
@@ -223,7 +231,7 @@ class AttachDetachTest {
     createPod("ebs", "ebs", "one");
 
     String name = new Attachment("ebs.csi.aws.com", "vol-1", "one").name();
-    assertThat(cluster.get(Attachment.RESOURCE, name).object("spec", "source"))
+    assertThat(cluster.get(VolumeAttachment.TYPE.resource(), name).object("spec", "source"))
         .contains(TestCluster.parse("persistentVolumeName: ebs"));
   }
 
@@ -236,12 +244,12 @@ class AttachDetachTest {
     createPodWith(volume, "inline-first", "one");
     createPodWith(volume, "inline-second", "two");
     String second = new Attachment("ebs.csi.aws.com", "vol-2", "two").name();
-    assertThat(cluster.find(Attachment.RESOURCE, second)).isEmpty();
+    assertThat(cluster.find(VolumeAttachment.TYPE.resource(), second)).isEmpty();
 
-    cluster.delete(Pods.RESOURCE, "inline-first", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "inline-first", "gracePeriodSeconds: 0");
     assertThat(
             cluster
-                .get(Attachment.RESOURCE, second)
+                .get(VolumeAttachment.TYPE.resource(), second)
                 .object("spec", "source", "inlineVolumeSpec", "csi"))
         .contains(
             TestCluster.parse(
@@ -257,15 +265,15 @@ class AttachDetachTest {
   void attachesAVolumeWhenItsDriverBeginsToRequireIt() {
     var _ =
         cluster.create(
-            WantedVolumes.DRIVERS, "{metadata: {name: late}, spec: {attachRequired: false}}");
+            CSIDriver.TYPE.resource(), "{metadata: {name: late}, spec: {attachRequired: false}}");
     createStorage("late", "ReadWriteOnce", "csi: {driver: late, volumeHandle: disk}");
     createPod("late", "late", "one");
     String name = new Attachment("late", "disk", "one").name();
-    assertThat(cluster.find(Attachment.RESOURCE, name)).isEmpty();
+    assertThat(cluster.find(VolumeAttachment.TYPE.resource(), name)).isEmpty();
 
-    cluster.delete(WantedVolumes.DRIVERS, "late", "");
+    cluster.delete(CSIDriver.TYPE.resource(), "late", "");
 
-    assertThat(cluster.find(Attachment.RESOURCE, name)).isPresent();
+    assertThat(cluster.find(VolumeAttachment.TYPE.resource(), name)).isPresent();
   }
 
   @Test
@@ -278,7 +286,7 @@ class AttachDetachTest {
     createPod("twin-second", "alias", "two");
     awaitEvent("error for volume \"alias\" Volume is already used by pod(s) twin-first");
     assertThat(attachment("twin", "two")).isEmpty();
-    cluster.delete(Pods.RESOURCE, "twin-first", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "twin-first", "gracePeriodSeconds: 0");
     awaitAttachment("twin", "two");
   }
 
@@ -293,15 +301,15 @@ class AttachDetachTest {
             status: {containerStatuses: [{state: {%s: {}}}]}
             """
                 .formatted(state));
-    assertThat(WantedVolumes.nodeOfUser(pod)).hasSize(isNeeded ? 1 : 0);
+    assertThat(WantedVolumes.nodeOfUser(Pod.of(pod))).hasSize(isNeeded ? 1 : 0);
   }
 
   @Test
   void onlyCountsTheUsersInOtherNamespaces() {
-    List<ObjectValue> users =
+    List<Pod> users =
         List.of(
-            TestCluster.parse("metadata: {namespace: a, name: left}"),
-            TestCluster.parse("metadata: {namespace: b, name: right}"));
+            new Pod().withNamespace("a").withName("left"),
+            new Pod().withNamespace("b").withName("right"));
     assertThat(AttachmentEvents.describe(users, "a"))
         .isEqualTo("Volume is already used by pod(s) left and 1 pod(s) in different namespaces");
     assertThat(AttachmentEvents.describe(users, "c"))

@@ -3,6 +3,7 @@ package io.binnacle.controllers.volumeattachment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.views.core.v1.Node;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,14 +43,15 @@ class DetachPolicyTest {
     return new NodeAttachedVolumes(
         "one",
         Optional.of(
-            TestCluster.parse(
-                """
+                TestCluster.parse(
+                    """
                 spec: {taints: [%s]}
                 status:
                   volumesInUse: [%s]
                   conditions: [{type: Ready, status: "%s"}]
                 """
-                    .formatted(taints, volumesInUse, ready))));
+                        .formatted(taints, volumesInUse, ready)))
+            .map(Node::of));
   }
 
   @Test

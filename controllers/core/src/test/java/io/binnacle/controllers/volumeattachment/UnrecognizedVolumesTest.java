@@ -3,10 +3,13 @@ package io.binnacle.controllers.volumeattachment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Nodes;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.storage.v1.VolumeAttachment;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -45,10 +48,10 @@ class UnrecognizedVolumesTest {
   /// Creates the node without the annotation that makes the controller manage it.
   @BeforeEach
   void createNode() {
-    var _ = cluster.create(Nodes.RESOURCE, named("metadata: {name: NAME}"));
+    var _ = cluster.create(Node.TYPE.resource(), named("metadata: {name: NAME}"));
     var _ =
         cluster.patch(
-            Nodes.RESOURCE,
+            Node.TYPE.resource(),
             name,
             "status",
             """
@@ -80,7 +83,7 @@ class UnrecognizedVolumesTest {
     takeOver();
     assertAttached(true);
 
-    cluster.delete(Pods.RESOURCE, name, "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), name, "gracePeriodSeconds: 0");
     passDetachTimeout();
     assertAttached(false);
   }
@@ -116,9 +119,9 @@ class UnrecognizedVolumesTest {
     String status =
         "status: {volumesAttached: [%s, {name: '%s', devicePath: ''}]}"
             .formatted(inTree, attachment.statusName());
-    var _ = cluster.patch(Nodes.RESOURCE, name, "status", status);
+    var _ = cluster.patch(Node.TYPE.resource(), name, "status", status);
     takeOver();
-    assertThat(cluster.get(Nodes.RESOURCE, name).items("status", "volumesAttached"))
+    assertThat(cluster.get(Node.TYPE.resource(), name).items("status", "volumesAttached"))
         .containsExactly(TestCluster.parse(inTree));
   }
 
@@ -130,8 +133,8 @@ class UnrecognizedVolumesTest {
     if (phase != null) {
       ObjectValue claim = createClaim("NAME", phase);
       if (volumeHasClaimUid) {
-        String binding = "spec: {claimRef: {uid: '%s'}}".formatted(ObjectMeta.uid(claim));
-        var _ = cluster.patch(WantedVolumes.VOLUMES, name, "", binding);
+        String binding = "spec: {claimRef: {uid: '%s'}}".formatted(AnyObject.of(claim).uid());
+        var _ = cluster.patch(PersistentVolume.TYPE.resource(), name, "", binding);
       }
     }
     createPod();
@@ -139,7 +142,7 @@ class UnrecognizedVolumesTest {
     takeOver();
     assertAttached(true);
 
-    cluster.delete(Pods.RESOURCE, name, "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), name, "gracePeriodSeconds: 0");
     passDetachTimeout();
     assertAttached(false);
   }
@@ -169,7 +172,7 @@ class UnrecognizedVolumesTest {
           %s
         """
             .formatted(source);
-    var _ = cluster.create(WantedVolumes.VOLUMES, named(volume));
+    var _ = cluster.create(PersistentVolume.TYPE.resource(), named(volume));
   }
 
   private ObjectValue createClaim(String volume, String phase) {
@@ -179,8 +182,9 @@ class UnrecognizedVolumesTest {
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: %s}
         """
             .formatted(volume);
-    var _ = cluster.create(WantedVolumes.CLAIMS, named(claim));
-    return cluster.patch(WantedVolumes.CLAIMS, name, "status", "status: {phase: " + phase + "}");
+    var _ = cluster.create(PersistentVolumeClaim.TYPE.resource(), named(claim));
+    return cluster.patch(
+        PersistentVolumeClaim.TYPE.resource(), name, "status", "status: {phase: " + phase + "}");
   }
 
   private void createPod() {
@@ -197,21 +201,26 @@ class UnrecognizedVolumesTest {
           volumes: [{name: data, %s}]
         """
             .formatted(volume);
-    var _ = cluster.create(Pods.RESOURCE, named(pod));
+    var _ = cluster.create(Pod.TYPE.resource(), named(pod));
   }
 
   private void createAttachment(String source) {
     String yaml =
         "{metadata: {name: %s}, spec: {attacher: %s, nodeName: NAME, source: {%s}}}"
             .formatted(attachment.name(), DRIVER, source);
-    var _ = cluster.create(Attachment.RESOURCE, named(yaml));
+    var _ = cluster.create(VolumeAttachment.TYPE.resource(), named(yaml));
     var _ =
-        cluster.patch(Attachment.RESOURCE, attachment.name(), "status", "status: {attached: true}");
+        cluster.patch(
+            VolumeAttachment.TYPE.resource(),
+            attachment.name(),
+            "status",
+            "status: {attached: true}");
   }
 
   private void takeOver() {
     String managed = "volumes.kubernetes.io/controller-managed-attach-detach: 'true'";
-    var _ = cluster.patch(Nodes.RESOURCE, name, "", "metadata: {annotations: {" + managed + "}}");
+    var _ =
+        cluster.patch(Node.TYPE.resource(), name, "", "metadata: {annotations: {" + managed + "}}");
     passDetachTimeout();
   }
 
@@ -220,13 +229,13 @@ class UnrecognizedVolumesTest {
   }
 
   private boolean isInNodeStatus() {
-    return new NodeAttachedVolumes(name, cluster.find(Nodes.RESOURCE, name))
+    return new NodeAttachedVolumes(name, cluster.find(Node.TYPE.resource(), name).map(Node::of))
         .attachedVolumes()
         .contains(attachment.statusName());
   }
 
   private void assertAttached(boolean expected) {
-    assertThat(cluster.find(Attachment.RESOURCE, attachment.name()).isPresent())
+    assertThat(cluster.find(VolumeAttachment.TYPE.resource(), attachment.name()).isPresent())
         .as("the VolumeAttachment exists")
         .isEqualTo(expected);
     assertThat(isInNodeStatus()).as("the node lists the volume").isEqualTo(expected);

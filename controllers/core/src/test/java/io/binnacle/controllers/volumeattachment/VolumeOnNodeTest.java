@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolume;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +44,7 @@ class VolumeOnNodeTest {
             "{metadata: {name: pv, labels: {topology.kubernetes.io/zone: '%s'}}, spec: {%s}}"
                 .formatted(zone == null ? "" : zone, source));
 
-    assertThat(VolumeOnNode.of(volume, "node").map(VolumeOnNode::statusName))
+    assertThat(VolumeOnNode.of(PersistentVolume.of(volume), "node").map(VolumeOnNode::statusName))
         .isEqualTo(Optional.ofNullable(name).map(suffix -> "kubernetes.io/" + suffix));
   }
 }

@@ -3,10 +3,11 @@ package io.binnacle.controllers.volumebinder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,17 +24,17 @@ class DefaultStorageClassControllerTest {
   @Test
   void theClassIsCreatedOnceAndNeverBesideAnotherDefault() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, "default-storage-class-controller")) {
-      ObjectValue standard = cluster.get(StorageFields.CLASSES, "standard");
-      assertThat(StorageObjects.isDefault(standard)).isTrue();
+      ObjectValue standard = cluster.get(StorageClass.TYPE.resource(), "standard");
+      assertThat(StorageObjects.isDefault(StorageClass.of(standard))).isTrue();
       assertThat(standard.text("provisioner")).contains("binnacle.io/simulated");
 
-      cluster.delete(StorageFields.CLASSES, "standard", "");
+      cluster.delete(StorageClass.TYPE.resource(), "standard", "");
       cluster.assertResyncWritesNothing();
-      assertThat(cluster.list(StorageFields.CLASSES)).isEmpty();
+      assertThat(cluster.list(StorageClass.TYPE.resource())).isEmpty();
 
       var _ =
           cluster.create(
-              StorageFields.CLASSES,
+              StorageClass.TYPE.resource(),
               """
               metadata:
                 name: own
@@ -43,7 +44,9 @@ class DefaultStorageClassControllerTest {
       cluster.client().delete(CONFIG_MAPS, MARKER, ObjectValue.empty());
       var _ = new DefaultStorageClassController().reconcile(MARKER, cluster.client());
 
-      assertThat(cluster.list(StorageFields.CLASSES)).map(ObjectMeta::name).containsExactly("own");
+      assertThat(cluster.list(StorageClass.TYPE.resource()))
+          .map(each -> AnyObject.of(each).name())
+          .containsExactly("own");
       assertThat(cluster.client().fetch(CONFIG_MAPS, MARKER, "")).isPresent();
     }
   }

@@ -4,10 +4,13 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +19,9 @@ import java.util.Optional;
 record StorageCluster(TestCluster cluster) implements AutoCloseable {
   static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
-  private static final GroupVersionResource CLAIMS = StorageFields.CLAIMS;
-  private static final GroupVersionResource VOLUMES = StorageFields.VOLUMES;
-  private static final GroupVersionResource CLASSES = StorageFields.CLASSES;
+  private static final GroupVersionResource CLAIMS = PersistentVolumeClaim.TYPE.resource();
+  private static final GroupVersionResource VOLUMES = PersistentVolume.TYPE.resource();
+  private static final GroupVersionResource CLASSES = StorageClass.TYPE.resource();
 
   static StorageCluster start(Path directory) throws Exception {
     return new StorageCluster(TestCluster.start(directory, "persistentvolume-binder-controller"));
@@ -31,7 +34,7 @@ record StorageCluster(TestCluster cluster) implements AutoCloseable {
 
   void deleteAll() {
     for (GroupVersionResource resource :
-        List.of(Pods.RESOURCE, CLAIMS, VOLUMES, CLASSES, NODES, EVENTS)) {
+        List.of(Pod.TYPE.resource(), CLAIMS, VOLUMES, CLASSES, NODES, EVENTS)) {
       eventually(
           "no " + resource.resource() + " are left",
           () -> {
@@ -45,7 +48,7 @@ record StorageCluster(TestCluster cluster) implements AutoCloseable {
   /// The controller may be quicker.
   private void deleteIfPresent(GroupVersionResource resource, ObjectValue object) {
     try {
-      cluster.delete(resource, ObjectMeta.name(object), "gracePeriodSeconds: 0");
+      cluster.delete(resource, AnyObject.of(object).name(), "gracePeriodSeconds: 0");
     } catch (AssertionError alreadyDeleted) {
       assertThat(alreadyDeleted).hasMessageContaining("not found");
     }
@@ -87,7 +90,10 @@ record StorageCluster(TestCluster cluster) implements AutoCloseable {
   }
 
   String phase(GroupVersionResource resource, String name) {
-    return cluster.find(resource, name).map(StorageFields::phase).orElse("deleted");
+    return cluster
+        .find(resource, name)
+        .flatMap(found -> found.text("status", "phase"))
+        .orElse("deleted");
   }
 
   void awaitPhase(GroupVersionResource resource, String name, String phase) {

@@ -4,12 +4,14 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -25,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class VolumeBinderTest {
-  private static final GroupVersionResource CLAIMS = StorageFields.CLAIMS;
-  private static final GroupVersionResource VOLUMES = StorageFields.VOLUMES;
+  private static final GroupVersionResource CLAIMS = PersistentVolumeClaim.TYPE.resource();
+  private static final GroupVersionResource VOLUMES = PersistentVolume.TYPE.resource();
   private static final GroupVersionResource EVENTS = StorageCluster.EVENTS;
 
   @TempDir static Path directory;
@@ -62,14 +64,14 @@ class VolumeBinderTest {
     assertThat(claim.text("spec", "volumeName")).contains("medium");
     assertThat(claim.text("status", "capacity", "storage")).contains("5Gi");
     assertThat(claim.texts("status", "accessModes")).containsExactly("ReadWriteOnce");
-    assertThat(ObjectMeta.annotation(claim, "pv.kubernetes.io/bind-completed")).contains("yes");
-    assertThat(ObjectMeta.annotation(claim, "pv.kubernetes.io/bound-by-controller"))
+    assertThat(AnyObject.of(claim).annotation("pv.kubernetes.io/bind-completed")).contains("yes");
+    assertThat(AnyObject.of(claim).annotation("pv.kubernetes.io/bound-by-controller"))
         .contains("yes");
     ObjectValue volume = storage.cluster().get(VOLUMES, "medium");
-    assertThat(StorageFields.phase(volume)).isEqualTo("Bound");
-    assertThat(volume.text("spec", "claimRef", "uid")).contains(ObjectMeta.uid(created));
+    assertThat(PersistentVolume.of(volume).status().phase()).isEqualTo("Bound");
+    assertThat(volume.text("spec", "claimRef", "uid")).contains(AnyObject.of(created).uid());
     assertThat(volume.text("spec", "claimRef", "kind")).contains("PersistentVolumeClaim");
-    assertThat(ObjectMeta.annotation(volume, "pv.kubernetes.io/bound-by-controller"))
+    assertThat(AnyObject.of(volume).annotation("pv.kubernetes.io/bound-by-controller"))
         .contains("yes");
   }
 
@@ -101,11 +103,15 @@ class VolumeBinderTest {
     Set<String> used = new HashSet<>();
     for (int i = 0; i < count; i++) {
       storage.awaitPhase(CLAIMS, "claim-" + i, "Bound");
-      used.add(StorageFields.volumeNameOf(storage.cluster().get(CLAIMS, "claim-" + i)));
+      used.add(
+          PersistentVolumeClaim.of(storage.cluster().get(CLAIMS, "claim-" + i))
+              .spec()
+              .volumeName());
     }
     assertThat(used).hasSize(count);
     assertThat(storage.cluster().list(VOLUMES))
-        .allSatisfy(volume -> assertThat(StorageFields.phase(volume)).isEqualTo("Bound"));
+        .allSatisfy(
+            volume -> assertThat(PersistentVolume.of(volume).status().phase()).isEqualTo("Bound"));
   }
 
   @Test
@@ -117,8 +123,8 @@ class VolumeBinderTest {
     ObjectValue owner = storage.createClaim("owner", "1Gi", "storageClassName: ''");
     storage.awaitPhase(CLAIMS, "owner", "Bound");
     ObjectValue volume = storage.cluster().get(VOLUMES, "reserved");
-    assertThat(volume.text("spec", "claimRef", "uid")).contains(ObjectMeta.uid(owner));
-    assertThat(ObjectMeta.annotation(volume, "pv.kubernetes.io/bound-by-controller"))
+    assertThat(volume.text("spec", "claimRef", "uid")).contains(AnyObject.of(owner).uid());
+    assertThat(AnyObject.of(volume).annotation("pv.kubernetes.io/bound-by-controller"))
         .as("the user chose it")
         .isEmpty();
   }
@@ -144,7 +150,8 @@ class VolumeBinderTest {
     storage.createVolume(
         "wrong",
         "1Gi",
-        "claimRef: {namespace: default, name: owner, uid: %s}".formatted(ObjectMeta.uid(owner)));
+        "claimRef: {namespace: default, name: owner, uid: %s}"
+            .formatted(AnyObject.of(owner).uid()));
     storage.awaitPhase(VOLUMES, "wrong", "Available");
     assertThat(storage.cluster().get(VOLUMES, "wrong").at("spec", "claimRef", "uid")).isEmpty();
 
@@ -203,7 +210,7 @@ class VolumeBinderTest {
     for (String name : List.of("a", "b")) {
       var _ =
           cluster.create(
-              Pods.RESOURCE,
+              Pod.TYPE.resource(),
               """
               metadata: {name: %s}
               spec:
@@ -215,7 +222,9 @@ class VolumeBinderTest {
     cluster.advance(Duration.ofMinutes(1));
     ObjectValue binding = TestCluster.parse("{metadata: {name: a}, target: {name: node}}");
     var _ =
-        cluster.client().create(Pods.RESOURCE, new ObjectKey("default", "a"), "binding", binding);
+        cluster
+            .client()
+            .create(Pod.TYPE.resource(), new ObjectKey("default", "a"), "binding", binding);
 
     cluster.advance(Duration.ofMinutes(5));
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolume;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,7 +36,7 @@ class VolumeDeletionTest {
             """
                 .formatted(provisioner, source));
     assertThat(
-            switch (VolumeDeletion.of(volume, true)) {
+            switch (VolumeDeletion.of(PersistentVolume.of(volume), true)) {
               case VolumeDeletion.Impossible(String why) -> why;
               case VolumeDeletion.OfObject _ -> "OfObject";
               case VolumeDeletion.ByProvisioner _ -> "ByProvisioner";

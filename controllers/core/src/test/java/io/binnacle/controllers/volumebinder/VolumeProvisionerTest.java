@@ -4,11 +4,14 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.SimulatedVolumes;
-import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.common.claim.SimulatedVolumes;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.storage.v1.StorageClass;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -18,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class VolumeProvisionerTest {
-  private static final GroupVersionResource CLAIMS = StorageFields.CLAIMS;
-  private static final GroupVersionResource VOLUMES = StorageFields.VOLUMES;
-  private static final GroupVersionResource CLASSES = StorageFields.CLASSES;
+  private static final GroupVersionResource CLAIMS = PersistentVolumeClaim.TYPE.resource();
+  private static final GroupVersionResource VOLUMES = PersistentVolume.TYPE.resource();
+  private static final GroupVersionResource CLASSES = StorageClass.TYPE.resource();
   private static final GroupVersionResource NODES = StorageCluster.NODES;
 
   @TempDir static Path directory;
@@ -46,7 +49,7 @@ class VolumeProvisionerTest {
     storage.createClass("simulated", SimulatedVolumes.PROVISIONER, "reclaimPolicy: Delete");
     ObjectValue created = storage.createClaim("data", "1536Mi", "storageClassName: simulated");
     storage.awaitPhase(CLAIMS, "data", "Bound");
-    String name = "pvc-" + ObjectMeta.uid(created);
+    String name = "pvc-" + AnyObject.of(created).uid();
     ObjectValue volume = storage.cluster().get(VOLUMES, name);
     assertThat(volume.text("spec", "hostPath", "path")).contains("/var/lib/simulated/" + name);
     assertThat(volume.text("spec", "capacity", "storage")).contains("1536Mi");
@@ -71,7 +74,7 @@ class VolumeProvisionerTest {
         storage
             .cluster()
             .create(
-                Pods.RESOURCE,
+                Pod.TYPE.resource(),
                 """
                 metadata: {name: web}
                 spec:
@@ -86,15 +89,19 @@ class VolumeProvisionerTest {
     eventually(
         "the scheduler can choose again",
         () ->
-            ObjectMeta.annotation(
-                    storage.cluster().get(CLAIMS, "data"), StorageFields.SELECTED_NODE)
+            AnyObject.of(storage.cluster().get(CLAIMS, "data"))
+                .annotation(StorageFields.SELECTED_NODE)
                 .isEmpty());
     selectNode("one");
     storage.awaitPhase(CLAIMS, "data", "Bound");
     ObjectValue volume =
         storage
             .cluster()
-            .get(VOLUMES, StorageFields.volumeNameOf(storage.cluster().get(CLAIMS, "data")));
+            .get(
+                VOLUMES,
+                PersistentVolumeClaim.of(storage.cluster().get(CLAIMS, "data"))
+                    .spec()
+                    .volumeName());
     assertThat(
             volume
                 .object("spec", "nodeAffinity", "required")
@@ -143,13 +150,13 @@ class VolumeProvisionerTest {
     storage.createVolume(
         "made",
         "1Gi",
-        "claimRef: {namespace: default, name: data, uid: %s}".formatted(ObjectMeta.uid(claim)));
+        "claimRef: {namespace: default, name: data, uid: %s}".formatted(AnyObject.of(claim).uid()));
     storage.awaitPhase(CLAIMS, "data", "Bound");
   }
 
   private static Optional<String> provisioner(String claim) {
-    return ObjectMeta.annotation(
-        storage.cluster().get(CLAIMS, claim), StorageFields.STORAGE_PROVISIONER);
+    return AnyObject.of(storage.cluster().get(CLAIMS, claim))
+        .annotation(StorageFields.STORAGE_PROVISIONER);
   }
 
   @Test
@@ -184,7 +191,7 @@ class VolumeProvisionerTest {
         volumeMode: Block
           claimRef: {namespace: default, name: files, uid: %s}\
         """
-            .formatted(ObjectMeta.uid(claim)));
+            .formatted(AnyObject.of(claim).uid()));
     storage.awaitEvent(
         "blocks", "VolumeMismatch", "PersistentVolumeClaim \"files\" due to incompatible");
     assertThat(storage.phase(CLAIMS, "files")).isEqualTo("Pending");

@@ -4,11 +4,12 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.meta.Finalizers;
-import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class VolumeReclaimerTest {
-  private static final GroupVersionResource CLAIMS = StorageFields.CLAIMS;
-  private static final GroupVersionResource VOLUMES = StorageFields.VOLUMES;
+  private static final GroupVersionResource CLAIMS = PersistentVolumeClaim.TYPE.resource();
+  private static final GroupVersionResource VOLUMES = PersistentVolume.TYPE.resource();
 
   @TempDir static Path directory;
   private static StorageCluster storage;
@@ -93,16 +94,16 @@ class VolumeReclaimerTest {
     storage.cluster().delete(CLAIMS, "data", "");
     eventually(
         "a pod deletes the files",
-        () -> storage.cluster().find(Pods.RESOURCE, "recycler-for-a").isPresent());
+        () -> storage.cluster().find(Pod.TYPE.resource(), "recycler-for-a").isPresent());
     assertThat(storage.phase(VOLUMES, "a")).isEqualTo("Released");
     var _ =
         storage
             .cluster()
-            .patch(Pods.RESOURCE, "recycler-for-a", "status", "status: {phase: Succeeded}");
+            .patch(Pod.TYPE.resource(), "recycler-for-a", "status", "status: {phase: Succeeded}");
     storage.awaitPhase(VOLUMES, "a", "Available");
     assertThat(storage.cluster().get(VOLUMES, "a").at("spec", "claimRef", "uid")).isEmpty();
     storage.awaitEvent("a", "VolumeRecycled", "Volume recycled");
-    eventually("the pod is deleted", () -> storage.cluster().list(Pods.RESOURCE).isEmpty());
+    eventually("the pod is deleted", () -> storage.cluster().list(Pod.TYPE.resource()).isEmpty());
   }
 
   /// Creates a volume of an in-tree provisioner whose claim no longer exists.
@@ -132,9 +133,9 @@ class VolumeReclaimerTest {
     createOrphan("kubernetes.io/aws-ebs", "awsElasticBlockStore: {volumeID: vol-1}");
     storage.awaitPhase(VOLUMES, "old", "Released");
     ObjectValue volume = storage.cluster().get(VOLUMES, "old");
-    assertThat(ObjectMeta.annotation(volume, StorageFields.MIGRATED_TO))
+    assertThat(AnyObject.of(volume).annotation(StorageFields.MIGRATED_TO))
         .contains("ebs.csi.aws.com");
-    assertThat(Finalizers.has(volume, CsiMigration.IN_TREE_FINALIZER)).isFalse();
+    assertThat(AnyObject.of(volume).hasFinalizer(CsiMigration.IN_TREE_FINALIZER)).isFalse();
 
     var _ = storage.createClaim("data", "1Gi", "");
     var _ =
@@ -149,7 +150,8 @@ class VolumeReclaimerTest {
     eventually(
         "the claim names the driver",
         () ->
-            ObjectMeta.annotation(storage.cluster().get(CLAIMS, "data"), StorageFields.MIGRATED_TO)
+            AnyObject.of(storage.cluster().get(CLAIMS, "data"))
+                .annotation(StorageFields.MIGRATED_TO)
                 .equals(Optional.of("pd.csi.storage.gke.io")));
   }
 

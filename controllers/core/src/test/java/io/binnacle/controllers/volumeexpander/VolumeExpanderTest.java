@@ -4,8 +4,8 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.views.AnyObject;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -107,8 +107,8 @@ class VolumeExpanderTest {
     eventually(
         "the driver of the old volume is named",
         () ->
-            ObjectMeta.annotation(
-                    cluster.get(CLAIMS, "old"), "volume.kubernetes.io/storage-resizer")
+            AnyObject.of(cluster.get(CLAIMS, "old"))
+                .annotation("volume.kubernetes.io/storage-resizer")
                 .equals(Optional.of("pd.csi.storage.gke.io")));
     eventually(
         "an Event says who must act",

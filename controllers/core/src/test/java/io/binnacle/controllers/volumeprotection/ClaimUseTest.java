@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +38,7 @@ class ClaimUseTest {
               ownerReferences: [{apiVersion: v1, kind: Pod, name: pod, uid: %s, controller: true}]
             """
                 .formatted(owner));
-    assertThat(PvcProtectionController.uses(pod, claim)).isEqualTo(isUsed);
+    assertThat(PvcProtectionController.uses(Pod.of(pod), PersistentVolumeClaim.of(claim)))
+        .isEqualTo(isUsed);
   }
 }

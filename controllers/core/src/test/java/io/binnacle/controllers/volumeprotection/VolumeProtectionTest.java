@@ -4,9 +4,12 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Finalizers;
-import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.storage.v1.VolumeAttributesClass;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,10 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class VolumeProtectionTest {
-  private static final GroupVersionResource CLAIMS = ProtectedResource.CLAIMS.resource();
-  private static final GroupVersionResource VOLUMES = ProtectedResource.VOLUMES.resource();
-  private static final GroupVersionResource CLASSES =
-      ProtectedResource.ATTRIBUTES_CLASSES.resource();
+  private static final GroupVersionResource CLAIMS = PersistentVolumeClaim.TYPE.resource();
+  private static final GroupVersionResource VOLUMES = PersistentVolume.TYPE.resource();
+  private static final GroupVersionResource CLASSES = VolumeAttributesClass.TYPE.resource();
 
   @TempDir static Path directory;
   private static TestCluster cluster;
@@ -37,12 +39,12 @@ class VolumeProtectionTest {
     cluster.close();
   }
 
-  private static void awaitProtection(ProtectedResource protectedResource, String name) {
+  private static void awaitProtection(
+      GroupVersionResource resource, ProtectedResource protectedResource, String name) {
     eventually(
         name + " has the finalizer",
         () ->
-            Finalizers.has(
-                cluster.get(protectedResource.resource(), name), protectedResource.finalizer()));
+            AnyObject.of(cluster.get(resource, name)).hasFinalizer(protectedResource.finalizer()));
   }
 
   private static void createClaim(String name, String spec) {
@@ -57,13 +59,13 @@ class VolumeProtectionTest {
               %s
             """
                 .formatted(name, spec));
-    awaitProtection(ProtectedResource.CLAIMS, name);
+    awaitProtection(CLAIMS, ProtectedResource.CLAIMS, name);
   }
 
   private static void createPod(String name, String claim, String spec) {
     var _ =
         cluster.create(
-            Pods.RESOURCE,
+            Pod.TYPE.resource(),
             """
             metadata: {name: %s}
             spec:
@@ -87,9 +89,9 @@ class VolumeProtectionTest {
           cluster.delete(CLAIMS, "used", "");
         });
     remains("the claim is kept", () -> exists(CLAIMS, "used"));
-    var _ = cluster.patch(Pods.RESOURCE, "running", "status", "status: {phase: Succeeded}");
+    var _ = cluster.patch(Pod.TYPE.resource(), "running", "status", "status: {phase: Succeeded}");
     remains("the pod still has the claim", () -> exists(CLAIMS, "used"));
-    cluster.delete(Pods.RESOURCE, "running", "gracePeriodSeconds: 0");
+    cluster.delete(Pod.TYPE.resource(), "running", "gracePeriodSeconds: 0");
     eventually("the claim is deleted with the pod", () -> !exists(CLAIMS, "used"));
   }
 
@@ -126,7 +128,7 @@ class VolumeProtectionTest {
             metadata: {name: pv}
             spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/a}}
             """);
-    awaitProtection(ProtectedResource.VOLUMES, "pv");
+    awaitProtection(VOLUMES, ProtectedResource.VOLUMES, "pv");
     var _ = cluster.patch(VOLUMES, "pv", "status", "status: {phase: Bound}");
     cluster.delete(VOLUMES, "pv", "");
     remains("the volume is kept", () -> exists(VOLUMES, "pv"));
@@ -140,7 +142,8 @@ class VolumeProtectionTest {
         cluster.create(
             CLASSES,
             "{metadata: {name: gold}, driverName: csi.example.com, parameters: {iops: '9'}}");
-    awaitProtection(ProtectedResource.ATTRIBUTES_CLASSES, "gold");
+    awaitProtection(
+        VolumeAttributesClass.TYPE.resource(), ProtectedResource.ATTRIBUTES_CLASSES, "gold");
     createClaim("rich", "volumeAttributesClassName: gold");
     cluster.delete(CLASSES, "gold", "");
     remains("the class is kept", () -> exists(CLASSES, "gold"));

@@ -29,6 +29,10 @@ public record PodEndpoint(Service service, Pod pod) {
         .filter(name -> !name.isEmpty() && pod.spec().subdomain().equals(service.name()));
   }
 
+  public Optional<String> nodeName() {
+    return Optional.of(pod.spec().nodeName()).filter(name -> !name.isEmpty());
+  }
+
   /// Returns the port of the pod to which a port of the Service forwards.
   ///
   /// @return empty if no container has a port with the name that the Service refers to
