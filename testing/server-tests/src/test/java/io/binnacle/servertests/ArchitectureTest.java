@@ -291,11 +291,8 @@ class ArchitectureTest {
               DescribedPredicate.alwaysTrue(),
               resideInAnyPackage(
                   "io.binnacle.controllers.common..",
-                  "io.binnacle.controllers.meta..",
-                  "io.binnacle.controllers.pod..",
                   "io.binnacle.controllers.history..",
-                  "io.binnacle.controllers.discovery..",
-                  "io.binnacle.controllers.manifest.."))
+                  "io.binnacle.controllers.discovery.."))
           .because("each works with whatever does the work of the others");
 
   @ArchTest

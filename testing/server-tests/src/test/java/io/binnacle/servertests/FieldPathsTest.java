@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.patch.JsonPatch;
 import io.binnacle.apimachinery.schema.AnySchema;
 import io.binnacle.apimachinery.schema.Field;
 import io.binnacle.apimachinery.schema.ListSchema;
@@ -11,7 +12,10 @@ import io.binnacle.apimachinery.schema.MapSchema;
 import io.binnacle.apimachinery.schema.ScalarSchema;
 import io.binnacle.apimachinery.schema.Schema;
 import io.binnacle.apimachinery.schema.StructSchema;
-import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.ControllersPlugin;
+import io.binnacle.controllers.common.BuiltInController;
+import io.binnacle.controllers.hollownode.HollowNodesPlugin;
+import io.binnacle.controllers.scheduler.SchedulerPlugin;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.servertests.LiteralPaths.LiteralPath;
 import io.binnacle.spi.value.ObjectValue;
@@ -31,8 +35,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Checks the literal field paths of controllers, admission plugins and apimachinery against the
-/// Kubernetes schemas. At run time, a misspelled field only looks absent.
+/// Checks the literal field paths that remain in controllers, admission plugins and the libraries
+/// against the Kubernetes schemas. At run time, a misspelled field only looks absent.
 class FieldPathsTest {
   /// The packages and classes that read documents for which the server has no schema.
   private static final List<String> WITHOUT_SCHEMA =
@@ -56,13 +60,21 @@ class FieldPathsTest {
   @Test
   void everyLiteralPathExistsInTheSchemas() throws Exception {
     List<ClassModel> checked = new ArrayList<>();
-    for (Class<?> member : List.of(ObjectMeta.class, AdmissionErrors.class, PodResources.class)) {
+    for (Class<?> member :
+        List.of(
+            ControllersPlugin.class,
+            SchedulerPlugin.class,
+            HollowNodesPlugin.class,
+            BuiltInController.class,
+            AdmissionErrors.class,
+            PodResources.class,
+            JsonPatch.class)) {
       checked.addAll(moduleOf(member));
     }
     List<LiteralPath> paths = pathsIn(checked);
     List<LiteralPath> unknown = paths.stream().filter(path -> !exists(path)).toList();
 
-    assertThat(paths).hasSizeGreaterThan(1000);
+    assertThat(paths).hasSizeGreaterThan(300);
     assertThat(unknown)
         .filteredOn(path -> WITHOUT_SCHEMA.stream().noneMatch(path.className()::startsWith))
         .as("paths that no Kubernetes type has")

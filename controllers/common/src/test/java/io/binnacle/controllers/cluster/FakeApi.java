@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.controllermanager.client.LoopbackClient;
-import io.binnacle.controllers.meta.SortedJson;
+import io.binnacle.controllers.common.SortedJson;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.CachedObjectReader;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
+import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.discovery.Discovery;
-import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.apimachinery.time.GoDuration;
-import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.controllers.common.Timestamps;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.manifest.Manifests;
-import io.binnacle.controllers.manifest.RoleOwner;
+import io.binnacle.controllers.common.manifest.Manifests;
+import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

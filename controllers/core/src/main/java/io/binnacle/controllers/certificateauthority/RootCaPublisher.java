@@ -1,6 +1,6 @@
 package io.binnacle.controllers.certificateauthority;
 
-import io.binnacle.controllers.meta.ApiFailures;
+import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.clusterrole;
 
-import io.binnacle.controllers.meta.BuiltInController;
+import io.binnacle.controllers.common.BuiltInController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerFactory;

@@ -2,7 +2,7 @@ package io.binnacle.controllers.cronjob;
 
 import io.binnacle.apimachinery.cron.Schedule;
 import io.binnacle.apimachinery.cron.TimeZones;
-import io.binnacle.controllers.meta.ApiFailures;
+import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.deployment;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
-import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.deployment;
 
-import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ContentHash;
+import io.binnacle.controllers.common.ApiFailures;
+import io.binnacle.controllers.common.ContentHash;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.deployment;
 
-import io.binnacle.controllers.pod.TemplateComparison;
+import io.binnacle.controllers.common.pod.TemplateComparison;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.ReplicaSet;
 import io.binnacle.views.apps.v1.ReplicaSetStatus;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.discovery;
 
-import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.KindNames;
+import io.binnacle.controllers.common.ApiFailures;
+import io.binnacle.controllers.common.KindNames;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.endpoints;
 
+import io.binnacle.controllers.common.ApiFailures;
+import io.binnacle.controllers.common.BatchPeriod;
 import io.binnacle.controllers.common.service.EndpointSubsets;
 import io.binnacle.controllers.common.service.ServicePods;
 import io.binnacle.controllers.common.service.TriggerTimes;
-import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.BatchPeriod;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -1,12 +1,12 @@
 package io.binnacle.controllers.endpointslice;
 
+import io.binnacle.controllers.common.BatchPeriod;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.controllers.common.service.ManagedSlices;
 import io.binnacle.controllers.common.service.ServicePods;
 import io.binnacle.controllers.common.service.TriggerTimes;
 import io.binnacle.controllers.endpointslice.DesiredEndpoints.Candidate;
-import io.binnacle.controllers.meta.BatchPeriod;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.endpointslicemirroring;
 
+import io.binnacle.controllers.common.IpText;
 import io.binnacle.controllers.common.service.EndpointSubsets;
 import io.binnacle.controllers.common.service.ManagedSlices;
 import io.binnacle.controllers.common.service.TriggerTimes;
-import io.binnacle.controllers.meta.IpText;
 import io.binnacle.views.core.v1.EndpointAddress;
 import io.binnacle.views.core.v1.EndpointSubset;
 import io.binnacle.views.core.v1.Endpoints;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.meta.ConcurrentCalls;
+import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.meta.KindNames;
+import io.binnacle.controllers.common.KindNames;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.history;
 
-import io.binnacle.controllers.meta.SortedJson;
-import io.binnacle.controllers.pod.TemplateComparison;
+import io.binnacle.controllers.common.SortedJson;
+import io.binnacle.controllers.common.pod.TemplateComparison;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;

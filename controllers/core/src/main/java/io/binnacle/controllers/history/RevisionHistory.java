@@ -1,8 +1,8 @@
 package io.binnacle.controllers.history;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.controllers.common.ContentHash;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
-import io.binnacle.controllers.meta.ContentHash;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

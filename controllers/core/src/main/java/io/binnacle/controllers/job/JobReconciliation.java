@@ -1,7 +1,7 @@
 package io.binnacle.controllers.job;
 
+import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.workload.PodControl;
-import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.job;
 
+import io.binnacle.controllers.common.ConcurrentCalls;
+import io.binnacle.controllers.common.ConcurrentCalls.Outcome;
 import io.binnacle.controllers.common.pod.Pods;
-import io.binnacle.controllers.meta.ConcurrentCalls;
-import io.binnacle.controllers.meta.ConcurrentCalls.Outcome;
 import io.binnacle.spi.SpiException;
 import io.binnacle.views.core.v1.Pod;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.kubeadm;
 
-import io.binnacle.controllers.manifest.Manifest;
-import io.binnacle.controllers.manifest.Manifests;
-import io.binnacle.controllers.manifest.RoleOwner;
+import io.binnacle.controllers.common.manifest.Manifest;
+import io.binnacle.controllers.common.manifest.Manifests;
+import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;

@@ -2,8 +2,8 @@ package io.binnacle.controllers.kubeadm;
 
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.apimachinery.patch.MergePatch;
-import io.binnacle.controllers.manifest.Manifest;
-import io.binnacle.controllers.manifest.Manifests;
+import io.binnacle.controllers.common.manifest.Manifest;
+import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

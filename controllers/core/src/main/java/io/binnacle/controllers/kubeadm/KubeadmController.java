@@ -1,8 +1,8 @@
 package io.binnacle.controllers.kubeadm;
 
-import io.binnacle.controllers.manifest.Manifest;
-import io.binnacle.controllers.manifest.Manifests;
-import io.binnacle.controllers.manifest.RoleOwner;
+import io.binnacle.controllers.common.manifest.Manifest;
+import io.binnacle.controllers.common.manifest.Manifests;
+import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.files.TextFile;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.nodelifecycle;
 
+import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.pod.Pods;
-import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.podgc;
 
+import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.Disruption;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.pod.PodsByNode;
-import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

@@ -1,11 +1,11 @@
 package io.binnacle.controllers.replicaset;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.controllers.common.ConcurrentCalls;
+import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.PodControl;
-import io.binnacle.controllers.meta.ConcurrentCalls;
-import io.binnacle.controllers.meta.RetryLimit;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

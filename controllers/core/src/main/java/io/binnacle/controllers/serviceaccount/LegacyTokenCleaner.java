@@ -1,6 +1,6 @@
 package io.binnacle.controllers.serviceaccount;
 
-import io.binnacle.controllers.meta.ApiFailures;
+import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.serviceaccount;
 
-import io.binnacle.controllers.meta.SortedJson;
+import io.binnacle.controllers.common.SortedJson;
 import io.binnacle.files.PemFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;

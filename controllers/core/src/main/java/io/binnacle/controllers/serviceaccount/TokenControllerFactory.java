@@ -1,6 +1,6 @@
 package io.binnacle.controllers.serviceaccount;
 
-import io.binnacle.controllers.meta.BuiltInController;
+import io.binnacle.controllers.common.BuiltInController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.TokenTrust;

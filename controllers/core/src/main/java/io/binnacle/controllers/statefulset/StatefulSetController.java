@@ -1,11 +1,11 @@
 package io.binnacle.controllers.statefulset;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.controllers.common.ApiFailures;
+import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
-import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.RetryLimit;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.statefulset;
 
 import io.binnacle.apimachinery.error.AggregateError;
-import io.binnacle.controllers.meta.ApiFailures;
+import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.controllers.meta.ConcurrentCalls;
+import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.volumeattachment.WantedVolumes.Wanted;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;

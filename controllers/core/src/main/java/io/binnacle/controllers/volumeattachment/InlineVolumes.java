@@ -1,7 +1,7 @@
 package io.binnacle.controllers.volumeattachment;
 
+import io.binnacle.controllers.common.MigratedPlugin;
 import io.binnacle.controllers.common.claim.CsiVolume;
-import io.binnacle.controllers.meta.MigratedPlugin;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.CSIPersistentVolumeSource;
 import io.binnacle.views.core.v1.ObjectReference;

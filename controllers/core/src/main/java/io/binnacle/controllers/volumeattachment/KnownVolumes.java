@@ -1,6 +1,6 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.controllers.meta.MigratedPlugin;
+import io.binnacle.controllers.common.MigratedPlugin;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.PersistentVolume;

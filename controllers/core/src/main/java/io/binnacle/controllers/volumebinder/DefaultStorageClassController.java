@@ -1,8 +1,8 @@
 package io.binnacle.controllers.volumebinder;
 
 import io.binnacle.controllers.common.claim.SimulatedVolumes;
-import io.binnacle.controllers.manifest.Manifests;
-import io.binnacle.controllers.manifest.RoleOwner;
+import io.binnacle.controllers.common.manifest.Manifests;
+import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;

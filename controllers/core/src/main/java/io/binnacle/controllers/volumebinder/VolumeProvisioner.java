@@ -1,7 +1,7 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.controllers.common.MigratedPlugin;
 import io.binnacle.controllers.common.claim.SimulatedVolumes;
-import io.binnacle.controllers.meta.MigratedPlugin;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.views.core.v1.Node;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.volumeprotection;
 
+import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.claim.PodClaims;
-import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

@@ -3,7 +3,7 @@ package io.binnacle.controllers.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.ContentHash;
+import io.binnacle.controllers.common.ContentHash;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.views.apps.v1.ControllerRevision;

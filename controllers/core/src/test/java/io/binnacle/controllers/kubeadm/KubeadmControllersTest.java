@@ -6,7 +6,7 @@ import static io.binnacle.controllers.cluster.TestCluster.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.manifest.Manifest;
+import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;

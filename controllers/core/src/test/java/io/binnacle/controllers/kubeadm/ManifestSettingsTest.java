@@ -4,7 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.binnacle.controllers.manifest.Manifest;
+import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;

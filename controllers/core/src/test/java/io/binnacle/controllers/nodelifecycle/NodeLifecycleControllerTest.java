@@ -4,8 +4,8 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.common.Timestamps;
 import io.binnacle.controllers.common.pod.Pods;
-import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.controller.Patch;

@@ -5,7 +5,7 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.controllers.common.Timestamps;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;

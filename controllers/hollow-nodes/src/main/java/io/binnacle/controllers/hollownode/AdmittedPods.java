@@ -2,7 +2,7 @@ package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.common.pod.HostPort;
 import io.binnacle.controllers.common.pod.Pods;
-import io.binnacle.controllers.pod.Resources;
+import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.common.BuiltInController;
 import io.binnacle.controllers.hollownode.ingress.HollowIngressController;
 import io.binnacle.controllers.hollownode.metrics.MetricsReaderRole;
-import io.binnacle.controllers.meta.BuiltInController;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.ConcurrentCalls;
+import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;

@@ -3,7 +3,7 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.common.pod.HostPort;
-import io.binnacle.controllers.pod.Resources;
+import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.views.core.v1.Pod;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.common.claim;
 
-import io.binnacle.controllers.meta.MigratedPlugin;
+import io.binnacle.controllers.common.MigratedPlugin;
 import io.binnacle.views.MapView;
 import io.binnacle.views.core.v1.AzureFilePersistentVolumeSource;
 import io.binnacle.views.core.v1.CSIPersistentVolumeSource;

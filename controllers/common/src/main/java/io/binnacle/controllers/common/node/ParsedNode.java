@@ -1,6 +1,6 @@
 package io.binnacle.controllers.common.node;
 
-import io.binnacle.controllers.pod.Resources;
+import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.views.MapView;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.common.service;
 
-import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.ConcurrentCalls;
+import io.binnacle.controllers.common.ApiFailures;
+import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.ObjectKey;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.common.service;
 
+import io.binnacle.controllers.common.IpText;
 import io.binnacle.controllers.common.pod.Pods;
-import io.binnacle.controllers.meta.IpText;
 import io.binnacle.views.IntOrString;
 import io.binnacle.views.core.v1.ContainerPort;
 import io.binnacle.views.core.v1.ObjectReference;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.common.service;
 
-import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.controllers.common.Timestamps;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.ApiObject;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.hollownode.ingress;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.controllers.common.manifest.Manifests;
+import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.controllers.common.node.RealNodes;
-import io.binnacle.controllers.manifest.Manifests;
-import io.binnacle.controllers.manifest.RoleOwner;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -3,8 +3,8 @@ package io.binnacle.controllers.hollownode.kubelet;
 import static io.binnacle.controllers.hollownode.kubelet.MetricFamily.counter;
 import static io.binnacle.controllers.hollownode.kubelet.MetricFamily.gauge;
 
+import io.binnacle.controllers.common.Timestamps;
 import io.binnacle.controllers.hollownode.kubelet.ContainerUsage.Sample;
-import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.kinds.pod.SimulatedUsage;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ListValue;

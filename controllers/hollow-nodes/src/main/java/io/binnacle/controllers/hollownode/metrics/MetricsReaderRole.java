@@ -1,7 +1,7 @@
 package io.binnacle.controllers.hollownode.metrics;
 
-import io.binnacle.controllers.manifest.Manifests;
-import io.binnacle.controllers.manifest.RoleOwner;
+import io.binnacle.controllers.common.manifest.Manifests;
+import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Result;

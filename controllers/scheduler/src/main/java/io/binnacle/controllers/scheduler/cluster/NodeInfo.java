@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.cluster;
 
 import io.binnacle.controllers.common.node.ParsedNode;
-import io.binnacle.controllers.pod.Resources;
+import io.binnacle.controllers.common.pod.Resources;
 import java.util.ArrayList;
 import java.util.List;
 

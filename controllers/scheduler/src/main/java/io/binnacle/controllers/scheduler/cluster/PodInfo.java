@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.cluster;
 
 import io.binnacle.controllers.common.pod.HostPort;
-import io.binnacle.controllers.pod.Resources;
+import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Taint;

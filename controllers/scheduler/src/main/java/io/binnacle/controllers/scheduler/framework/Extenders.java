@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.framework;
 
-import io.binnacle.controllers.meta.ConcurrentCalls;
+import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;

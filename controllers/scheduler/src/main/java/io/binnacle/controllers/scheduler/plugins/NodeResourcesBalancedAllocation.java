@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.pod.Resources;
+import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.common.node.ParsedNode;
-import io.binnacle.controllers.pod.Resources;
+import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;

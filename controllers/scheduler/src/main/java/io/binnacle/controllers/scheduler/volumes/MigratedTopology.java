@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.volumes;
 
+import io.binnacle.controllers.common.MigratedPlugin;
 import io.binnacle.controllers.common.node.ParsedNode;
-import io.binnacle.controllers.meta.MigratedPlugin;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.NodeSelector;
 import io.binnacle.views.core.v1.NodeSelectorRequirement;

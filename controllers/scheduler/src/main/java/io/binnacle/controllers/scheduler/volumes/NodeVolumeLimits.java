@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.volumes;
 
+import io.binnacle.controllers.common.MigratedPlugin;
 import io.binnacle.controllers.common.claim.CsiVolume;
-import io.binnacle.controllers.meta.MigratedPlugin;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;

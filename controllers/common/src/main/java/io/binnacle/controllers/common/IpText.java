@@ -1,4 +1,4 @@
-package io.binnacle.controllers.meta;
+package io.binnacle.controllers.common;
 
 import io.binnacle.apimachinery.address.IpAddress;
 

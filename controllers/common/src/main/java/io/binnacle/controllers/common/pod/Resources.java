@@ -1,4 +1,4 @@
-package io.binnacle.controllers.pod;
+package io.binnacle.controllers.common.pod;
 
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;

@@ -1,8 +1,8 @@
-package io.binnacle.controllers.meta;
+package io.binnacle.controllers.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.meta.ConcurrentCalls.Outcome;
+import io.binnacle.controllers.common.ConcurrentCalls.Outcome;
 import io.binnacle.spi.ErrorKind;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

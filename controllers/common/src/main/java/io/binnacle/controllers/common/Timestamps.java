@@ -1,4 +1,4 @@
-package io.binnacle.controllers.meta;
+package io.binnacle.controllers.common;
 
 import java.time.Instant;
 import java.time.OffsetDateTime;

@@ -1,4 +1,4 @@
-package io.binnacle.controllers.manifest;
+package io.binnacle.controllers.common.manifest;
 
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.value.ObjectValue;

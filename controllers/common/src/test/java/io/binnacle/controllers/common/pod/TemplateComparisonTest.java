@@ -1,4 +1,4 @@
-package io.binnacle.controllers.pod;
+package io.binnacle.controllers.common.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
