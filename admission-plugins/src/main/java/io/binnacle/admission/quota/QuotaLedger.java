@@ -37,8 +37,10 @@ final class QuotaLedger {
   }
 
   private ResourceQuota latest(ResourceQuota cached) {
-    ResourceQuota own = written.getOrDefault(cached.key(), cached);
-    return revision(own) > revision(cached) ? own : cached;
+    ResourceQuota own =
+        written.computeIfPresent(
+            cached.key(), (_, last) -> revision(last) > revision(cached) ? last : null);
+    return own == null ? cached : own;
   }
 
   private static long revision(ResourceQuota quota) {

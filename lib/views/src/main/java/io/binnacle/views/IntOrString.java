@@ -42,7 +42,7 @@ public sealed interface IntOrString {
       return number * 100L;
     }
     String text = toString();
-    if (!text.matches("[+-]?[0-9]+%")) {
+    if (!Scalars.PERCENTAGE.matcher(text).matches()) {
       return 0;
     }
     // A percentage may have any number of digits. The cast limits it to the range of int.

@@ -87,6 +87,21 @@ public final class ListView<T> extends AbstractList<T> implements RandomAccess {
     return new ListView<>(new ListValue(items), itemType);
   }
 
+  /// Views of equal JSON are equal without converting it, and at once if they share it.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return (other instanceof ListView<?> that
+            && itemType.equals(that.itemType)
+            && json.equals(that.json))
+        || super.equals(other);
+  }
+
+  @Override
+  @SuppressWarnings("RedundantOverride") // Belongs with equals.
+  public int hashCode() {
+    return super.hashCode();
+  }
+
   record Type<T>(FieldType<T> itemType) implements FieldType<List<T>> {
     @Override
     public @Nullable List<T> read(Value json) {

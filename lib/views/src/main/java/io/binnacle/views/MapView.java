@@ -102,6 +102,21 @@ public final class MapView<T> extends AbstractMap<String, T> {
     }
   }
 
+  /// Views of equal JSON are equal without converting it, and at once if they share it.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return (other instanceof MapView<?> that
+            && valueType.equals(that.valueType)
+            && json.equals(that.json))
+        || super.equals(other);
+  }
+
+  @Override
+  @SuppressWarnings("RedundantOverride") // Belongs with equals.
+  public int hashCode() {
+    return super.hashCode();
+  }
+
   record Type<T>(FieldType<T> valueType) implements FieldType<Map<String, T>> {
     @Override
     public @Nullable Map<String, T> read(Value json) {

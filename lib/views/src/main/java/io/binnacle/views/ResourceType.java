@@ -4,7 +4,9 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.AbstractList;
 import java.util.List;
+import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /// A resource and the view of its objects, such as `Pod.TYPE`.
@@ -21,9 +23,21 @@ public record ResourceType<T extends ResourceObject<T>>(
     return zero.wrap(json);
   }
 
-  /// Returns the views of objects, in an unmodifiable list.
+  /// Returns the views of objects, in an unmodifiable list that reads an object only when it is
+  /// needed. An informer parses it only then.
   public List<T> views(List<ObjectValue> objects) {
-    return objects.stream().map(this::view).toList();
+    final class Views extends AbstractList<T> implements RandomAccess {
+      @Override
+      public T get(int index) {
+        return view(objects.get(index));
+      }
+
+      @Override
+      public int size() {
+        return objects.size();
+      }
+    }
+    return new Views();
   }
 
   @Override

@@ -17,10 +17,13 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The constants of [FieldType].
 final class Scalars {
+  static final Pattern PERCENTAGE = Pattern.compile("[+-]?[0-9]+%");
+
   private Scalars() {}
 
   record OfString() implements FieldType<String> {
@@ -115,7 +118,7 @@ final class Scalars {
     public @Nullable Bytes read(Value json) {
       try {
         return json instanceof TextValue(String text)
-            ? Bytes.wrap(Base64.getDecoder().decode(text))
+            ? Bytes.wrap(Base64.getDecoder().decode(text.replace("\n", "").replace("\r", "")))
             : null;
       } catch (IllegalArgumentException malformed) {
         return null;
@@ -219,7 +222,7 @@ final class Scalars {
 
     @Override
     public T zero() {
-      return type.cast(ObjectValue.empty());
+      return type.cast(type == Value.class ? NullValue.NULL : ObjectValue.empty());
     }
   }
 }

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// | any other | the zero value, such as `""`, `0` or an empty list |
 ///
 /// The `with` methods return a changed view. As in Go, a zero value removes a field that has
-/// `omitempty` and is no pointer. An absent view removes a struct.
+/// `omitempty` and is no pointer. An absent view removes a struct. An empty list in a field without
+/// `omitempty` is written as `[]` but stored as null, so those two views differ.
 ///
 /// To write a view of a custom resource, extend [ResourceObject], and this class for its parts.
 ///

@@ -9,6 +9,7 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.apiextensions.v1.JSONSchemaProps;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerStatus;
@@ -23,6 +24,8 @@ import io.binnacle.views.core.v1.ServicePort;
 import io.binnacle.views.core.v1.Volume;
 import io.binnacle.views.meta.v1.OwnerReference;
 import java.time.Instant;
+import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,5 +183,42 @@ class ViewTest {
             {"apiVersion":"v1","kind":"Pod","spec":{"containers":[{"imagePullPolicy":"Always"}]},\
             "metadata":{"labels":{"team":"web"}}}\
             """);
+  }
+
+  @Test
+  void readsOnlyTheObjectsOfAListThatAreUsed() {
+    List<Integer> read = new ArrayList<>();
+    List<Pod> pods =
+        Pod.TYPE.views(
+            new AbstractList<>() {
+              @Override
+              public ObjectValue get(int index) {
+                read.add(index);
+                return ObjectValue.empty();
+              }
+
+              @Override
+              public int size() {
+                return 1_000;
+              }
+            });
+
+    assertThat(pods.size()).isEqualTo(1_000);
+    assertThat(pods.stream().findFirst()).isPresent();
+    assertThat(read).containsExactly(0);
+  }
+
+  @Test
+  void readsBytesWhoseBase64HasLineBreaks() {
+    Secret secret = Secret.of(at(Value.of("dG9r\r\nZW4="), "data", "token"));
+
+    assertThat(secret.data()).containsEntry("token", Bytes.utf8("token"));
+  }
+
+  @Test
+  void keepsNullInAListOfArbitraryJson() {
+    JSONSchemaProps schema = JSONSchemaProps.of(at(ListValue.of(NullValue.NULL), "enum"));
+
+    assertThat(schema.withEnumValue(List.copyOf(schema.enumValue()))).isEqualTo(schema);
   }
 }

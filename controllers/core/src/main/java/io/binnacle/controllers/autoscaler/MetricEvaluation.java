@@ -82,7 +82,11 @@ record MetricEvaluation(
           resource.equals("memory") ? Quantity.Format.BINARY_SI : Quantity.Format.DECIMAL_SI;
       MetricValueStatus current =
           new MetricValueStatus()
-              .withAverageUtilization(proposal.usage().percent().map(Long::intValue))
+              .withAverageUtilization(
+                  proposal
+                      .usage()
+                      .percent()
+                      .map(percent -> Math.clamp(percent, 0, Integer.MAX_VALUE)))
               .withAverageValue(PodMetric.quantity(proposal.usage().average(), format));
       String container = type.equals("ContainerResource") ? " container" : "";
       return proposal(

@@ -18,7 +18,6 @@ import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.coordination.v1.Lease;
 import io.binnacle.views.core.v1.Node;
-import io.binnacle.views.core.v1.NodeCondition;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.Taint;
 import io.binnacle.views.meta.v1.Condition;
@@ -103,8 +102,9 @@ public final class NodeLifecycleController implements TypedController {
     return List.of();
   }
 
-  private static Optional<Instant> renewal(Optional<Lease> lease) {
-    return lease.flatMap(present -> present.spec().renewTime());
+  /// Times that are only compared stay text.
+  private static Optional<String> renewal(Optional<Lease> lease) {
+    return lease.flatMap(present -> present.spec().json().text("renewTime"));
   }
 
   private Collection<ObjectKey> nodeChanged(Optional<Node> before, Optional<Node> after) {
@@ -125,11 +125,11 @@ public final class NodeLifecycleController implements TypedController {
     return after.or(() -> before).map(Node::key).stream().toList();
   }
 
-  private static Optional<Instant> heartbeat(Node node) {
+  private static Optional<String> heartbeat(Node node) {
     return node.status()
         .conditions()
         .find(condition -> condition.type().equals("Ready"))
-        .flatMap(NodeCondition::lastHeartbeatTime);
+        .flatMap(ready -> ready.json().text("lastHeartbeatTime"));
   }
 
   /// Selects pods that were assigned to a failed node, or whose assignment was received late.

@@ -6,6 +6,7 @@ import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 
 /// Finds volumes that satisfy a claim.
 final class VolumeMatch {
@@ -97,6 +98,6 @@ final class VolumeMatch {
   }
 
   private static boolean hasAccessModes(PersistentVolume volume, PersistentVolumeClaim claim) {
-    return volume.spec().accessModes().containsAll(claim.spec().accessModes());
+    return Set.copyOf(volume.spec().accessModes()).containsAll(claim.spec().accessModes());
   }
 }

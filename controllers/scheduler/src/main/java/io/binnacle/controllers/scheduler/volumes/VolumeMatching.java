@@ -93,7 +93,7 @@ final class VolumeMatching {
     var selector = claim.spec().selector();
     return volume.status().phase().equals("Available")
         && (!selector.isPresent() || Selectors.of(selector).selects(volume.json()))
-        && volume.spec().accessModes().containsAll(claim.spec().accessModes());
+        && Set.copyOf(volume.spec().accessModes()).containsAll(claim.spec().accessModes());
   }
 
   /// Returns a volume bound to a claim.
