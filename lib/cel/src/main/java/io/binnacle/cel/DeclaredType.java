@@ -1,5 +1,7 @@
 package io.binnacle.cel;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -57,7 +59,8 @@ public sealed interface DeclaredType {
   record ObjectType(String name, Map<String, DeclaredType> fields, long minSerializedSize)
       implements DeclaredType {
     public ObjectType {
-      fields = Map.copyOf(fields);
+      // `Map.copyOf` is quadratic for names with equal hashes.
+      fields = Collections.unmodifiableMap(new HashMap<>(fields));
     }
 
     /// Makes an object type with a name.

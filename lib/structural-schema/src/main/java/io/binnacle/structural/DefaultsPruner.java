@@ -60,13 +60,23 @@ public final class DefaultsPruner {
             : Optional.of(
                 kept.map(value -> schema.with("default", value))
                     .orElseGet(() -> schema.without("default")));
+    ObjectValue.Builder properties = ObjectValue.builder();
     for (SchemaStep step : SchemaStep.from(schema)) {
       SchemaNode part = step.in(node).orElseThrow();
       Optional<ObjectValue> inner =
           pruned(schema.object(step.path()).orElseThrow(), part, within(place, step, part));
-      if (inner.isPresent()) {
+      if (inner.isPresent() && step.keyword() == SchemaStep.Keyword.PROPERTIES) {
+        properties.append(step.name(), inner.get());
+      } else if (inner.isPresent()) {
         result = Optional.of(result.orElse(schema).withAt(inner.get(), step.path()));
       }
+    }
+    if (properties.size() > 0) {
+      ObjectValue.Builder all =
+          ObjectValue.builder().putAll(schema.object("properties").orElseThrow());
+      result =
+          Optional.of(
+              result.orElse(schema).with("properties", all.putAll(properties.build()).build()));
     }
     return result;
   }

@@ -38,8 +38,12 @@ interface JsonPathStep {
     }
 
     private void spend(int steps) throws JsonPathException {
+      require(steps);
       remaining -= steps;
-      if (remaining < 0) {
+    }
+
+    private void require(int steps) throws JsonPathException {
+      if (steps > remaining) {
         throw new JsonPathException("too many results");
       }
     }
@@ -65,6 +69,7 @@ interface JsonPathStep {
       List<Value> results = new ArrayList<>();
       for (Value value : values) {
         results.addAll(selector.apply(value, budget));
+        budget.require(results.size());
       }
       return results;
     };

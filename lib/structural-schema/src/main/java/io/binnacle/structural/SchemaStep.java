@@ -21,6 +21,12 @@ record SchemaStep(Keyword keyword, String name) {
     ADDITIONAL_PROPERTIES
   }
 
+  /// A client chooses the names, and could make their hashes as strings collide.
+  @Override
+  public int hashCode() {
+    return 31 * keyword.hashCode() + Value.of(name).hashCode();
+  }
+
   static SchemaStep property(String name) {
     return new SchemaStep(Keyword.PROPERTIES, name);
   }

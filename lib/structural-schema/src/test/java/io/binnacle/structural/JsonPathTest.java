@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,5 +81,14 @@ class JsonPathTest {
   void limitsTheWorkOfOneEvaluation() {
     assertThatThrownBy(() -> find(".list[" + "*,".repeat(50_000) + "*]"))
         .hasMessage("too many results");
+  }
+
+  @Test
+  void rejectsTooManyResultsBeforeCollectingThem() throws Exception {
+    Value object = ObjectValue.of("l", new ListValue(Collections.nCopies(300_000, Value.of(1))));
+    JsonPath path =
+        JsonPath.parse("[" + String.join(",", Collections.nCopies(10_000, "'l'")) + "].*");
+
+    assertThatThrownBy(() -> path.find(object)).hasMessage("too many results");
   }
 }

@@ -155,18 +155,22 @@ public final class FieldSet {
 
   /// Returns the fields as messages list them: those of a level before those below them.
   List<String> paths() {
-    List<String> paths = new ArrayList<>();
+    MessageLines paths = new MessageLines();
     addPaths("", paths);
-    return paths;
+    return paths.lines();
   }
 
-  private void addPaths(String prefix, List<String> paths) {
+  private void addPaths(String prefix, MessageLines paths) {
     for (Branch branch : branches) {
-      if (branch.fields().hasSelf) {
+      if (branch.fields().hasSelf && !paths.isFull()) {
         paths.add(prefix + branch.step());
       }
     }
-    branches.forEach(branch -> branch.fields().addPaths(prefix + branch.step(), paths));
+    for (Branch branch : branches) {
+      if (!paths.isFull()) {
+        branch.fields().addPaths(prefix + branch.step(), paths);
+      }
+    }
   }
 
   @Override

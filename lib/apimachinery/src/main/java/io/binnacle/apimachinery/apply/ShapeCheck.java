@@ -35,9 +35,9 @@ enum ShapeCheck {
 
   /// Returns the errors as one message; empty if the object is valid.
   Optional<String> errors(TypedObject typed) {
-    Findings findings = new Findings(new ArrayList<>(), new ArrayList<>());
+    Findings findings = new Findings(new ArrayList<>(), new MessageLines());
     check(typed.shape(), typed.object(), findings);
-    List<String> errors = findings.errors();
+    List<String> errors = findings.errors().lines();
     return errors.size() < 2
         ? errors.stream().findFirst()
         : Optional.of("errors:\n  " + String.join("\n  ", errors));
@@ -52,7 +52,7 @@ enum ShapeCheck {
   }
 
   /// @param path the steps to the value that is being checked
-  private record Findings(List<Step> path, List<String> errors) {
+  private record Findings(List<Step> path, MessageLines errors) {
     void add(String message) {
       String where = path.stream().map(Step::toString).collect(Collectors.joining());
       errors.add(where.isEmpty() ? message : where + ": " + message);
@@ -79,6 +79,9 @@ enum ShapeCheck {
   }
 
   private void checkAt(Step step, Shape shape, Value value, Findings findings) {
+    if (findings.errors().isFull()) {
+      return;
+    }
     findings.path().addLast(step);
     check(shape, value, findings);
     findings.path().removeLast();
@@ -86,7 +89,7 @@ enum ShapeCheck {
 
   private void checkItems(ListShape list, ListValue items, Findings findings) {
     Set<Step> seen = new TreeSet<>();
-    for (int i = 0; i < items.size(); i++) {
+    for (int i = 0; i < items.size() && !findings.errors().isFull(); i++) {
       Step step;
       try {
         step = list.atomic() ? Step.index(i) : list.stepTo(items.get(i));

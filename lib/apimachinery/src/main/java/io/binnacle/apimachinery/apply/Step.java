@@ -96,9 +96,11 @@ record Step(Kind kind, Value value) implements Comparable<Step> {
     if (kind != other.kind) {
       return kind.compareTo(other.kind);
     }
-    return kind == Kind.MEMBER
-        ? GoStrings.compare(name(), other.name())
-        : Values.compare(value, other.value);
+    return switch (kind) {
+      case MEMBER -> GoStrings.compare(name(), other.name());
+      case KEY -> Values.compareSorted((ObjectValue) value, (ObjectValue) other.value);
+      case VALUE, INDEX -> Values.compare(value, other.value);
+    };
   }
 
   /// Returns the step as messages show it: `.spec`, `[name="c",port=80]`, `[="a"]`, `[0]`.

@@ -72,7 +72,8 @@ final class Values {
       case TextValue text -> GoStrings.compare(text.text(), ((TextValue) right).text());
       case BoolValue flag -> Boolean.compare(flag.flag(), ((BoolValue) right).flag());
       case ListValue list -> compare(list, (ListValue) right);
-      case ObjectValue object -> compare(object, (ObjectValue) right);
+      case ObjectValue object ->
+          compareSorted(sortedByName(object), sortedByName((ObjectValue) right));
       case NullValue _ -> 0;
     };
   }
@@ -106,9 +107,8 @@ final class Values {
     return Integer.compare(left.size(), right.size());
   }
 
-  private static int compare(ObjectValue one, ObjectValue other) {
-    ObjectValue left = sortedByName(one);
-    ObjectValue right = sortedByName(other);
+  /// Compares objects whose members are [sorted][#sortedByName], up to their first difference.
+  static int compareSorted(ObjectValue left, ObjectValue right) {
     for (int i = 0; i < left.size() && i < right.size(); i++) {
       int names = GoStrings.compare(left.nameAt(i), right.nameAt(i));
       int members = names != 0 ? names : compare(left.valueAt(i), right.valueAt(i));

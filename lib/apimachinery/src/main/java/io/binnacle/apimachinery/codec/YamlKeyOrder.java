@@ -1,6 +1,5 @@
 package io.binnacle.apimachinery.codec;
 
-import java.util.Arrays;
 import java.util.Comparator;
 
 /// The order in which Kubernetes writes the keys of a mapping: `_`, `B`, `a`, `a-b`, `a2`, `a10`.
@@ -24,32 +23,36 @@ final class YamlKeyOrder {
   ///   empty at a letter
   /// @param digits the length of that number with leading zeros
   private record Rank(boolean isLetter, String number, int digits, int character) {
-    static Rank at(int[] key, int position) {
-      if (Character.isLetter(key[position])) {
-        return new Rank(true, "", 0, key[position]);
+    static Rank at(String key, int position) {
+      int character = key.codePointAt(position);
+      if (Character.isLetter(character)) {
+        return new Rank(true, "", 0, character);
       }
       int start = position;
       int end = position;
-      while (start > 0 && Character.isDigit(key[start - 1])) {
+      while (start > 0 && Character.isDigit(key.charAt(start - 1))) {
         start--;
       }
-      while (end < key.length && Character.isDigit(key[end])) {
+      while (end < key.length() && Character.isDigit(key.charAt(end))) {
         end++;
       }
       int digits = end - start;
-      while (start < end && key[start] == '0') {
+      while (start < end && key.charAt(start) == '0') {
         start++;
       }
-      return new Rank(false, new String(key, start, end - start), digits, key[position]);
+      return new Rank(false, key.substring(start, end), digits, character);
     }
   }
 
-  private static int compare(String one, String other) {
-    int[] first = one.codePoints().toArray();
-    int[] second = other.codePoints().toArray();
-    int position = Arrays.mismatch(first, second);
-    return position < 0 || position == Math.min(first.length, second.length)
-        ? Integer.compare(first.length, second.length)
-        : RANKS.compare(Rank.at(first, position), Rank.at(second, position));
+  private static int compare(String first, String second) {
+    int position = 0;
+    while (position < Math.min(first.length(), second.length())) {
+      int character = first.codePointAt(position);
+      if (character != second.codePointAt(position)) {
+        return RANKS.compare(Rank.at(first, position), Rank.at(second, position));
+      }
+      position += Character.charCount(character);
+    }
+    return Integer.compare(first.length(), second.length());
   }
 }

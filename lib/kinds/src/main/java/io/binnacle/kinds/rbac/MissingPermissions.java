@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,17 @@ import java.util.function.Predicate;
 /// that a wanted rule names, the verbs held on it are taken from the wanted verbs. A wildcard in a
 /// wanted rule is a value like any other, so only a wildcard grants it.
 public final class MissingPermissions {
+  /// A short rule can name billions of combinations of groups, resources, names and verbs.
+  private static final int MAX_PERMISSIONS = 1_000_000;
+
+  /// The message lists no more missing permissions after about this length.
+  private static final int MAX_CHARACTERS = 3 << 20;
+
+  /// What a line has besides the rule's own text.
+  private static final int FRAME_CHARACTERS = 50;
+
   private final List<PolicyRule> held;
+  private long characters;
 
   /// The missing verbs, by the description of the objects that they are missing on.
   private final Map<String, List<String>> onObjects = new HashMap<>();
@@ -31,8 +40,11 @@ public final class MissingPermissions {
   }
 
   /// Returns what `wanted` allows and `held` does not, as the sorted lines of Kubernetes' error
-  /// message; none if `held` allows all of it.
+  /// message; none if `held` allows all of it. Too many permissions count as missing.
   public static List<String> of(List<PolicyRule> held, List<PolicyRule> wanted) {
+    if (wanted.stream().mapToDouble(MissingPermissions::count).sum() > MAX_PERMISSIONS) {
+      return List.of("more than " + MAX_PERMISSIONS + " permissions, which are too many to check");
+    }
     MissingPermissions missing = new MissingPermissions(held);
     for (PolicyRule rule : wanted) {
       if (!rule.verbs().isEmpty()) {
@@ -44,31 +56,56 @@ public final class MissingPermissions {
     return List.copyOf(missing.lines);
   }
 
+  private static double count(PolicyRule rule) {
+    double objects =
+        (double) rule.groups().size() * rule.resources().size() * Math.max(1, rule.names().size());
+    return (objects + rule.paths().size()) * rule.verbs().size();
+  }
+
   private void subtractOnObjects(PolicyRule wanted) {
     // The message repeats a verb as often as the rule repeats a name.
-    Map<Optional<String>, Long> mentions =
-        wanted.names().isEmpty()
-            ? Map.of(Optional.empty(), 1L)
-            : wanted.names().stream().collect(groupingBy(Optional::of, counting()));
+    Map<String, Long> mentions =
+        wanted.names().stream().collect(groupingBy(name -> name, counting()));
     for (String group : wanted.groups()) {
       for (String resource : wanted.resources()) {
+        if (mentions.isEmpty()) {
+          subtract(new Target(group, resource, Optional.empty()), wanted.verbs(), 1);
+        }
         mentions.forEach(
-            (name, times) -> {
-              Target target = new Target(group, resource, name);
-              for (String verb : notHeld(wanted.verbs(), target::isWithin)) {
-                onObjects
-                    .computeIfAbsent(target.description(), _ -> new ArrayList<>())
-                    .addAll(Collections.nCopies(times.intValue(), verb));
-              }
-            });
+            (name, times) ->
+                subtract(
+                    new Target(group, resource, Optional.of(name)),
+                    wanted.verbs(),
+                    times.intValue()));
+      }
+    }
+  }
+
+  private void subtract(Target target, List<String> verbs, int times) {
+    long length =
+        (long) target.group().length()
+            + target.resource().length()
+            + target.name().orElse("").length();
+    for (String verb : notHeld(verbs, target::isWithin)) {
+      for (int i = 0; i < times && hasRoomFor(length + verb.length()); i++) {
+        onObjects.computeIfAbsent(target.description(), _ -> new ArrayList<>()).add(verb);
       }
     }
   }
 
   private void subtractOnPath(String path, List<String> verbs) {
     for (String verb : notHeld(verbs, rule -> rule.names().isEmpty() && rule.allowsPath(path))) {
-      addLine(field("NonResourceURLs", path), List.of(verb));
+      if (hasRoomFor((long) path.length() + verb.length())) {
+        addLine(field("NonResourceURLs", path), List.of(verb));
+      }
     }
+  }
+
+  /// Counts a missing permission for the message. There is always room for the first one.
+  private boolean hasRoomFor(long length) {
+    boolean hasRoom = characters < MAX_CHARACTERS;
+    characters += FRAME_CHARACTERS + length;
+    return hasRoom;
   }
 
   /// Returns the verbs that none of the held rules that apply has.

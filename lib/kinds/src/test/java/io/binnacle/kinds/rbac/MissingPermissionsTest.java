@@ -1,9 +1,11 @@
 package io.binnacle.kinds.rbac;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,5 +61,22 @@ class MissingPermissionsTest {
             "{APIGroups:[\"g\"], Resources:[\"pods\"], Verbs:[\"watch\" \"list\"]}",
             "{NonResourceURLs:[\"/a\"], Verbs:[\"get\"]}",
             "{NonResourceURLs:[\"/a\"], Verbs:[\"put\"]}");
+  }
+
+  @Test
+  void rejectsRulesWithTooManyCombinationsWithoutCheckingThem() {
+    String words = IntStream.range(0, 10_000).mapToObj(i -> "w" + i).collect(joining(" "));
+
+    assertThat(MissingPermissions.of(rules("get;g;pods"), rules("get;" + words + ";" + words)))
+        .containsExactly("more than 1000000 permissions, which are too many to check");
+  }
+
+  @Test
+  void listsOnlyTheFirstMegabytesOfMissingPermissions() {
+    String resources = IntStream.range(0, 10_000).mapToObj(i -> "r" + i).collect(joining(" "));
+    String group = "g".repeat(1 << 20);
+
+    assertThat(MissingPermissions.of(rules("get;g;pods"), rules("get;" + group + ";" + resources)))
+        .hasSize(3);
   }
 }
