@@ -102,7 +102,9 @@ final class Startup {
             () -> keys.certificates().tokenKeys().get().accepted(),
             peers.map(PeerNetwork.class::cast));
     closeAt(ShutdownStage.EXTENSIONS, extensions);
-    new ControllerChecks(options.controllers(), extensions).atStartup();
+    if (!options.isStoreOnly()) {
+      new ControllerChecks(options.controllers(), extensions).atStartup();
+    }
     runtime.background().start("file-watcher", runtime.fileWatcher()::run);
     StorageComponents store = createStore(extensions);
 

@@ -54,6 +54,8 @@ public final class NodeAuthorization {
       List<Authorizer> all =
           Stream.concat(Stream.of(source.start(authorizer.get())), authorizers.get().stream())
               .toList();
+      // Safe before NodeRestriction is enabled: the gate that enables it also admits the first
+      // write.
       authorizers = () -> all;
     } else if (server.peers().isPresent()) {
       LOG.atWarn()
