@@ -56,17 +56,17 @@ class ApiAggregatorTest {
   private final CountDownLatch watchEnded = new CountDownLatch(1);
   @TempDir private Path scratch;
   private TestApiServer toyServer;
-  private MemberServer node;
+  private MemberServer server;
 
   @BeforeEach
   void start() throws Exception {
     toyServer = TestApiServer.start("toys.default.svc", this::answer);
-    node = new MemberServer("a", store, scratch).ready();
+    server = new MemberServer("a", store, scratch).ready();
   }
 
   @AfterEach
   void stop() throws Exception {
-    node.close();
+    server.close();
     toyServer.close();
     store.close();
   }
@@ -135,7 +135,7 @@ class ApiAggregatorTest {
   }
 
   private void create(String path, String object) {
-    MemberServer.Answer answer = node.send("POST " + path, object);
+    MemberServer.Answer answer = server.send("POST " + path, object);
     assertThat(answer.code()).as(answer.text()).isEqualTo(201);
   }
 
@@ -160,7 +160,7 @@ class ApiAggregatorTest {
 
   private ObjectValue condition(String name) {
     List<Value> conditions =
-        node.get(API_SERVICES + "/" + name).body().items("status", "conditions");
+        server.get(API_SERVICES + "/" + name).body().items("status", "conditions");
     return conditions.isEmpty() ? ObjectValue.empty() : (ObjectValue) conditions.getFirst();
   }
 
@@ -174,14 +174,14 @@ class ApiAggregatorTest {
     eventually("it is available", () -> reason().equals("Passed"));
     eventually(
         "requests are passed on",
-        () -> !node.get(API + "/x").text().equals("service unavailable\n"));
+        () -> !server.get(API + "/x").text().equals("service unavailable\n"));
   }
 
   @Test
   void requestsReachTheServerWithTheUserThatTheCertificateVouchesFor() throws Exception {
     registerAndAwait();
     create(API + "/namespaces/default/toys", "{\"kind\":\"Toy\"}");
-    assertThat(node.get(API + "/namespaces/default/toys?a=b%20c").text())
+    assertThat(server.get(API + "/namespaces/default/toys?a=b%20c").text())
         .isEqualTo("{\"kind\":\"Toy\"}");
     Received request =
         toyServer.received.stream()
@@ -196,7 +196,8 @@ class ApiAggregatorTest {
     assertThat(request.header("audit-id")).hasSize(36);
 
     ObjectValue published =
-        node.get("/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication")
+        server
+            .get("/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication")
             .body()
             .object("data")
             .orElseThrow();
@@ -219,13 +220,13 @@ class ApiAggregatorTest {
   @Test
   void theConfigMapForOtherServersIsRestored() {
     String path = "/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication";
-    ObjectValue data = node.get(path).body().object("data").orElseThrow();
+    ObjectValue data = server.get(path).body().object("data").orElseThrow();
     BooleanSupplier isRestored =
-        () -> node.get(path).body().object("data").equals(Optional.of(data));
+        () -> server.get(path).body().object("data").equals(Optional.of(data));
 
-    assertThat(node.send("DELETE " + path, "").code()).isEqualTo(200);
+    assertThat(server.send("DELETE " + path, "").code()).isEqualTo(200);
     eventually("it is created again", isRestored);
-    assertThat(node.merge(path, "{\"data\":{\"client-ca-file\":null}}").code()).isEqualTo(200);
+    assertThat(server.merge(path, "{\"data\":{\"client-ca-file\":null}}").code()).isEqualTo(200);
     eventually("the CA is added again", isRestored);
   }
 
@@ -236,43 +237,43 @@ class ApiAggregatorTest {
     eventually("the resources are known", () -> aggregated().contains("\"resource\":\"toys\""));
     assertThat(aggregated()).contains("\"name\":\"toys.example.com\"").doesNotContain("Stale");
     assertThat(groups()).endsWith("flowcontrol.apiserver.k8s.io", "toys.example.com");
-    assertThat(node.get("/apis/toys.example.com").body().text("preferredVersion", "groupVersion"))
+    assertThat(server.get("/apis/toys.example.com").body().text("preferredVersion", "groupVersion"))
         .contains("toys.example.com/v1");
     eventually(
         "OpenAPI has it",
         () ->
-            node.get("/openapi/v3").text().contains("/apis/toys.example.com/v1?hash=ABC")
-                && node.get("/openapi/v2").text().contains("\"/apis/toys.example.com/v1/toys\""));
-    JsonReader.readStored(node.get("/openapi/v2").text().getBytes(StandardCharsets.UTF_8));
-    node.get("/openapi/v3/apis/toys.example.com/v1?hash=ABC");
+            server.get("/openapi/v3").text().contains("/apis/toys.example.com/v1?hash=ABC")
+                && server.get("/openapi/v2").text().contains("\"/apis/toys.example.com/v1/toys\""));
+    JsonReader.readStored(server.get("/openapi/v2").text().getBytes(StandardCharsets.UTF_8));
+    server.get("/openapi/v3/apis/toys.example.com/v1?hash=ABC");
     assertThat(toyServer.received)
         .extracting(Received::target)
         .contains("/openapi/v3/apis/toys.example.com/v1?hash=ABC");
 
-    assertThat(node.send("DELETE " + API_SERVICES + "/v1.toys.example.com", "").code())
+    assertThat(server.send("DELETE " + API_SERVICES + "/v1.toys.example.com", "").code())
         .isEqualTo(200);
     eventually("it is gone", () -> !groups().contains("toys.example.com"));
-    assertThat(node.get(API).code()).isEqualTo(404);
+    assertThat(server.get(API).code()).isEqualTo(404);
   }
 
   private List<String> groups() {
     List<String> names = new ArrayList<>();
-    for (Value group : node.get("/apis").body().items("groups")) {
+    for (Value group : server.get("/apis").body().items("groups")) {
       names.add(((ObjectValue) group).text("name").orElse(""));
     }
     return names;
   }
 
   private String aggregated() {
-    return node.getAs(
-            "/apis", "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList")
+    return server
+        .getAs("/apis", "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList")
         .text();
   }
 
   @Test
   void aWatchDeliversEachChangeAtOnceAndEndsAtTheServerWhenTheClientLeaves() throws Exception {
     registerAndAwait();
-    try (Stream<String> lines = node.watch(API + "/toys?watch=true")) {
+    try (Stream<String> lines = server.watch(API + "/toys?watch=true")) {
       Iterator<String> events = lines.iterator();
       changes.add("first");
       assertThat(events.next()).isEqualTo("first");
@@ -286,7 +287,7 @@ class ApiAggregatorTest {
   @Test
   void anUpgradedConnectionLeadsToTheServer() throws Exception {
     registerAndAwait();
-    try (Socket socket = node.connect()) {
+    try (Socket socket = server.connect()) {
       socket
           .getOutputStream()
           .write(
@@ -319,14 +320,14 @@ class ApiAggregatorTest {
     registerAndAwait();
     eventually("the resources are known", () -> aggregated().contains("\"resource\":\"toys\""));
     toyServer.close();
-    MemberServer.Answer answer = node.get(API + "/toys");
+    MemberServer.Answer answer = server.get(API + "/toys");
     assertThat(answer.code()).isEqualTo(503);
     assertThat(answer.text())
         .startsWith("error trying to reach service: dial tcp ")
         .endsWith("connect: connection refused\n");
-    assertThat(node.get("/api/v1/namespaces").code()).isEqualTo(200);
+    assertThat(server.get("/api/v1/namespaces").code()).isEqualTo(200);
     // After an update the server is checked immediately, not only after half a minute.
-    node.merge(API_SERVICES + "/v1.toys.example.com", "{\"spec\":{\"versionPriority\":11}}");
+    server.merge(API_SERVICES + "/v1.toys.example.com", "{\"spec\":{\"versionPriority\":11}}");
     eventually("it is noticed", () -> reason().equals("FailedDiscoveryCheck"));
     assertThat(condition("v1.toys.example.com").text("message").orElse(""))
         .matches(
@@ -335,10 +336,10 @@ class ApiAggregatorTest {
                 + " connection refused");
     eventually(
         "requests are refused",
-        () -> node.get(API + "/toys").text().equals("service unavailable\n"));
+        () -> server.get(API + "/toys").text().equals("service unavailable\n"));
     eventually("the group is stale", () -> aggregated().contains("\"freshness\":\"Stale\""));
     assertThat(groups()).contains("apps", "toys.example.com");
-    assertThat(node.get("/metrics").text())
+    assertThat(server.get("/metrics").text())
         .contains("aggregator_unavailable_apiservice{name=\"v1.toys.example.com\"} 1.0")
         .contains("aggregator_unavailable_apiservice{name=\"v1.apps\"} 0.0")
         .contains(
@@ -352,7 +353,7 @@ class ApiAggregatorTest {
     eventually("there is no Service", () -> reason().equals("ServiceNotFound"));
     assertThat(condition("v1.toys.example.com").text("message"))
         .contains("service/toys in \"default\" is not present");
-    assertThat(node.get(API + "/toys").text()).isEqualTo("service unavailable\n");
+    assertThat(server.get(API + "/toys").text()).isEqualTo("service unavailable\n");
     create(
         "/api/v1/namespaces/default/services",
         """
@@ -386,7 +387,7 @@ class ApiAggregatorTest {
                   + " verification failure\" while trying to verify candidate authority"
                   + " certificate \"webhooks\")");
     }
-    node.merge(
+    server.merge(
         API_SERVICES + "/v1.toys.example.com",
         "{\"spec\":{\"caBundle\":null,\"insecureSkipTLSVerify\":true}}");
     eventually("it is available", () -> reason().equals("Passed"));
@@ -398,8 +399,8 @@ class ApiAggregatorTest {
     create("/api/v1/namespaces", "{\"metadata\":{\"name\":\"play\"}}");
     String path = API + "/namespaces/play/toys";
     toys.put(path, "{\"items\":[{\"metadata\":{\"name\":\"ball\"}}]}");
-    assertThat(node.send("DELETE /api/v1/namespaces/play", "").code()).isEqualTo(200);
-    eventually("it is gone", () -> node.get("/api/v1/namespaces/play").code() == 404);
+    assertThat(server.send("DELETE /api/v1/namespaces/play", "").code()).isEqualTo(200);
+    eventually("it is gone", () -> server.get("/api/v1/namespaces/play").code() == 404);
     assertThat(toyServer.received)
         .filteredOn(request -> request.method().equals("DELETE"))
         .singleElement()
@@ -422,26 +423,28 @@ class ApiAggregatorTest {
         "storage":true,"schema":{"openAPIV3Schema":{"type":"object"}}}]}}\
         """);
     String apiService = API_SERVICES + "/v1.example.org";
-    eventually("it is registered", () -> node.get(apiService).code() == 200);
+    eventually("it is registered", () -> server.get(apiService).code() == 200);
     assertThat(
-            node.get(apiService)
+            server
+                .get(apiService)
                 .body()
                 .text("metadata", "labels", "kube-aggregator.kubernetes.io/automanaged"))
         .contains("true");
-    assertThat(node.get("/apis/example.org/v1/boats").code()).isEqualTo(200);
-    assertThat(node.send("DELETE " + definitions + "/boats.example.org", "").code()).isEqualTo(200);
-    eventually("it is no longer", () -> node.get(apiService).code() == 404);
+    assertThat(server.get("/apis/example.org/v1/boats").code()).isEqualTo(200);
+    assertThat(server.send("DELETE " + definitions + "/boats.example.org", "").code())
+        .isEqualTo(200);
+    eventually("it is no longer", () -> server.get(apiService).code() == 404);
   }
 
   @Test
   void thisServersOwnApisAreRegisteredToo() {
     eventually(
-        "the last is there", () -> node.get(API_SERVICES + "/v1.storage.k8s.io").code() == 200);
-    ObjectValue apps = node.get(API_SERVICES + "/v1.apps").body();
+        "the last is there", () -> server.get(API_SERVICES + "/v1.storage.k8s.io").code() == 200);
+    ObjectValue apps = server.get(API_SERVICES + "/v1.apps").body();
     assertThat(apps.text("metadata", "labels", "kube-aggregator.kubernetes.io/automanaged"))
         .contains("onstart");
     assertThat(apps.integer("spec", "groupPriorityMinimum")).contains(17800L);
     assertThat(condition("v1.apps").text("reason")).contains("Local");
-    assertThat(node.get(API_SERVICES + "/v1.").code()).isEqualTo(200);
+    assertThat(server.get(API_SERVICES + "/v1.").code()).isEqualTo(200);
   }
 }

@@ -35,14 +35,14 @@ class AuditOnServerTest {
             List.of(ExtensionChoice.of(ExtensionPoint.AUDIT, "ledger", "test")));
     String id;
     try (SharedStore store = new SharedStore();
-        MemberServer node =
+        MemberServer server =
             new MemberServer(
                 store.member("a"),
                 directory,
                 ControllerOptions.none(),
                 EncryptionOptions.NONE,
                 audit)) {
-      id = node.ready().get("/api/v1/namespaces/default").header("Audit-Id");
+      id = server.ready().get("/api/v1/namespaces/default").header("Audit-Id");
       eventually("two events", () -> SharedStorePlugin.AUDIT_EVENTS.size() >= 2);
     }
     assertThat(SharedStorePlugin.AUDIT_EVENTS)

@@ -30,12 +30,12 @@ class ControllersTest {
       "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + MarkingController.LEASE;
 
   private final SharedStore store = new SharedStore();
-  private final List<MemberServer> nodes = new ArrayList<>();
+  private final List<MemberServer> servers = new ArrayList<>();
   @TempDir private Path scratch;
 
   @AfterEach
   void stop() {
-    nodes.reversed().forEach(MemberServer::close);
+    servers.reversed().forEach(MemberServer::close);
     store.close();
   }
 
@@ -46,18 +46,18 @@ class ControllersTest {
             List.of(),
             List.of());
     for (String name : names) {
-      nodes.add(
+      servers.add(
           new MemberServer(
               store.member(name), Files.createTempDirectory(scratch, name), controllers));
     }
-    for (MemberServer node : nodes) {
-      node.ready();
+    for (MemberServer server : servers) {
+      server.ready();
     }
   }
 
   private void create(String name) {
     assertThat(
-            nodes
+            servers
                 .getLast()
                 .send("POST " + MAPS, "{\"metadata\":{\"name\":\"%s\"}}".formatted(name))
                 .code())
@@ -65,7 +65,7 @@ class ControllersTest {
   }
 
   private ObjectValue get(String path) {
-    return nodes.getLast().get(path).body();
+    return servers.getLast().get(path).body();
   }
 
   /// Which server has counted, and how far.
@@ -85,7 +85,7 @@ class ControllersTest {
         """;
     start("a");
 
-    assertThat(nodes.getLast().send("POST " + policies, policy).code()).isEqualTo(201);
+    assertThat(servers.getLast().send("POST " + policies, policy).code()).isEqualTo(201);
 
     eventually(
         "the types are checked",
@@ -111,19 +111,19 @@ class ControllersTest {
                 .map(ObjectValue.class::cast)
                 .filter(event -> event.text("reason").equals(Optional.of("Counted")))
                 .anyMatch(event -> event.integer("count").equals(Optional.of(3L))));
-    assertThat(nodes.getFirst().get("/metrics").text())
+    assertThat(servers.getFirst().get("/metrics").text())
         .contains("leader_election_master_status{name=\"test-controllers\"} 1.0");
     eventually(
         "the queue is empty",
         () ->
-            nodes
+            servers
                 .getFirst()
                 .get("/metrics")
                 .text()
                 .contains("workqueue_depth{name=\"marking\"} 0.0"));
 
     // The creation of an Event has no condition of its own that the takeover would break.
-    HeldCommit paused = nodes.getFirst().member.holdCommit("/registry/events/default/late");
+    HeldCommit paused = servers.getFirst().member.holdCommit("/registry/events/default/late");
     create("late");
     paused.awaitArrival();
 
@@ -138,7 +138,7 @@ class ControllersTest {
   @Test
   void theServersOwnControllersCannotWriteAfterAnotherTermHasBegun() throws Exception {
     start("a");
-    MemberServer a = nodes.getFirst();
+    MemberServer a = servers.getFirst();
     a.send("POST /api/v1/namespaces", "{\"metadata\":{\"name\":\"n\"}}");
     a.send("POST /api/v1/namespaces/n/configmaps", "{\"metadata\":{\"name\":\"m\"}}");
     HeldCommit paused = a.member.holdCommit("/registry/configmaps/n/m");
@@ -181,6 +181,6 @@ class ControllersTest {
             RequestBody.none(),
             InetAddress.getLoopbackAddress(),
             List.of());
-    assertThat(nodes.getLast().server.handle(request).status()).isEqualTo(200);
+    assertThat(servers.getLast().server.handle(request).status()).isEqualTo(200);
   }
 }

@@ -37,16 +37,16 @@ class DashboardTest {
 
   private static final SharedStore STORE = new SharedStore();
   @TempDir private static Path scratch;
-  private static MemberServer node;
+  private static MemberServer server;
 
   @BeforeAll
   static void start() throws Exception {
-    node = new MemberServer("a", STORE, scratch).ready();
+    server = new MemberServer("a", STORE, scratch).ready();
   }
 
   @AfterAll
   static void stop() {
-    node.close();
+    server.close();
     STORE.close();
   }
 
@@ -57,7 +57,7 @@ class DashboardTest {
     "/binnacle/ui/page.js, text/javascript"
   })
   void itsFilesRunNothingFromElsewhere(String path, String type) {
-    Answer answer = node.get(path);
+    Answer answer = server.get(path);
     assertThat(answer.code()).isEqualTo(200);
     assertThat(answer.header("Content-Type")).isEqualTo(type + "; charset=utf-8");
     assertThat(answer.header("X-Content-Type-Options")).isEqualTo("nosniff");
@@ -65,27 +65,30 @@ class DashboardTest {
         .startsWith("default-src 'none'; style-src 'self';")
         .contains("script-src 'self' 'sha256-")
         .doesNotContain("unsafe");
-    assertThat(node.send("POST " + path, "").code()).isEqualTo(405);
+    assertThat(server.send("POST " + path, "").code()).isEqualTo(405);
   }
 
   @Test
   void itsLinksWorkBehindAnyProxy() {
     List<String> links =
-        LINK.matcher(node.get("/binnacle/ui").text()).results().map(link -> link.group(1)).toList();
+        LINK.matcher(server.get("/binnacle/ui").text())
+            .results()
+            .map(link -> link.group(1))
+            .toList();
     assertThat(links).hasSize(9).allSatisfy(link -> found("/binnacle/" + link));
-    assertThat(node.get("/binnacle/ui/").header("Location")).isEqualTo("../ui");
-    assertThat(node.get("/binnacle/ui/other").code()).isEqualTo(404);
+    assertThat(server.get("/binnacle/ui/").header("Location")).isEqualTo("../ui");
+    assertThat(server.get("/binnacle/ui/other").code()).isEqualTo(404);
   }
 
   /// Some versions of Preact also render `{"constructor": null, "type": "a"}` as an element.
   @Test
   void preactRendersOnlyItsOwnElements() {
-    assertThat(node.get("/binnacle/ui/lib/preact.js").text())
+    assertThat(server.get("/binnacle/ui/lib/preact.js").text())
         .containsPattern("if\\(void 0!==\\w+\\.constructor\\)return null");
   }
 
   private static void found(String path) {
-    assertThat(node.get(path).code()).as(path).isEqualTo(200);
+    assertThat(server.get(path).code()).as(path).isEqualTo(200);
   }
 
   @ParameterizedTest
@@ -101,7 +104,7 @@ class DashboardTest {
         "none"
       })
   void anonymousUsersSeeNothing(String path) {
-    Answer answer = node.ask("/binnacle/" + path);
+    Answer answer = server.ask("/binnacle/" + path);
     assertThat(answer.code()).isEqualTo(403);
     assertThat(answer.body().text("message").orElse(""))
         .contains("cannot get path \"/binnacle/" + path + "\"");
@@ -110,15 +113,15 @@ class DashboardTest {
   @Test
   void everyFieldThatTheScriptsReadIsThere() {
     String pod = "/api/v1/namespaces/default/pods/p";
-    node.send(
+    server.send(
         "POST /api/v1/namespaces/default/pods",
         """
         {"metadata": {"name": "p"},
          "spec": {"nodeName": "n", "containers": [{"name": "c", "image": "i"}]}}
         """);
-    node.merge(pod, "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}");
+    server.merge(pod, "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}");
     Map<String, String> types =
-        TYPE.matcher(node.get("/binnacle/ui/core/types.js").text().replace("\n *", ""))
+        TYPE.matcher(server.get("/binnacle/ui/core/types.js").text().replace("\n *", ""))
             .results()
             .collect(Collectors.toMap(type -> type.group(2), type -> type.group(1)));
     String query = "?resource=pods&namespace=default&name=p";
@@ -133,17 +136,17 @@ class DashboardTest {
     paths.put("History", pod + "?binnacleView=history");
     paths.put("Details", pod + "?binnacleView=details");
     paths.forEach(
-        (type, path) -> check(types, type, node.getAs(path, "application/json").body(), path));
+        (type, path) -> check(types, type, server.getAs(path, "application/json").body(), path));
   }
 
   @Test
   void aListCanBeSearchedByName() {
     String path = "/api/v1/namespaces?limit=1&binnacleNameContains=";
-    ObjectValue first = node.get(path + "be-").body();
+    ObjectValue first = server.get(path + "be-").body();
     assertThat(first.objects("items").getFirst().text("metadata", "name"))
         .contains("kube-node-lease");
     assertThat(first.integer("metadata", "remainingItemCount")).isEmpty();
-    assertThat(node.get(path + "none").body().items("items")).isEmpty();
+    assertThat(server.get(path + "none").body().items("items")).isEmpty();
   }
 
   /// Checks a value against a type of the script.
@@ -181,17 +184,17 @@ class DashboardTest {
   void objectsAndRequestsAreCounted() {
     long objects = figure("objects", "resources", "secrets", "objects");
     long refused = figure("load", "requests", "secrets", "clientErrors");
-    node.send("POST /api/v1/namespaces/default/secrets", "{\"metadata\": {\"name\": \"one\"}}");
-    node.get("/api/v1/namespaces/default/secrets/none");
+    server.send("POST /api/v1/namespaces/default/secrets", "{\"metadata\": {\"name\": \"one\"}}");
+    server.get("/api/v1/namespaces/default/secrets/none");
     assertThat(figure("objects", "resources", "secrets", "objects")).isEqualTo(objects + 1);
     assertThat(figure("load", "requests", "secrets", "clientErrors")).isEqualTo(refused + 1);
-    assertThat(node.get("/metrics").text())
+    assertThat(server.get("/metrics").text())
         .contains("apiserver_resource_objects{group=\"\",resource=\"secrets\"} " + (objects + 1));
   }
 
   /// Adds up a figure of a resource in a list.
   private static long figure(String path, String list, String resource, String name) {
-    return node.get("/binnacle/" + path).body().items(list).stream()
+    return server.get("/binnacle/" + path).body().items(list).stream()
         .map(ObjectValue.class::cast)
         .filter(row -> row.text("resource").orElseThrow().equals(resource))
         .mapToLong(row -> row.integer(name).orElseThrow())

@@ -108,8 +108,8 @@ class EncryptionOnServerTest {
     return Sha256.hex(content);
   }
 
-  private static Answer create(MemberServer node, String name, String value) {
-    return node.send(
+  private static Answer create(MemberServer server, String name, String value) {
+    return server.send(
         "POST " + SECRETS,
         "{\"metadata\": {\"name\": \"%s\"}, \"stringData\": {\"k\": \"%s\"}}"
             .formatted(name, value));
@@ -125,8 +125,8 @@ class EncryptionOnServerTest {
   }
 
   /// The values of the Secrets by their names.
-  private static Map<String, String> list(MemberServer node) {
-    Answer list = node.get(SECRETS);
+  private static Map<String, String> list(MemberServer server) {
+    Answer list = server.get(SECRETS);
     assertThat(list.code()).as(list.text()).isEqualTo(200);
     return list.body().items("items").stream()
         .map(ObjectValue.class::cast)
@@ -142,10 +142,10 @@ class EncryptionOnServerTest {
   }
 
   /// Asks for passes until one is complete, as `secrets reencrypt` does.
-  private static void reencrypt(MemberServer node) {
+  private static void reencrypt(MemberServer server) {
     Answer pass;
     do {
-      pass = node.send("POST /binnacle/reencrypt", "{}");
+      pass = server.send("POST /binnacle/reencrypt", "{}");
       assertThat(pass.code()).as(pass.text()).isEqualTo(200);
     } while (!pass.body().has("purge"));
   }
@@ -162,18 +162,19 @@ class EncryptionOnServerTest {
     private final Future<?> running;
     private volatile boolean stopped;
 
-    Writer(MemberServer node, String prefix, ExecutorService threads) {
-      running = threads.submit(() -> write(node, prefix));
+    Writer(MemberServer server, String prefix, ExecutorService threads) {
+      running = threads.submit(() -> write(server, prefix));
     }
 
-    private void write(MemberServer node, String prefix) {
+    private void write(MemberServer server, String prefix) {
       for (int i = 0; !stopped; i++) {
         String name = prefix + i % OBJECTS;
         String value = "v" + i;
         Answer answer =
             i < OBJECTS
-                ? create(node, name, value)
-                : node.merge(SECRETS + "/" + name, "{\"stringData\": {\"k\": \"" + value + "\"}}");
+                ? create(server, name, value)
+                : server.merge(
+                    SECRETS + "/" + name, "{\"stringData\": {\"k\": \"" + value + "\"}}");
         assertThat(answer.code()).as(answer.text()).isEqualTo(i < OBJECTS ? 201 : 200);
         written.add(name + "=" + value);
         newest.put(name, value);
@@ -218,11 +219,11 @@ class EncryptionOnServerTest {
     start(withFile(Optional.empty())).close();
     var _ = configureFor("configmaps", NEW);
 
-    try (MemberServer node = start(withFile(Optional.empty()))) {
-      assertThat(node.get("/api/v1/namespaces/kube-system/configmaps").text())
+    try (MemberServer server = start(withFile(Optional.empty()))) {
+      assertThat(server.get("/api/v1/namespaces/kube-system/configmaps").text())
           .contains("the object is encrypted with the aescbc key");
-      assertThat(create(node, "a", "b").code()).isEqualTo(201);
-      assertThat(node.get("/readyz").code()).isEqualTo(200);
+      assertThat(create(server, "a", "b").code()).isEqualTo(201);
+      assertThat(server.get("/readyz").code()).isEqualTo(200);
     }
   }
 
@@ -231,12 +232,12 @@ class EncryptionOnServerTest {
     var _ = configure(OLD);
     Map<String, String> expected = new HashMap<>(Map.of("idle", "first", "end", "last"));
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        MemberServer node = start(withFile(Optional.empty()));
-        Stream<String> watch = node.watch(SECRETS + "?watch=true")) {
+        MemberServer server = start(withFile(Optional.empty()));
+        Stream<String> watch = server.watch(SECRETS + "?watch=true")) {
       Future<Set<String>> watched = threads.submit(() -> watched(watch));
-      assertThat(create(node, "idle", "first").code()).isEqualTo(201);
+      assertThat(create(server, "idle", "first").code()).isEqualTo(201);
       List<Writer> writers =
-          List.of(new Writer(node, "a", threads), new Writer(node, "b", threads));
+          List.of(new Writer(server, "a", threads), new Writer(server, "b", threads));
       awaitWrites(writers);
       assertThat(stored())
           .isNotEmpty()
@@ -248,11 +249,11 @@ class EncryptionOnServerTest {
       } while (stored().stream().noneMatch(value -> value.startsWith(WITH_NEW)));
       // No write with the old key is under way after these.
       awaitWrites(writers);
-      reencrypt(node);
+      reencrypt(server);
       String hash = configure(NEW);
       do {
         awaitWrites(writers);
-      } while (!node.get("/metrics").text().contains(hash));
+      } while (!server.get("/metrics").text().contains(hash));
       awaitWrites(writers);
 
       for (Writer writer : writers) {
@@ -260,54 +261,54 @@ class EncryptionOnServerTest {
         var _ = writer.running.get();
         expected.putAll(writer.newest);
       }
-      assertThat(create(node, "end", "last").code()).isEqualTo(201);
+      assertThat(create(server, "end", "last").code()).isEqualTo(201);
       Set<String> seen = watched.get();
       writers.forEach(writer -> assertThat(writer.written).allMatch(seen::contains));
-      assertThat(list(node)).isEqualTo(expected);
+      assertThat(list(server)).isEqualTo(expected);
     }
     assertThat(stored()).hasSize(expected.size()).allMatch(value -> value.startsWith(WITH_NEW));
-    try (MemberServer node = start(withFile(Optional.empty()))) {
-      assertThat(list(node)).isEqualTo(expected);
+    try (MemberServer server = start(withFile(Optional.empty()))) {
+      assertThat(list(server)).isEqualTo(expected);
     }
   }
 
   @Test
   void secretsPassToAKeyProviderAndFromItWithoutBeingStoredInPlainText() throws Exception {
     Map<String, String> expected = Map.of("s", "value");
-    try (MemberServer node =
+    try (MemberServer server =
         start(
             new EncryptionOptions(
                 Optional.empty(),
                 /* automaticReload= */ false,
                 /* encryptsSecrets= */ true,
                 Optional.empty()))) {
-      assertThat(create(node, "s", "value").code()).isEqualTo(201);
+      assertThat(create(server, "s", "value").code()).isEqualTo(201);
     }
     assertThat(stored()).singleElement().asString().startsWith("k8s:enc:secretbox:v1:key-");
 
-    try (MemberServer node =
+    try (MemberServer server =
         start(
             new EncryptionOptions(
                 Optional.empty(),
                 /* automaticReload= */ false,
                 /* encryptsSecrets= */ false,
                 KEY_PROVIDER))) {
-      assertThat(list(node)).isEqualTo(expected);
-      reencrypt(node);
-      hasTheDocumentedMetrics(node);
+      assertThat(list(server)).isEqualTo(expected);
+      reencrypt(server);
+      hasTheDocumentedMetrics(server);
     }
     assertThat(stored()).singleElement().asString().startsWith("k8s:enc:kms:v2:my-keys:");
 
     var _ = configure(NEW, "{kms: {apiVersion: v2, name: my-keys}}");
-    try (MemberServer node = start(withFile(KEY_PROVIDER))) {
-      assertThat(list(node)).isEqualTo(expected);
-      reencrypt(node);
+    try (MemberServer server = start(withFile(KEY_PROVIDER))) {
+      assertThat(list(server)).isEqualTo(expected);
+      reencrypt(server);
     }
     assertThat(stored()).singleElement().asString().startsWith(WITH_NEW);
   }
 
-  private static void hasTheDocumentedMetrics(MemberServer node) throws Exception {
-    String scrape = node.get("/metrics").text();
+  private static void hasTheDocumentedMetrics(MemberServer server) throws Exception {
+    String scrape = server.get("/metrics").text();
     String docs = Files.readString(Checkout.resolve("docs/security/encryption.md"));
     List<MatchResult> metrics = METRIC.matcher(docs).results().toList();
     assertThat(metrics).hasSize(4);
@@ -332,13 +333,13 @@ class EncryptionOnServerTest {
           configure(
               "{kms: {apiVersion: v2, name: vault, timeout: 1m, endpoint: '%s'}}"
                   .formatted(plugin.endpoint()));
-      try (MemberServer node = start(withFile(Optional.empty()))) {
-        assertThat(create(node, "s", "value").code()).isEqualTo(201);
+      try (MemberServer server = start(withFile(Optional.empty()))) {
+        assertThat(create(server, "s", "value").code()).isEqualTo(201);
       }
       assertThat(stored()).singleElement().asString().startsWith("k8s:enc:kms:v2:vault:");
-      try (MemberServer node = start(withFile(Optional.empty()))) {
-        assertThat(list(node)).isEqualTo(Map.of("s", "value"));
-        assertThat(node.get("/readyz?verbose").text()).contains("[+]kms-providers ok");
+      try (MemberServer server = start(withFile(Optional.empty()))) {
+        assertThat(list(server)).isEqualTo(Map.of("s", "value"));
+        assertThat(server.get("/readyz?verbose").text()).contains("[+]kms-providers ok");
       }
     }
   }

@@ -46,38 +46,40 @@ final class FlowControlOnServerTest {
     }
   }
 
-  private static Optional<String> dangling(MemberServer node) {
-    return node.get(API + "flowschemas/visitors").body().items("status", "conditions").stream()
+  private static Optional<String> dangling(MemberServer server) {
+    return server.get(API + "flowschemas/visitors").body().items("status", "conditions").stream()
         .flatMap(condition -> ((ObjectValue) condition).text("status").stream())
         .findFirst();
   }
 
   @Test
   void aSchemaIsInForceAsSoonAsItsLevelExists() throws Exception {
-    try (MemberServer node = new MemberServer("a", store, scratch).ready()) {
+    try (MemberServer server = new MemberServer("a", store, scratch).ready()) {
       String uid =
-          node.send("POST " + API + "flowschemas", SCHEMA)
+          server
+              .send("POST " + API + "flowschemas", SCHEMA)
               .body()
               .text("metadata", "uid")
               .orElseThrow();
-      await(() -> dangling(node).equals(Optional.of("True")));
-      assertThat(node.ask("/version").header("X-Kubernetes-PF-FlowSchema-UID"))
+      await(() -> dangling(server).equals(Optional.of("True")));
+      assertThat(server.ask("/version").header("X-Kubernetes-PF-FlowSchema-UID"))
           .isNotEmpty()
           .isNotEqualTo(uid);
 
       String levelUid =
-          node.send("POST " + API + "prioritylevelconfigurations", LEVEL)
+          server
+              .send("POST " + API + "prioritylevelconfigurations", LEVEL)
               .body()
               .text("metadata", "uid")
               .orElseThrow();
-      await(() -> dangling(node).equals(Optional.of("False")));
-      MemberServer.Answer answer = node.ask("/version");
+      await(() -> dangling(server).equals(Optional.of("False")));
+      MemberServer.Answer answer = server.ask("/version");
       assertThat(answer.header("X-Kubernetes-PF-FlowSchema-UID")).isEqualTo(uid);
       assertThat(answer.header("X-Kubernetes-PF-PriorityLevel-UID")).isEqualTo(levelUid);
 
-      assertThat(node.get("/debug/api_priority_and_fairness/dump_priority_levels").text())
+      assertThat(server.get("/debug/api_priority_and_fairness/dump_priority_levels").text())
           .containsPattern("lobby, +0, +true, +false, +0, +0, +1, +0, +0, +0\n");
-      assertThat(node.get("/metrics").text())
+      assertThat(server.get("/metrics").text())
           .contains(
               "apiserver_flowcontrol_dispatched_requests_total"
                   + "{flow_schema=\"visitors\",priority_level=\"lobby\"} 1.0");

@@ -51,8 +51,9 @@ class HealthTest {
     store.close();
   }
 
-  private static List<String> checks(MemberServer node, String endpoint) {
-    return node.get("/" + endpoint + "?verbose")
+  private static List<String> checks(MemberServer server, String endpoint) {
+    return server
+        .get("/" + endpoint + "?verbose")
         .text()
         .lines()
         .filter(line -> line.startsWith("[+]"))
@@ -62,26 +63,26 @@ class HealthTest {
 
   @Test
   void theChecksOfKubeApiserverAreThereInItsOrder() throws Exception {
-    try (MemberServer node = new MemberServer("a", store, scratch).ready()) {
-      List<String> live = checks(node, "livez");
+    try (MemberServer server = new MemberServer("a", store, scratch).ready()) {
+      List<String> live = checks(server, "livez");
       assertThat(live).startsWith("ping", "log", "etcd").endsWith(HOOKS.toArray(String[]::new));
-      List<String> ready = checks(node, "readyz");
+      List<String> ready = checks(server, "readyz");
       assertThat(ready)
           .containsSubsequence("ping", "log", "etcd", "etcd-readiness", "informer-sync")
           .containsSubsequence(HOOKS)
           .endsWith("storage", "quorum", "watch-cache", "bootstrap", "shutdown")
           .doesNotHaveDuplicates();
       for (String check : ready) {
-        assertThat(node.get("/readyz/" + check).text()).as(check).isEqualTo("ok");
+        assertThat(server.get("/readyz/" + check).text()).as(check).isEqualTo("ok");
       }
-      assertThat(checks(node, "healthz"))
+      assertThat(checks(server, "healthz"))
           .contains("etcd", "storage", "bootstrap")
           .containsSubsequence(HOOKS)
           .doesNotContain("etcd-readiness", "informer-sync", "shutdown");
-      assertThat(node.get("/metrics/slis").text())
+      assertThat(server.get("/metrics/slis").text())
           .contains("kubernetes_healthcheck{name=\"etcd\",type=\"livez\"} 1.0")
           .contains("process_start_time_seconds");
-      assertThat(node.get("/metrics").text())
+      assertThat(server.get("/metrics").text())
           .contains("etcd_server_has_leader 1.0")
           .contains("etcd_server_leader_changes_seen_total")
           .contains("apiserver_current_inflight_requests{request_kind=\"readOnly\"}");
@@ -92,13 +93,13 @@ class HealthTest {
   void whatWaitsForAQuorumIsNotFinishedAndNoReasonToRestart() throws Exception {
     StoreMember member = store.member("a");
     member.cutOff = true;
-    try (MemberServer node = new MemberServer(member, scratch)) {
+    try (MemberServer server = new MemberServer(member, scratch)) {
       String hook = "/poststarthook/bootstrap-controller";
-      assertThat(node.get("/readyz" + hook).text())
+      assertThat(server.get("/readyz" + hook).text())
           .isEqualTo("internal server error: not finished\n");
-      assertThat(node.get("/readyz/etcd").code()).isEqualTo(500);
-      assertThat(node.get("/livez" + hook).text()).isEqualTo("ok");
-      assertThat(node.ask("/livez").text()).isEqualTo("ok");
+      assertThat(server.get("/readyz/etcd").code()).isEqualTo(500);
+      assertThat(server.get("/livez" + hook).text()).isEqualTo("ok");
+      assertThat(server.ask("/livez").text()).isEqualTo("ok");
     }
   }
 

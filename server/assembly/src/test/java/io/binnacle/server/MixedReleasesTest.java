@@ -53,14 +53,14 @@ class MixedReleasesTest {
             /* automaticReload= */ false,
             /* encryptsSecrets= */ true,
             Optional.empty());
-    try (MemberServer node =
+    try (MemberServer server =
         new MemberServer(
             store.member("a"),
             directory,
             ControllerOptions.none(),
             encryption,
             AuditOptions.NONE)) {
-      assertThatThrownBy(node::ready)
+      assertThatThrownBy(server::ready)
           .hasMessage("--encrypt-secrets: the feature encryption" + REFUSAL);
     }
     assertThat(directory.resolve("pki/secrets-encryption.yaml")).doesNotExist();
@@ -92,8 +92,8 @@ class MixedReleasesTest {
   void aFeatureOfALaterReleaseRefusesTheStart() throws Exception {
     Change record = new Change.Put(Bytes.utf8("/binnacle/features/sails"), Bytes.utf8("9"), 0);
     var _ = store.state.commit(new Commit(List.of(), List.of(record), Deadline.usual()));
-    try (MemberServer node = new MemberServer(store.member("a"), directory)) {
-      assertThatThrownBy(node::ready)
+    try (MemberServer server = new MemberServer(store.member("a"), directory)) {
+      assertThatThrownBy(server::ready)
           .hasMessageContaining(
               "the store uses features that this release does not support (sails)");
     }
@@ -116,20 +116,20 @@ class MixedReleasesTest {
         """;
     String create = "POST /apis/example.com/v1/boats";
     otherMemberRuns(Optional.of(Release.FIRST));
-    try (MemberServer node = new MemberServer(store.member("a"), directory).ready()) {
+    try (MemberServer server = new MemberServer(store.member("a"), directory).ready()) {
       String definitions = "POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-      assertThat(node.send(definitions, definition).code()).isEqualTo(201);
-      MemberServer.Answer refused = node.send(create, boat);
+      assertThat(server.send(definitions, definition).code()).isEqualTo(201);
+      MemberServer.Answer refused = server.send(create, boat);
       assertThat(refused.code()).isEqualTo(503);
       assertThat(refused.body().text("message")).contains("the feature custom-resources" + REFUSAL);
 
       otherMemberRuns(Optional.empty());
       SharedStore.eventually(
           "the members are asked again",
-          () -> node.send(create + "?dryRun=All", boat).code() == 201);
+          () -> server.send(create + "?dryRun=All", boat).code() == 201);
       assertThat(features.inUse()).isEmpty();
-      assertThat(node.send(create, boat).code()).isEqualTo(201);
-      assertThat(node.get("/binnacle/status").text())
+      assertThat(server.send(create, boat).code()).isEqualTo(201);
+      assertThat(server.get("/binnacle/status").text())
           .contains("\"featuresInUse\":[\"custom-resources\"]", "\"knownFeatures\":[");
     }
   }

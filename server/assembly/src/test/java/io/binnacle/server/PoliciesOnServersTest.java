@@ -18,22 +18,22 @@ class PoliciesOnServersTest {
   private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
   private final SharedStore store = new SharedStore();
-  private final List<MemberServer> nodes = new ArrayList<>();
+  private final List<MemberServer> servers = new ArrayList<>();
   @TempDir private Path scratch;
 
   @BeforeEach
   void start() throws Exception {
     for (String name : List.of("a", "b", "c")) {
-      nodes.add(new MemberServer(name, store, scratch));
+      servers.add(new MemberServer(name, store, scratch));
     }
-    for (MemberServer node : nodes) {
-      node.ready();
+    for (MemberServer server : servers) {
+      server.ready();
     }
   }
 
   @AfterEach
   void stop() {
-    nodes.reversed().forEach(MemberServer::close);
+    servers.reversed().forEach(MemberServer::close);
     store.close();
   }
 
@@ -47,44 +47,45 @@ class PoliciesOnServersTest {
         .formatted(expression, message);
   }
 
-  private static void create(MemberServer node, String path, String body) {
-    assertThat(node.send("POST " + path, body).code()).isEqualTo(201);
+  private static void create(MemberServer server, String path, String body) {
+    assertThat(server.send("POST " + path, body).code()).isEqualTo(201);
   }
 
-  /// Waits until each node refuses a ConfigMap with a message.
+  /// Waits until each server refuses a ConfigMap with a message.
   private void awaitRefusals(String message) {
-    for (MemberServer node : nodes) {
+    for (MemberServer server : servers) {
       eventually(
           message,
           () ->
-              node.send("POST " + MAPS + "?dryRun=All", "{\"metadata\": {\"name\": \"one\"}}")
+              server
+                  .send("POST " + MAPS + "?dryRun=All", "{\"metadata\": {\"name\": \"one\"}}")
                   .text()
                   .contains(message));
     }
   }
 
   @Test
-  void changedPolicyComesIntoForceOnEveryNode() {
-    create(nodes.get(0), POLICIES, policy("false", "first"));
+  void changedPolicyAppliesOnEveryServer() {
+    create(servers.get(0), POLICIES, policy("false", "first"));
     create(
-        nodes.get(1),
+        servers.get(1),
         GROUP + "validatingadmissionpolicybindings",
         """
         {"metadata": {"name": "one"}, "spec": {"policyName": "one", "validationActions": ["Deny"]}}
         """);
     awaitRefusals("denied request: first");
-    nodes.get(2).merge(POLICIES + "/one", policy("1 > 2", "second"));
+    servers.get(2).merge(POLICIES + "/one", policy("1 > 2", "second"));
     awaitRefusals("denied request: second");
   }
 
   @Test
   void leaderAloneWritesTypeErrorsIntoTheStatus() {
-    create(nodes.get(1), POLICIES, policy("object.none == 1", "no"));
+    create(servers.get(1), POLICIES, policy("object.none == 1", "no"));
     List<ObjectValue> found = new ArrayList<>();
     eventually(
         "the status has warnings",
         () -> {
-          found.add(nodes.get(2).get(POLICIES + "/one").body());
+          found.add(servers.get(2).get(POLICIES + "/one").body());
           return found.getLast().integer("status", "observedGeneration").isPresent();
         });
     assertThat(found.getLast().items("status", "typeChecking", "expressionWarnings")).hasSize(1);

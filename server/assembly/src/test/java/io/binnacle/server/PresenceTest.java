@@ -42,16 +42,16 @@ class PresenceTest {
     return ports;
   }
 
-  private static Set<Long> published(MemberServer node) {
-    Set<Long> ports = ports(node.get(ENDPOINTS).body().items("subsets"));
-    Set<Long> slices = ports(node.get(SLICES).body().items("items"));
+  private static Set<Long> published(MemberServer server) {
+    Set<Long> ports = ports(server.get(ENDPOINTS).body().items("subsets"));
+    Set<Long> slices = ports(server.get(SLICES).body().items("items"));
     return ports.equals(slices) ? ports : Set.of();
   }
 
-  private static Set<Long> portsOf(MemberServer... nodes) {
+  private static Set<Long> portsOf(MemberServer... servers) {
     Set<Long> ports = new TreeSet<>();
-    for (MemberServer node : nodes) {
-      ports.add((long) node.server.address().getPort());
+    for (MemberServer server : servers) {
+      ports.add((long) server.server.address().getPort());
     }
     return ports;
   }

@@ -27,22 +27,22 @@ class SeveralServersTest {
   private static final String SERVICES = "/api/v1/namespaces/default/services";
 
   private final SharedStore store = new SharedStore();
-  private final List<MemberServer> nodes = new ArrayList<>();
+  private final List<MemberServer> servers = new ArrayList<>();
   @TempDir private Path scratch;
 
   @AfterEach
   void stop() {
-    nodes.reversed().forEach(MemberServer::close);
+    servers.reversed().forEach(MemberServer::close);
     store.close();
   }
 
   /// Servers that start at once over an empty store.
   private void start(String... names) throws Exception {
     for (String name : names) {
-      nodes.add(new MemberServer(name, store, scratch));
+      servers.add(new MemberServer(name, store, scratch));
     }
-    for (MemberServer node : nodes) {
-      node.ready();
+    for (MemberServer server : servers) {
+      server.ready();
     }
   }
 
@@ -58,11 +58,11 @@ class SeveralServersTest {
   @Test
   void serversThatStartAtOnceMakeTheSystemsObjectsOnce() throws Exception {
     start("a", "b", "c");
-    for (MemberServer node : nodes) {
-      assertThat(node.get("/readyz").code()).isEqualTo(200);
-      ObjectValue service = node.get(SERVICES + "/kubernetes").body();
+    for (MemberServer server : servers) {
+      assertThat(server.get("/readyz").code()).isEqualTo(200);
+      ObjectValue service = server.get(SERVICES + "/kubernetes").body();
       assertThat(service.text("spec", "clusterIP")).contains("10.96.0.1");
-      assertThat(node.get("/api/v1/namespaces").body().items("items")).hasSize(4);
+      assertThat(server.get("/api/v1/namespaces").body().items("items")).hasSize(4);
     }
   }
 
@@ -70,8 +70,8 @@ class SeveralServersTest {
   void whatOneServerAcknowledgedEveryOtherShows() throws Exception {
     start("a", "b");
     for (int i = 0; i < 50; i++) {
-      MemberServer writer = nodes.get(i % 2);
-      MemberServer reader = nodes.get((i + 1) % 2);
+      MemberServer writer = servers.get(i % 2);
+      MemberServer reader = servers.get((i + 1) % 2);
       assertThat(writer.send("POST " + MAPS, map("m" + i)).code()).isEqualTo(201);
       assertThat(reader.get(MAPS + "/m" + i).code()).isEqualTo(200);
     }
@@ -80,8 +80,8 @@ class SeveralServersTest {
   @Test
   void everyServerDescribesACustomResourceEqually() throws Exception {
     start("a", "b");
-    MemberServer a = nodes.getFirst();
-    MemberServer b = nodes.getLast();
+    MemberServer a = servers.getFirst();
+    MemberServer b = servers.getLast();
     String definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     a.send(
         "POST " + definitions,
@@ -106,8 +106,8 @@ class SeveralServersTest {
     assertThat(a.get("/openapi/v3").text()).isEqualTo(b.get("/openapi/v3").text());
   }
 
-  private static String description(MemberServer node) {
-    Answer document = node.get("/openapi/v3/apis/example.com/v1");
+  private static String description(MemberServer server) {
+    Answer document = server.get("/openapi/v3/apis/example.com/v1");
     return document.code() == 404
         ? ""
         : document
@@ -123,20 +123,20 @@ class SeveralServersTest {
     Set<String> ports = new HashSet<>();
     ConcurrentLinkedQueue<Answer> answers = new ConcurrentLinkedQueue<>();
     List<Thread> writers = new ArrayList<>();
-    for (MemberServer node : nodes) {
+    for (MemberServer server : servers) {
       writers.add(
           Thread.startVirtualThread(
               () -> {
                 for (int i = 0; i < 40; i++) {
                   answers.add(
-                      node.send(
+                      server.send(
                           "POST " + SERVICES,
                           """
                           {"apiVersion":"v1","kind":"Service","metadata":{"generateName":"s-"},
                           "spec":{"type":"NodePort","ports":[{"port":80}]}}\
                           """));
                   // A range of its own for whoever asks for one address.
-                  node.send(
+                  server.send(
                       "POST " + SERVICES,
                       """
                       {"apiVersion":"v1","kind":"Service","metadata":{"generateName":"t-"},
@@ -150,7 +150,7 @@ class SeveralServersTest {
       writer.join();
     }
     assertThat(answers).extracting(Answer::code).containsOnly(201);
-    List<Value> services = nodes.getFirst().get(SERVICES).body().items("items");
+    List<Value> services = servers.getFirst().get(SERVICES).body().items("items");
     for (Value value : services) {
       ObjectValue service = (ObjectValue) value;
       String address = service.text("spec", "clusterIP").orElseThrow();
@@ -169,8 +169,8 @@ class SeveralServersTest {
   @Test
   void aListAndAWatchGoOnAtAnotherServer() throws Exception {
     start("a", "b");
-    MemberServer a = nodes.getFirst();
-    MemberServer b = nodes.getLast();
+    MemberServer a = servers.getFirst();
+    MemberServer b = servers.getLast();
     for (int i = 0; i < 5; i++) {
       a.send("POST " + MAPS, map("m" + i));
     }
@@ -197,7 +197,7 @@ class SeveralServersTest {
   @Test
   void aVersionThatIsYetToArriveIsWaitedFor() throws Exception {
     start("a", "b");
-    MemberServer b = nodes.getLast();
+    MemberServer b = servers.getLast();
     long next = Long.parseLong(version(b.get(MAPS).body())) + 1_000;
 
     try (Stream<String> lines = b.watch(MAPS + "?watch=1&resourceVersion=" + next)) {
@@ -207,7 +207,7 @@ class SeveralServersTest {
       assertThat(ahead.body().text("message").orElse(""))
           .startsWith("Timeout: Too large resource version: " + next + ", current: ");
 
-      MemberServer a = nodes.getFirst();
+      MemberServer a = servers.getFirst();
       String made = "";
       for (int i = 0; made.isEmpty() || Long.parseLong(made) <= next; i++) {
         made = version(a.send("POST " + MAPS, map("m" + i)).body());
@@ -222,8 +222,8 @@ class SeveralServersTest {
   void theServerThatLeadsEmptiesNamespacesAndAnotherTakesOver() throws Exception {
     store.leader = Optional.of("nobody");
     start("a", "b");
-    MemberServer a = nodes.getFirst();
-    MemberServer b = nodes.getLast();
+    MemberServer a = servers.getFirst();
+    MemberServer b = servers.getLast();
     a.send(
         "POST /api/v1/namespaces",
         "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"n\"}}");

@@ -30,22 +30,22 @@ class StoreWithoutMembersTest {
           List.of());
 
   private final SharedStore store = new SharedStore();
-  private final List<MemberServer> nodes = new ArrayList<>();
+  private final List<MemberServer> servers = new ArrayList<>();
   @TempDir private Path scratch;
 
   @AfterEach
   void stop() {
-    nodes.reversed().forEach(MemberServer::close);
+    servers.reversed().forEach(MemberServer::close);
     store.close();
   }
 
   private MemberServer start(String name) throws Exception {
     StoreMember member = store.member(name);
     member.replicated = false;
-    MemberServer node =
+    MemberServer server =
         new MemberServer(member, Files.createDirectories(scratch.resolve(name)), CONTROLLERS);
-    nodes.add(node);
-    return node.ready();
+    servers.add(server);
+    return server.ready();
   }
 
   private void copyAuthority(String from, String to) throws Exception {
@@ -55,8 +55,8 @@ class StoreWithoutMembersTest {
     }
   }
 
-  private static String holder(MemberServer node) {
-    return node.get(LEASE).body().text("spec", "holderIdentity").orElse("");
+  private static String holder(MemberServer server) {
+    return server.get(LEASE).body().text("spec", "holderIdentity").orElse("");
   }
 
   @Test

@@ -38,31 +38,31 @@ class WithoutQuorumTest {
   void aServerThatStartsWithoutOneListensAndWaits() throws Exception {
     StoreMember member = store.member("a");
     member.cutOff = true;
-    try (MemberServer node = new MemberServer(member, scratch)) {
-      assertThat(node.ask("/livez").code()).isEqualTo(200);
-      assertThat(node.ask("/version").code()).isEqualTo(200);
-      assertThat(node.ask("/readyz").code()).isEqualTo(500);
-      assertThat(node.ask("/readyz/quorum").code()).as("it tells the reason").isEqualTo(403);
-      assertThat(node.get("/readyz/quorum").text())
+    try (MemberServer server = new MemberServer(member, scratch)) {
+      assertThat(server.ask("/livez").code()).isEqualTo(200);
+      assertThat(server.ask("/version").code()).isEqualTo(200);
+      assertThat(server.ask("/readyz").code()).isEqualTo(500);
+      assertThat(server.ask("/readyz/quorum").code()).as("it tells the reason").isEqualTo(403);
+      assertThat(server.get("/readyz/quorum").text())
           .isEqualTo("internal server error: " + REASON + "\n");
-      assertThat(node.ask("/readyz?verbose").text())
+      assertThat(server.ask("/readyz?verbose").text())
           .contains("[-]quorum failed: reason withheld\n", "[-]watch-cache failed");
-      assertThat(node.get("/apis/apps/v1").code()).isEqualTo(200);
-      assertThat(node.ask(MAPS).code()).isEqualTo(403);
+      assertThat(server.get("/apis/apps/v1").code()).isEqualTo(200);
+      assertThat(server.ask(MAPS).code()).isEqualTo(403);
       for (String path : List.of(MAPS, MAPS + "?resourceVersion=0", MAPS + "?watch=1")) {
-        Answer answer = node.get(path);
+        Answer answer = server.get(path);
         assertThat(answer.code()).isEqualTo(503);
         // Retry-After depends on the time since startup; see StartupErrorsTest.
         assertThat(answer.body().text("reason")).contains("ServiceUnavailable");
       }
 
       member.cutOff = false;
-      node.ready();
-      assertThat(node.get("/readyz?verbose").text())
+      server.ready();
+      assertThat(server.get("/readyz?verbose").text())
           .contains("[+]quorum ok\n")
           .endsWith("readyz check passed\n");
-      assertThat(node.ask("/readyz").code()).isEqualTo(403);
-      assertThat(node.send("POST " + MAPS, map("m")).code()).isEqualTo(201);
+      assertThat(server.ask("/readyz").code()).isEqualTo(403);
+      assertThat(server.send("POST " + MAPS, map("m")).code()).isEqualTo(201);
     }
   }
 
@@ -77,95 +77,95 @@ class WithoutQuorumTest {
   void aStoreWhoseStartIsCutShortByTheStopIsNoFailure() throws Exception {
     StoreMember member = store.member("a");
     member.startsForever = true;
-    MemberServer node = new MemberServer(member, scratch);
+    MemberServer server = new MemberServer(member, scratch);
     assertThat(member.startBegun.await(60, TimeUnit.SECONDS)).isTrue();
-    stopsCleanly(node);
+    stopsCleanly(server);
   }
 
-  private static void stopsCleanly(MemberServer node) throws Exception {
+  private static void stopsCleanly(MemberServer server) throws Exception {
     CompletableFuture<Boolean> ready = new CompletableFuture<>();
     Thread.startVirtualThread(
         () -> {
           try {
-            ready.complete(node.server.awaitReady());
+            ready.complete(server.server.awaitReady());
           } catch (Exception e) {
             ready.completeExceptionally(e);
           }
         });
-    node.close();
+    server.close();
     assertThat(ready.get(60, TimeUnit.SECONDS)).isFalse();
-    assertThat(node.server.awaitStop()).isTrue();
+    assertThat(server.server.awaitStop()).isTrue();
   }
 
   @Test
   void writesAndConsistentReadsFailAtOnceAndTheRestGoesOn() throws Exception {
-    try (MemberServer node = new MemberServer("a", store, scratch).ready();
+    try (MemberServer server = new MemberServer("a", store, scratch).ready();
         MemberServer other = new MemberServer("b", store, scratch).ready()) {
-      assertThat(node.send("POST " + MAPS, map("before")).code()).isEqualTo(201);
+      assertThat(server.send("POST " + MAPS, map("before")).code()).isEqualTo(201);
       long version =
-          Long.parseLong(node.get(MAPS).body().text("metadata", "resourceVersion").orElseThrow());
-      node.member.cutOff = true;
+          Long.parseLong(server.get(MAPS).body().text("metadata", "resourceVersion").orElseThrow());
+      server.member.cutOff = true;
 
       for (Answer answer :
           List.of(
-              node.get(MAPS),
-              node.get(MAPS + "/before"),
-              node.send("POST " + MAPS, map("refused")),
-              node.send("DELETE " + MAPS + "/before", ""))) {
+              server.get(MAPS),
+              server.get(MAPS + "/before"),
+              server.send("POST " + MAPS, map("refused")),
+              server.send("DELETE " + MAPS + "/before", ""))) {
         assertThat(answer.code()).isEqualTo(503);
         assertThat(answer.retryAfter()).isEqualTo("1");
         assertThat(answer.body().text("reason")).contains("ServiceUnavailable");
         assertThat(answer.body().text("message").orElse("")).contains(REASON);
       }
 
-      assertThat(node.get(MAPS + "?resourceVersion=0").body().items("items")).isNotEmpty();
-      assertThat(node.get(MAPS + "/before?resourceVersion=0").code()).isEqualTo(200);
-      assertThat(node.get(MAPS + "?resourceVersion=" + version).code()).isEqualTo(200);
-      assertThat(node.get("/livez").code()).isEqualTo(200);
-      assertThat(node.get("/version").code()).isEqualTo(200);
-      assertThat(node.get("/api/v1").code()).isEqualTo(200);
-      assertThat(node.get("/openapi/v3").code()).isEqualTo(200);
-      assertThat(node.get("/readyz").code()).isEqualTo(500);
-      assertThat(node.get("/readyz/quorum").text()).contains(REASON);
-      assertThat(node.get("/livez/quorum").code()).isEqualTo(404);
+      assertThat(server.get(MAPS + "?resourceVersion=0").body().items("items")).isNotEmpty();
+      assertThat(server.get(MAPS + "/before?resourceVersion=0").code()).isEqualTo(200);
+      assertThat(server.get(MAPS + "?resourceVersion=" + version).code()).isEqualTo(200);
+      assertThat(server.get("/livez").code()).isEqualTo(200);
+      assertThat(server.get("/version").code()).isEqualTo(200);
+      assertThat(server.get("/api/v1").code()).isEqualTo(200);
+      assertThat(server.get("/openapi/v3").code()).isEqualTo(200);
+      assertThat(server.get("/readyz").code()).isEqualTo(500);
+      assertThat(server.get("/readyz/quorum").text()).contains(REASON);
+      assertThat(server.get("/livez/quorum").code()).isEqualTo(404);
 
-      try (Stream<String> lines = node.watch(MAPS + "?watch=1&resourceVersion=" + version)) {
+      try (Stream<String> lines = server.watch(MAPS + "?watch=1&resourceVersion=" + version)) {
         assertThat(other.send("POST " + MAPS, map("after")).code()).isEqualTo(201);
         Iterator<String> frames = lines.iterator();
         assertThat(frames.next()).contains("\"type\":\"ADDED\"", "\"name\":\"after\"");
       }
 
-      node.member.cutOff = false;
-      assertThat(node.get("/readyz").code()).isEqualTo(200);
-      assertThat(node.get(MAPS + "/after").code()).isEqualTo(200);
+      server.member.cutOff = false;
+      assertThat(server.get("/readyz").code()).isEqualTo(200);
+      assertThat(server.get(MAPS + "/after").code()).isEqualTo(200);
     }
   }
 
   @Test
   void anUnknownOutcomeIsToldAndNotToBeRepeated() throws Exception {
-    try (MemberServer node = new MemberServer("a", store, scratch).ready()) {
-      node.member.answersLost = Optional.of("/configmaps/");
-      Answer answer = node.send("POST " + MAPS, map("m"));
+    try (MemberServer server = new MemberServer("a", store, scratch).ready()) {
+      server.member.answersLost = Optional.of("/configmaps/");
+      Answer answer = server.send("POST " + MAPS, map("m"));
       assertThat(answer.code()).isEqualTo(504);
       assertThat(answer.retryAfter()).isEmpty();
       assertThat(answer.body().text("reason")).contains("Timeout");
       assertThat(answer.body().text("message").orElse(""))
           .contains("the outcome of the request is unknown");
-      assertThat(node.get(MAPS + "/m").code()).isEqualTo(200);
+      assertThat(server.get(MAPS + "/m").code()).isEqualTo(200);
     }
   }
 
   @Test
   void aMemberThatLagsIsNotReady() throws Exception {
-    try (MemberServer node = new MemberServer("a", store, scratch).ready()) {
-      node.member.lag = StorageHealthChecks.LARGEST_LAG;
-      assertThat(node.get("/readyz").code()).isEqualTo(200);
-      node.member.lag = StorageHealthChecks.LARGEST_LAG.plus(Duration.ofMillis(1));
-      assertThat(node.get("/readyz/quorum").text()).contains("5001 ms behind the leader");
-      assertThat(node.get("/readyz").code()).isEqualTo(500);
-      assertThat(node.get("/livez").code()).isEqualTo(200);
-      node.member.lag = Duration.ZERO;
-      eventually("ready again", () -> node.get("/readyz").code() == 200);
+    try (MemberServer server = new MemberServer("a", store, scratch).ready()) {
+      server.member.lag = StorageHealthChecks.LARGEST_LAG;
+      assertThat(server.get("/readyz").code()).isEqualTo(200);
+      server.member.lag = StorageHealthChecks.LARGEST_LAG.plus(Duration.ofMillis(1));
+      assertThat(server.get("/readyz/quorum").text()).contains("5001 ms behind the leader");
+      assertThat(server.get("/readyz").code()).isEqualTo(500);
+      assertThat(server.get("/livez").code()).isEqualTo(200);
+      server.member.lag = Duration.ZERO;
+      eventually("ready again", () -> server.get("/readyz").code() == 200);
     }
   }
 }

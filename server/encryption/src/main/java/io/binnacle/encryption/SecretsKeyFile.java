@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /// The `EncryptionConfiguration` that the server itself makes, with one key for Secrets.
 ///
-/// The key is derived from that of the cluster's authority, which all nodes have. So nodes that
-/// were in the cluster before get the same key, each by itself. Nodes that join later receive the
+/// The key is derived from that of the cluster's CA, which all servers have. So servers that were
+/// in the cluster before get the same key, each by itself. Servers that join later receive the
 /// file.
 public final class SecretsKeyFile {
   /// Its name in `DATA/pki`.
@@ -35,7 +35,7 @@ public final class SecretsKeyFile {
 
   /// Makes the file if it does not exist.
   ///
-  /// @param directory `DATA/pki`, with the key of the cluster's authority
+  /// @param directory `DATA/pki`, with the key of the cluster's CA
   /// @throws SpiException naming the file that cannot be read or written
   public static void create(Path directory) throws SpiException {
     Path file = directory.resolve(NAME);

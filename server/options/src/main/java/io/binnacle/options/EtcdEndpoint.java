@@ -51,7 +51,7 @@ public interface EtcdEndpoint extends AutoCloseable {
   record Dependencies(
       StorageBackend storage,
       String advertisedHost,
-      String nodeName,
+      String serverName,
       SSLContext tls,
       Optional<UnaryOperator<Entry>> objectDecoder,
       BooleanSupplier memoryIsShort,

@@ -39,12 +39,12 @@ final class EtcdEndpointServer implements AutoCloseable {
   /// @param atFirst more arguments for this start alone
   static EtcdEndpointServer ready(Path folder, List<String> arguments, List<String> atFirst)
       throws Exception {
-    EtcdEndpointServer node = new EtcdEndpointServer(folder, arguments, atFirst);
+    EtcdEndpointServer server = new EtcdEndpointServer(folder, arguments, atFirst);
     try {
-      node.awaitReady();
-      return node;
+      server.awaitReady();
+      return server;
     } catch (AssertionError | Exception e) {
-      node.close();
+      server.close();
       throw e;
     }
   }
@@ -79,7 +79,7 @@ final class EtcdEndpointServer implements AutoCloseable {
     return process;
   }
 
-  /// Runs a command of the jar on this node's data, and returns what it prints.
+  /// Runs a command of the jar on this server's data, and returns what it prints.
   String run(String... words) throws Exception {
     List<String> all = new ArrayList<>(List.of(words));
     all.addAll(List.of("--data-dir", data().toString()));
@@ -94,13 +94,13 @@ final class EtcdEndpointServer implements AutoCloseable {
     process.close();
   }
 
-  /// Starts nodes that were killed again, and waits until all serve.
-  static void revive(List<EtcdEndpointServer> nodes) throws Exception {
-    for (EtcdEndpointServer node : nodes) {
-      node.process = node.launch(List.of());
+  /// Starts servers that were killed again, and waits until all serve.
+  static void revive(List<EtcdEndpointServer> servers) throws Exception {
+    for (EtcdEndpointServer server : servers) {
+      server.process = server.launch(List.of());
     }
-    for (EtcdEndpointServer node : nodes) {
-      node.awaitReady();
+    for (EtcdEndpointServer server : servers) {
+      server.awaitReady();
     }
   }
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The guarantees of a store's watches, through etcd's protocol, while nodes are killed and frozen.
-/// The clients and the checks are in `go/etcd/guarantees`.
+/// The guarantees of a store's watches, through etcd's protocol, while servers are killed and
+/// frozen. The clients and the checks are in `go/etcd/guarantees`.
 @Tag(Tier.LONG)
 @Tag(Suite.FAULTS)
 class EtcdWatchIT {
@@ -73,28 +73,28 @@ class EtcdWatchIT {
 
   private void inflict(Fault fault, StoreCluster cluster) throws Exception {
     EtcdEndpointServer leader = cluster.leader();
-    List<EtcdEndpointServer> followers = new ArrayList<>(cluster.nodes());
+    List<EtcdEndpointServer> followers = new ArrayList<>(cluster.servers());
     followers.remove(leader);
     EtcdEndpointServer follower = followers.get(random.nextInt(followers.size()));
     switch (fault) {
       case KILL_LEADER -> kill(List.of(leader));
       case KILL_FOLLOWER -> kill(List.of(follower));
-      case KILL_ALL -> kill(cluster.nodes());
+      case KILL_ALL -> kill(cluster.servers());
       case FREEZE_LEADER -> freeze(leader);
       case FREEZE_FOLLOWER -> freeze(follower);
     }
   }
 
-  private void kill(List<EtcdEndpointServer> nodes) throws Exception {
-    nodes.forEach(EtcdEndpointServer::kill);
+  private void kill(List<EtcdEndpointServer> servers) throws Exception {
+    servers.forEach(EtcdEndpointServer::kill);
     letClientsWork();
-    EtcdEndpointServer.revive(nodes);
+    EtcdEndpointServer.revive(servers);
   }
 
-  private void freeze(EtcdEndpointServer node) throws Exception {
-    node.process().signal("STOP");
+  private void freeze(EtcdEndpointServer server) throws Exception {
+    server.process().signal("STOP");
     letClientsWork();
-    node.process().signal("CONT");
+    server.process().signal("CONT");
   }
 
   /// Sometimes longer than an election takes, sometimes shorter.

@@ -44,32 +44,32 @@ class EtcdctlIT {
   @Arrangements(usual = "raft-mapdb")
   void aStoreAloneAnswersAsEtcd(Arrangement arrangement) throws Exception {
     String store = "--store=" + arrangement.store();
-    try (EtcdEndpointServer node =
+    try (EtcdEndpointServer server =
         EtcdEndpointServer.alone(folder, store, "--store-only", "--etcd-quota=100000")) {
-      expectAsEtcd(node.endpoint());
-      transcript(node.endpoint()).expect("binnacle/store-only.txt");
-      transcript(node.endpoint()).with("large", "x".repeat(60_000)).expect("binnacle/quota.txt");
+      expectAsEtcd(server.endpoint());
+      transcript(server.endpoint()).expect("binnacle/store-only.txt");
+      transcript(server.endpoint()).with("large", "x".repeat(60_000)).expect("binnacle/quota.txt");
     }
   }
 
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
   void aStoreWithObjectsAnswersAsEtcd(Arrangement arrangement) throws Exception {
-    try (EtcdEndpointServer node =
+    try (EtcdEndpointServer server =
         EtcdEndpointServer.alone(folder, "--store=" + arrangement.store())) {
-      expectAsEtcd(node.endpoint());
+      expectAsEtcd(server.endpoint());
       for (String objects : List.of("none", "decoded")) {
-        node.run("certs", "etcd-client", objects, "--out-dir", ".", "--objects", objects);
+        server.run("certs", "etcd-client", objects, "--out-dir", ".", "--objects", objects);
       }
-      transcript(node.endpoint()).expect("binnacle/objects.txt");
+      transcript(server.endpoint()).expect("binnacle/objects.txt");
     }
   }
 
   @Test
   @Tag(Suite.RECORD_ETCDCTL)
   void etcdPrintsTheSame() throws Exception {
-    try (EtcdEndpointServer node = EtcdEndpointServer.alone(folder, "--store-only");
-        RealEtcd etcd = RealEtcd.ready(folder, node.endpoint().pki())) {
+    try (EtcdEndpointServer server = EtcdEndpointServer.alone(folder, "--store-only");
+        RealEtcd etcd = RealEtcd.ready(folder, server.endpoint().pki())) {
       if (TestRun.current().isSuite(Suite.RECORD_ETCDCTL)) {
         record(etcd.endpoint());
       } else {
@@ -80,17 +80,17 @@ class EtcdctlIT {
 
   @Test
   void etcdGoesOnFromASnapshot() throws Exception {
-    try (EtcdEndpointServer node = EtcdEndpointServer.alone(folder, "--store-only")) {
-      Transcript transcript = transcript(node.endpoint());
+    try (EtcdEndpointServer server = EtcdEndpointServer.alone(folder, "--store-only")) {
+      Transcript transcript = transcript(server.endpoint());
       transcript.expect("binnacle/snapshot.txt");
-      try (RealEtcd etcd = RealEtcd.ready(folder, node.endpoint().pki())) {
+      try (RealEtcd etcd = RealEtcd.ready(folder, server.endpoint().pki())) {
         transcript.at(new Etcdctl(etcd.endpoint(), folder)).expect("binnacle/restored.txt");
       }
     }
   }
 
   @Test
-  void threeNodesAnswerAsEtcd() throws Exception {
+  void threeServersRespondLikeEtcd() throws Exception {
     try (StoreCluster cluster = StoreCluster.ready(folder)) {
       EtcdEndpoint leader = cluster.leader().endpoint();
       List<EtcdEndpoint> followers =
@@ -110,8 +110,8 @@ class EtcdctlIT {
   /// Only that the load is carried: whether it is fast enough for etcdctl depends on the machine.
   @Test
   void theLoadOfCheckPerfMeetsNoError() throws Exception {
-    try (EtcdEndpointServer node = EtcdEndpointServer.alone(folder, "--store-only")) {
-      Etcdctl etcdctl = new Etcdctl(node.endpoint(), folder);
+    try (EtcdEndpointServer server = EtcdEndpointServer.alone(folder, "--store-only")) {
+      Etcdctl etcdctl = new Etcdctl(server.endpoint(), folder);
       assertThat(etcdctl.run("check", "perf", "--auto-compact", "--auto-defrag"))
           .contains("Throughput", "Compacted with revision", "Defragmented")
           .doesNotContain("too many errors");

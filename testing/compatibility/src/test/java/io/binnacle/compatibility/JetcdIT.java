@@ -21,14 +21,14 @@ class JetcdIT {
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
   void everyCasePasses(Arrangement arrangement) throws Exception {
-    try (EtcdEndpointServer node =
+    try (EtcdEndpointServer server =
         EtcdEndpointServer.alone(folder, "--store-only", "--store", arrangement.store())) {
       List<String> command = new ArrayList<>(JarServer.SHORT_LIVED);
       command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.add("-cp");
       command.add(ModulePaths.CLIENTS.resolve("jetcd") + "/*");
       command.add(ModulePaths.SOURCES + "/jetcd/Cases.java");
-      command.addAll(List.of(node.endpoint().url(), node.endpoint().pki().toString()));
+      command.addAll(List.of(server.endpoint().url(), server.endpoint().pki().toString()));
       Cases.atLeast(10).pass(command, folder, Map.of());
     }
   }

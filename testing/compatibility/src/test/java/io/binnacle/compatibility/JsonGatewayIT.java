@@ -19,9 +19,9 @@ class JsonGatewayIT {
   @Test
   void etcd3gwWorks() throws Exception {
     List<String> command = new ArrayList<>(CaseProgram.ETCD_PYTHON.script("main.py"));
-    try (EtcdEndpointServer node = EtcdEndpointServer.alone(folder, "--store-only")) {
-      command.add(Integer.toString(node.endpoint().port()));
-      command.add(node.endpoint().pki().toString());
+    try (EtcdEndpointServer server = EtcdEndpointServer.alone(folder, "--store-only")) {
+      command.add(Integer.toString(server.endpoint().port()));
+      command.add(server.endpoint().pki().toString());
       Cases.atLeast(5).pass(command, folder, Map.of());
     }
   }

@@ -27,9 +27,9 @@ class LastReleaseIT {
         UpgradedServer c = UpgradedServer.member(folder, "c", UpgradedWorkloads.HOLLOW_NODES)) {
       a.addFlags("--init");
       a.start(oldJar);
-      for (UpgradedServer node : List.of(b, c)) {
-        node.joinBy(a);
-        node.start(oldJar);
+      for (UpgradedServer server : List.of(b, c)) {
+        server.joinBy(a);
+        server.start(oldJar);
       }
       UpgradedWorkloads workloads = new UpgradedWorkloads(a);
 
@@ -52,19 +52,19 @@ class LastReleaseIT {
     }
   }
 
-  private static void upgrade(UpgradedServer node) throws Exception {
-    node.stop();
-    node.start(JarServer.jar());
+  private static void upgrade(UpgradedServer server) throws Exception {
+    server.stop();
+    server.start(JarServer.jar());
   }
 
   /// Retries, because a write can fail while the leader changes.
-  private static void write(UpgradedServer node, String name) throws Exception {
+  private static void write(UpgradedServer server, String name) throws Exception {
     String json =
         """
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "%s"}}
         """
             .formatted(name);
     Polling.eventually(
-        WITHIN, () -> node.kubectl(json, "apply", "--server-side", "-f", "-").status() == 0);
+        WITHIN, () -> server.kubectl(json, "apply", "--server-side", "-f", "-").status() == 0);
   }
 }

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Three nodes that serve the store alone: `n1`, `n2` and `n3`.
+/// Three servers that serve the store alone: `n1`, `n2` and `n3`.
 final class StoreCluster implements AutoCloseable {
   private static final int SIZE = 3;
   private static final Pattern LEADS =
       Pattern.compile("\"MemberID\" : (\\d+)\n.*\"Leader\" : \\1\n", Pattern.DOTALL);
 
   private final Path folder;
-  private final List<EtcdEndpointServer> nodes = new ArrayList<>();
+  private final List<EtcdEndpointServer> servers = new ArrayList<>();
 
   private StoreCluster(Path folder) {
     this.folder = folder;
   }
 
-  /// Starts the nodes, and waits until all serve.
+  /// Starts the servers, and waits until all serve.
   static StoreCluster ready(Path folder) throws Exception {
     StoreCluster cluster = new StoreCluster(folder);
     try {
@@ -35,15 +35,15 @@ final class StoreCluster implements AutoCloseable {
   private void start() throws Exception {
     int firstPort = ReservedPorts.next();
     add(firstPort, List.of("--init"));
-    while (nodes.size() < SIZE) {
-      String[] token = nodes.getFirst().run("member", "token").strip().split(" ", -1);
+    while (servers.size() < SIZE) {
+      String[] token = servers.getFirst().run("member", "token").strip().split(" ", -1);
       String first = "https://127.0.0.1:" + firstPort;
       add(0, List.of("--join", first, "--token", token[0], "--ca-hash", token[1]));
     }
   }
 
   private void add(int securePort, List<String> entrance) throws Exception {
-    String name = "n" + (nodes.size() + 1);
+    String name = "n" + (servers.size() + 1);
     List<String> arguments =
         List.of(
             "server",
@@ -51,29 +51,29 @@ final class StoreCluster implements AutoCloseable {
             "--name=" + name,
             "--secure-port=" + securePort,
             "--peer-port=" + ReservedPorts.next());
-    nodes.add(EtcdEndpointServer.ready(folder.resolve(name), arguments, entrance));
+    servers.add(EtcdEndpointServer.ready(folder.resolve(name), arguments, entrance));
   }
 
-  List<EtcdEndpointServer> nodes() {
-    return List.copyOf(nodes);
+  List<EtcdEndpointServer> servers() {
+    return List.copyOf(servers);
   }
 
   List<EtcdEndpoint> endpoints() {
-    return nodes.stream().map(EtcdEndpointServer::endpoint).toList();
+    return servers.stream().map(EtcdEndpointServer::endpoint).toList();
   }
 
-  /// Waits until a node says that it leads. All have to run.
+  /// Waits until a server says that it leads. All have to run.
   EtcdEndpointServer leader() throws Exception {
     List<EtcdEndpointServer> found = new ArrayList<>();
-    nodes.getFirst().process().await("a leader", () -> leading().map(found::add).isPresent());
+    servers.getFirst().process().await("a leader", () -> leading().map(found::add).isPresent());
     return found.getFirst();
   }
 
   private Optional<EtcdEndpointServer> leading() throws Exception {
-    for (EtcdEndpointServer node : nodes) {
-      String status = new Etcdctl(node.endpoint(), folder).run("endpoint", "status", "-w=fields");
+    for (EtcdEndpointServer server : servers) {
+      String status = new Etcdctl(server.endpoint(), folder).run("endpoint", "status", "-w=fields");
       if (LEADS.matcher(status).find()) {
-        return Optional.of(node);
+        return Optional.of(server);
       }
     }
     return Optional.empty();
@@ -81,6 +81,6 @@ final class StoreCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(EtcdEndpointServer::close);
+    servers.forEach(EtcdEndpointServer::close);
   }
 }

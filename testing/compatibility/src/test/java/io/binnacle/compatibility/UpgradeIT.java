@@ -73,9 +73,9 @@ class UpgradeIT {
         UpgradedServer c = UpgradedServer.member(folder, "c", flags)) {
       a.addFlags("--init");
       a.start(oldJar);
-      for (UpgradedServer node : List.of(b, c)) {
-        node.joinBy(a);
-        node.start(oldJar);
+      for (UpgradedServer server : List.of(b, c)) {
+        server.joinBy(a);
+        server.start(oldJar);
       }
       Optional<UpgradedWorkloads> workloads =
           isFirst ? Optional.empty() : Optional.of(new UpgradedWorkloads(a));
@@ -156,22 +156,23 @@ class UpgradeIT {
       order("step " + step);
     }
 
-    void moveLeader(UpgradedServer node) throws Exception {
-      begin("make " + node.name() + " the leader");
-      node.run(newJar, "member", "move-leader", node.name());
+    void moveLeader(UpgradedServer server) throws Exception {
+      begin("make " + server.name() + " the leader");
+      server.run(newJar, "member", "move-leader", server.name());
     }
 
-    void restart(UpgradedServer node, Path jar) throws Exception {
-      String step = node.name() + (jar.equals(newJar) ? " to the new jar" : " back to the old jar");
+    void restart(UpgradedServer server, Path jar) throws Exception {
+      String step =
+          server.name() + (jar.equals(newJar) ? " to the new jar" : " back to the old jar");
       begin(step);
       if (balancesRequests) {
-        order("drain " + node.address());
-      } else if (release == EarlierRelease.V0_1_0 && !node.jar().equals(newJar)) {
+        order("drain " + server.address());
+      } else if (release == EarlierRelease.V0_1_0 && !server.jar().equals(newJar)) {
         cuttingSteps.add(step);
       }
-      node.stop();
-      node.start(jar);
-      order("resume " + node.address());
+      server.stop();
+      server.start(jar);
+      order("resume " + server.address());
     }
 
     void finish() throws Exception {
@@ -278,20 +279,20 @@ class UpgradeIT {
 
   @ParameterizedTest
   @EnumSource
-  void aSingleNodeGoesBackWithAllThatWasWritten(EarlierRelease release) throws Exception {
+  void singleServerRollsBackWithAllWrites(EarlierRelease release) throws Exception {
     Path oldJar = release.jar();
-    try (UpgradedServer node = new UpgradedServer(folder, "single", "dev", "--store=h2")) {
-      node.start(oldJar);
-      node.kubectlOutput("", "create", "configmap", "by-old");
-      node.stop();
-      node.start(newJar);
-      node.kubectlOutput(largeConfigMaps("by-new", 1), "create", "-f", "-");
-      node.run(newJar, "defragment");
-      node.kubectlOutput("", "create", "secret", "generic", "by-new", "--from-literal=a=b");
-      node.stop();
-      node.start(oldJar);
-      node.kubectlOutput("", "create", "configmap", "by-old-again");
-      assertThat(node.kubectlOutput("", "get", "configmaps,secrets", "-o", "name"))
+    try (UpgradedServer server = new UpgradedServer(folder, "single", "dev", "--store=h2")) {
+      server.start(oldJar);
+      server.kubectlOutput("", "create", "configmap", "by-old");
+      server.stop();
+      server.start(newJar);
+      server.kubectlOutput(largeConfigMaps("by-new", 1), "create", "-f", "-");
+      server.run(newJar, "defragment");
+      server.kubectlOutput("", "create", "secret", "generic", "by-new", "--from-literal=a=b");
+      server.stop();
+      server.start(oldJar);
+      server.kubectlOutput("", "create", "configmap", "by-old-again");
+      assertThat(server.kubectlOutput("", "get", "configmaps,secrets", "-o", "name"))
           .containsSubsequence("/by-new-0", "/by-old", "/by-old-again", "secret/by-new");
     }
   }

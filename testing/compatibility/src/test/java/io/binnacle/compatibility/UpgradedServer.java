@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
-/// A node whose jar is exchanged between starts. It keeps its command line, ports and data.
+/// A server whose jar is exchanged between starts. It keeps its command line, ports and data.
 final class UpgradedServer implements AutoCloseable {
   private static final Duration WITHIN = Duration.ofMinutes(3);
   private static final Map<String, String> ENVIRONMENT = Map.of("BINNACLE_FAST_START", "false");
@@ -39,7 +39,7 @@ final class UpgradedServer implements AutoCloseable {
     commandLine.addAll(List.of("--data-dir=data", "--secure-port=" + port));
   }
 
-  /// Returns a node of a cluster, which needs `--init` or [#joinBy] before its first start.
+  /// Returns a server of a cluster, which needs `--init` or [#joinBy] before its first start.
   static UpgradedServer member(Path folder, String name, String... flags) throws IOException {
     UpgradedServer node =
         new UpgradedServer(
@@ -75,7 +75,7 @@ final class UpgradedServer implements AutoCloseable {
     return jar.orElseThrow();
   }
 
-  /// Starts the node and waits for its ready line.
+  /// Starts the server and waits for its ready line.
   void start(Path newJar, String... moreFlags) throws Exception {
     launch(newJar, moreFlags).awaitOutput("binnacle is ready at");
   }
@@ -97,7 +97,7 @@ final class UpgradedServer implements AutoCloseable {
     return started;
   }
 
-  /// Stops the node by SIGTERM. Under load the first release may give up after ten seconds, with
+  /// Stops the server by SIGTERM. Under load the first release may give up after ten seconds, with
   /// another exit status than 0.
   void stop() throws Exception {
     Background running = server.orElseThrow();
@@ -108,7 +108,7 @@ final class UpgradedServer implements AutoCloseable {
     }
   }
 
-  /// Runs a command of a jar against this node, and returns its output.
+  /// Runs a command of a jar against this server, and returns its output.
   String run(Path commandJar, String... words) throws Exception {
     List<String> command = java(commandJar);
     command.addAll(List.of(words));
@@ -141,7 +141,7 @@ final class UpgradedServer implements AutoCloseable {
     return versions;
   }
 
-  /// Runs kubectl against this node.
+  /// Runs kubectl against this server.
   ProcessResult kubectl(String input, String... words) throws Exception {
     List<String> command =
         new ArrayList<>(
@@ -153,7 +153,7 @@ final class UpgradedServer implements AutoCloseable {
     return ProcessResult.of(command, home, Map.of(), input, WITHIN);
   }
 
-  /// Runs kubectl against this node, and returns its output. It must succeed.
+  /// Runs kubectl against this server, and returns its output. It must succeed.
   String kubectlOutput(String input, String... words) throws Exception {
     ProcessResult ended = kubectl(input, words);
     assertThat(ended.status()).as(ended.err()).isZero();

@@ -40,14 +40,14 @@ final class UpgradedWorkloads {
   private int revisionHistoryLimit = 10;
 
   /// Creates the workloads and waits until their pods are ready.
-  UpgradedWorkloads(UpgradedServer node) throws Exception {
+  UpgradedWorkloads(UpgradedServer server) throws Exception {
     String manifests =
         manifest("Deployment", "web")
             + manifest("StatefulSet", "db")
             + manifest("DaemonSet", "agent");
-    node.kubectlOutput(manifests, "create", "-f", "-");
-    awaitRollouts(node);
-    original = podsAndRevisions(node);
+    server.kubectlOutput(manifests, "create", "-f", "-");
+    awaitRollouts(server);
+    original = podsAndRevisions(server);
     assertThat(original.lines()).filteredOn(line -> line.startsWith("Pod ")).hasSize(4);
   }
 
@@ -56,25 +56,25 @@ final class UpgradedWorkloads {
   }
 
   /// Asserts that the controllers that are running now keep the original pods and revisions.
-  void assertNotRolled(UpgradedServer node) throws Exception {
+  void assertNotRolled(UpgradedServer server) throws Exception {
     // A new generation with the same template shows when each controller has reconciled.
     revisionHistoryLimit++;
     String patch = "--patch={\"spec\":{\"revisionHistoryLimit\":" + revisionHistoryLimit + "}}";
     for (String workload : WORKLOADS) {
-      node.kubectlOutput("", "patch", workload, patch);
+      server.kubectlOutput("", "patch", workload, patch);
     }
-    awaitRollouts(node);
-    assertThat(podsAndRevisions(node)).isEqualTo(original);
+    awaitRollouts(server);
+    assertThat(podsAndRevisions(server)).isEqualTo(original);
   }
 
-  private static void awaitRollouts(UpgradedServer node) throws Exception {
+  private static void awaitRollouts(UpgradedServer server) throws Exception {
     for (String workload : WORKLOADS) {
-      node.kubectlOutput("", "rollout", "status", workload);
+      server.kubectlOutput("", "rollout", "status", workload);
     }
   }
 
-  private static String podsAndRevisions(UpgradedServer node) throws Exception {
-    return node.kubectlOutput(
+  private static String podsAndRevisions(UpgradedServer server) throws Exception {
+    return server.kubectlOutput(
         "",
         "get",
         "pods,replicasets,controllerrevisions",

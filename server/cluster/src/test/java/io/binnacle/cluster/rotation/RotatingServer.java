@@ -37,7 +37,7 @@ import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 
-/// The certificates of a running node and its part in rotations, without threads.
+/// The certificates of a running server and its part in rotations, without threads.
 final class RotatingServer {
   final Path pki;
 
@@ -100,7 +100,7 @@ final class RotatingServer {
     participant.step();
   }
 
-  /// Does all that the node would do within a few seconds.
+  /// Does all that the server would do within a few seconds.
   void catchUp() throws Exception {
     for (int i = 0; i < RotationParticipant.STEPS_PER_CLIENT_REPORT; i++) {
       participant.step();
@@ -119,7 +119,7 @@ final class RotatingServer {
     return clients.verify(client) instanceof CertificateVerifier.Verified;
   }
 
-  /// Returns whether this node and another accept each other as members.
+  /// Returns whether this server and another accept each other as members.
   boolean connectsTo(RotatingServer other) throws Exception {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (SSLServerSocket server =

@@ -93,11 +93,11 @@ class RotationTest {
             });
   }
 
-  private static List<String> readyNodes(ObjectValue status) {
+  private static List<String> readyServers(ObjectValue status) {
     return status.items("nodes").stream()
         .map(ObjectValue.class::cast)
-        .filter(node -> node.flag("ready"))
-        .map(node -> node.text("name").orElseThrow())
+        .filter(server -> server.flag("ready"))
+        .map(server -> server.text("name").orElseThrow())
         .toList();
   }
 
@@ -141,7 +141,7 @@ class RotationTest {
   }
 
   @Test
-  void nodesThatAreOnePhaseApartAcceptEachOtherAndTheOldAuthoritiesEnd() throws Exception {
+  void serversOnePhaseApartTrustEachOtherUntilOldCasAreRemoved() throws Exception {
     RotatingServer removed = join("removed", a);
     running.remove("removed");
     String oldAuthority = KeyPairFiles.pem(a.certificates("ca").getFirst());
@@ -152,7 +152,7 @@ class RotationTest {
       a.catchUp();
       assertAcceptEachOther(a, b);
       b.catchUp();
-      assertThat(readyNodes(a.status())).containsExactly("a", "b");
+      assertThat(readyServers(a.status())).containsExactly("a", "b");
     }
     assertAcceptEachOther(b, a);
     assertThat(a.accepts(removed.certificates("admin"))).isFalse();
@@ -167,7 +167,7 @@ class RotationTest {
   }
 
   @Test
-  void aPhaseWaitsForEveryNodeAndNamesIt() throws Exception {
+  void phaseWaitsForEveryServerAndReportsWhichOne() throws Exception {
     assertRefused(() -> a.order("switch"), "no rotation is in progress");
     running.put("b", false);
     var _ = a.order("start");
@@ -205,7 +205,7 @@ class RotationTest {
   }
 
   @Test
-  void aNodeThatCannotEnterAPhaseSaysWhyAndTriesAgain() throws Exception {
+  void serverThatCannotEnterPhaseReportsCauseAndRetries() throws Exception {
     Path file = b.pki.resolve("ca.crt");
     String own = Files.readString(file);
     Files.writeString(file, own + Files.readString(b.pki.resolve("front-proxy-ca.crt")));
@@ -216,17 +216,17 @@ class RotationTest {
 
     Files.writeString(file, own);
     b.catchUp();
-    assertThat(readyNodes(a.status())).containsExactly("a", "b");
+    assertThat(readyServers(a.status())).containsExactly("a", "b");
   }
 
   @Test
-  void nodesJoinInEveryPhase() throws Exception {
+  void serversJoinInEveryPhase() throws Exception {
     for (String phase : List.of("start", "switch", "finish")) {
       allEnter(phase);
       RotatingServer joined = join(phase, b);
       assertAcceptEachOther(joined, a);
       joined.catchUp();
-      assertThat(readyNodes(a.status())).contains(phase);
+      assertThat(readyServers(a.status())).contains(phase);
       running.remove(phase);
     }
   }
@@ -238,7 +238,7 @@ class RotationTest {
     var _ = a.order("start");
     a.catchUp();
     allEnter("cancel");
-    assertThat(readyNodes(a.status())).containsExactly("a", "b");
+    assertThat(readyServers(a.status())).containsExactly("a", "b");
     assertThat(SharedPkiFiles.read(a.pki)).isEqualTo(before);
     assertThat(a.pki.resolveSibling("admin.kubeconfig")).hasContent(kubeconfig);
     assertThat(a.order("start").text("phase")).contains("started");
@@ -272,7 +272,7 @@ class RotationTest {
   }
 
   @Test
-  void keysThatOneNodeHasDerivedAreTheSameOnAllAfterwards() throws Exception {
+  void keysDerivedByOneServerAreKeptOnAll() throws Exception {
     EtcdPki.createCaIfMissing(a.pki);
     SecretsKeyFile.create(b.pki);
     Path etcd = a.pki.resolve("etcd/ca.crt");
@@ -288,7 +288,7 @@ class RotationTest {
   }
 
   @Test
-  void keysThatNoNodeHasDerivedComeFromTheNewAuthority() throws Exception {
+  void derivesMissingKeysFromNewCa() throws Exception {
     allEnter("start", "switch");
     assertThat(DerivedKey.presentIn(a.pki)).isEmpty();
     DerivedKey.SECRETS.requireAvailable(a.pki);
@@ -319,6 +319,6 @@ class RotationTest {
     assertThat(restored.status().text("phase")).contains("none");
     var _ = restored.order("start");
     restored.catchUp();
-    assertThat(readyNodes(restored.status())).containsExactly("restored");
+    assertThat(readyServers(restored.status())).containsExactly("restored");
   }
 }

@@ -45,7 +45,7 @@ class StoredRotationTest {
   }
 
   @Test
-  void aNodeOpensTheSealedAuthoritiesOfTheRecordAndReports(@TempDir Path data) throws Exception {
+  void serverDecryptsCasOfRotationRecordAndReports(@TempDir Path data) throws Exception {
     Path pki = Files.createDirectory(data.resolve("pki"));
     for (String file : List.of("ca.crt", "ca.key", "peer-ca.crt", "peer-ca.key")) {
       Files.writeString(pki.resolve(file), sample(file));

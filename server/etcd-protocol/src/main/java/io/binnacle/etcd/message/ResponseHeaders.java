@@ -10,7 +10,7 @@ public record ResponseHeaders(long clusterId, long memberId) {
   public static final long TERM = 1;
 
   /// Returns the number by which etcd's messages name a member or a cluster: positive, and the same
-  /// on all nodes.
+  /// on all servers.
   public static long idOf(String name) {
     return Math.max(1, Hashing.sha256().hashString(name, StandardCharsets.UTF_8).asLong() >>> 1);
   }

@@ -16,8 +16,8 @@ import javax.net.ssl.SSLContext;
 /// @param address where gRPC and JSON are served over TLS; port 0 for a free one
 /// @param insecurePort the loopback port for clients without TLS; empty for none
 /// @param consulAddress where Consul's blocking queries are served; empty for nowhere
-/// @param advertisedHost the name or address at which clients reach this node
-/// @param nodeName the name of this node, for a store without members
+/// @param advertisedHost the name or address at which clients reach this server
+/// @param serverName the name of this server, for a store without members
 /// @param tls has the serving certificate, and trusts the authority of the clients' certificates
 /// @param objects the objects of an API server in the same store; empty if there is none, so that
 ///   `/registry/` belongs to the clients
@@ -32,7 +32,7 @@ public record EtcdOptions(
     Optional<Integer> insecurePort,
     Optional<InetSocketAddress> consulAddress,
     String advertisedHost,
-    String nodeName,
+    String serverName,
     SSLContext tls,
     Optional<ApiObjects> objects,
     long quotaBytes,

@@ -109,7 +109,7 @@ public final class EtcdServer implements AutoCloseable {
             options.progressInterval(),
             options.memoryIsShort(),
             options.memory());
-    ClusterMembers members = new ClusterMembers(storage, options.nodeName());
+    ClusterMembers members = new ClusterMembers(storage, options.serverName());
     Parts parts =
         assemble(
             storage,

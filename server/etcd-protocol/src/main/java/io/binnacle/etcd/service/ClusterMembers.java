@@ -36,10 +36,10 @@ public final class ClusterMembers {
 
   private volatile String insecureUrl = "";
 
-  /// @param nodeName the name of this node, if the store has no name for it
-  public ClusterMembers(StorageBackend storage, String nodeName) {
+  /// @param serverName the name of this server, if the store has no name for it
+  public ClusterMembers(StorageBackend storage, String serverName) {
     this.storage = storage;
-    this.self = storage.leadership().map(Leadership::self).orElse(nodeName);
+    this.self = storage.leadership().map(Leadership::self).orElse(serverName);
   }
 
   public ResponseHeaders headers() {

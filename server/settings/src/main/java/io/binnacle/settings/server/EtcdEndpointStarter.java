@@ -37,7 +37,7 @@ public record EtcdEndpointStarter(
             insecurePort,
             consulPort.map(number -> new InetSocketAddress(bindAddress, number)),
             dependencies.advertisedHost(),
-            dependencies.nodeName(),
+            dependencies.serverName(),
             dependencies.tls(),
             dependencies.objectDecoder().<ApiObjects>map(decoder -> decoder::apply),
             quotaBytes,

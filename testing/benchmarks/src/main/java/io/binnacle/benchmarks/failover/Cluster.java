@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// Three nodes on this machine, `a`, `b` and `c`. Used by one thread.
+/// Three servers on this machine, `a`, `b` and `c`. Used by one thread.
 final class Cluster implements AutoCloseable {
   private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(2);
   private static final long POLL_MILLIS = 20;
 
   private final Path folder;
   private final Path jar;
-  private final List<ClusterServer> nodes = new ArrayList<>();
+  private final List<ClusterServer> servers = new ArrayList<>();
 
-  /// @param folder gets a directory for each node
+  /// @param folder gets a directory for each server
   Cluster(Path folder, Path jar) {
     this.folder = folder;
     this.jar = jar;
@@ -34,9 +34,10 @@ final class Cluster implements AutoCloseable {
   }
 
   private ClusterServer add(String name) throws IOException {
-    ClusterServer node = new ClusterServer(name, folder.resolve(name), jar, freePort(), freePort());
-    nodes.add(node);
-    return node;
+    ClusterServer server =
+        new ClusterServer(name, folder.resolve(name), jar, freePort(), freePort());
+    servers.add(server);
+    return server;
   }
 
   private static int freePort() throws IOException {
@@ -45,18 +46,18 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  List<ClusterServer> nodes() {
-    return List.copyOf(nodes);
+  List<ClusterServer> servers() {
+    return List.copyOf(servers);
   }
 
-  /// Waits until the first node knows a leader, and returns that.
+  /// Waits until the first server knows a leader, and returns that.
   ClusterServer leader() throws IOException, InterruptedException {
     long deadline = System.nanoTime() + LEADER_TIMEOUT.toNanos();
     while (System.nanoTime() - deadline < 0) {
-      Optional<String> name = nodes.getFirst().leader();
-      for (ClusterServer node : nodes) {
-        if (name.equals(Optional.of(node.name()))) {
-          return node;
+      Optional<String> name = servers.getFirst().leader();
+      for (ClusterServer server : servers) {
+        if (name.equals(Optional.of(server.name()))) {
+          return server;
         }
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -66,6 +67,6 @@ final class Cluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(ClusterServer::close);
+    servers.forEach(ClusterServer::close);
   }
 }

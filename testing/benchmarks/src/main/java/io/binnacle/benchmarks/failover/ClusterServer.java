@@ -20,8 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the built jar as a node of a cluster, and sends it requests as the administrator. One
-/// thread starts and kills the node; any thread may send requests.
+/// Runs the built jar as a server of a cluster, and sends it requests as the administrator. One
+/// thread starts and kills the server; any thread may send requests.
 final class ClusterServer implements AutoCloseable {
   private static final Duration READY_TIMEOUT = Duration.ofMinutes(10);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -119,14 +119,14 @@ final class ClusterServer implements AutoCloseable {
     connection = new Connection(http, ready.group(1));
   }
 
-  /// Starts the server as a new member of the cluster of another node.
+  /// Starts the server as a new member of the cluster of another server.
   void join(ClusterServer member)
       throws IOException, InterruptedException, GeneralSecurityException {
     String[] token = member.createToken();
     start("--join", member.address(), "--token", token[0], "--ca-hash", token[1]);
   }
 
-  /// Creates a token for a node that joins, and returns it with the hash of the cluster's CA.
+  /// Creates a token for a server that joins, and returns it with the hash of the cluster's CA.
   private String[] createToken() throws IOException, InterruptedException {
     Process tokenProcess =
         new ProcessBuilder(
@@ -141,7 +141,7 @@ final class ClusterServer implements AutoCloseable {
     return output.strip().split(" ", -1);
   }
 
-  /// Returns the name of the leader that this node knows.
+  /// Returns the name of the leader that this server knows.
   Optional<String> leader() throws InterruptedException {
     Matcher leader = LEADER.matcher(send("GET", "/binnacle/members", "").body());
     return leader.find() ? Optional.of(leader.group(1)) : Optional.empty();

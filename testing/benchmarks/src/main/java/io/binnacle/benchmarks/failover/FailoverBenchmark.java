@@ -17,12 +17,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Kills or freezes the leader of a cluster of three nodes repeatedly, and measures how long it
+/// Kills or freezes the leader of a cluster of three servers repeatedly, and measures how long it
 /// takes until a write through one of the survivors is acknowledged, and until writes through both
-/// are. Or kills two nodes, and measures how long a client of the third waits for its refusal.
+/// are. Or kills two servers, and measures how long a client of the third waits for its refusal.
 ///
 /// From the moment of the fault the clients write without a pause, each through one of the
-/// survivors. All nodes run again before the next round.
+/// survivors. All servers run again before the next round.
 public final class FailoverBenchmark {
   private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
   private static final long SETTLE_MILLIS = 2000;
@@ -72,24 +72,25 @@ public final class FailoverBenchmark {
   }
 
   private static void settle(Cluster cluster, int round) throws IOException, InterruptedException {
-    for (ClusterServer node : cluster.nodes()) {
-      write(node, "before-" + round + "-" + node.name(), System.nanoTime());
+    for (ClusterServer server : cluster.servers()) {
+      write(server, "before-" + round + "-" + server.name(), System.nanoTime());
     }
     // After this time the followers know the commit index, and no message is in flight.
     TimeUnit.MILLISECONDS.sleep(SETTLE_MILLIS);
   }
 
-  /// Writes through the node that is left, and repeats the write as client-go does: as long as the
-  /// response has `Retry-After`.
+  /// Writes through the server that is left, and repeats the write as client-go does: as long as
+  /// the response has `Retry-After`.
   ///
   /// @return nanoseconds from the fault to each refusal
   private static List<Long> loseQuorum(Cluster cluster, int round)
       throws IOException, InterruptedException, GeneralSecurityException {
-    ClusterServer survivor = cluster.nodes().get(round % cluster.nodes().size());
-    List<ClusterServer> lost = cluster.nodes().stream().filter(node -> node != survivor).toList();
-    for (ClusterServer node : lost) {
-      node.kill();
-      node.awaitEnd();
+    ClusterServer survivor = cluster.servers().get(round % cluster.servers().size());
+    List<ClusterServer> lost =
+        cluster.servers().stream().filter(server -> server != survivor).toList();
+    for (ClusterServer server : lost) {
+      server.kill();
+      server.awaitEnd();
     }
     long killed = System.nanoTime();
     List<Long> nanos = new ArrayList<>();
@@ -104,8 +105,8 @@ public final class FailoverBenchmark {
       }
       TimeUnit.SECONDS.sleep(answer.retryAfterSeconds().getAsLong());
     }
-    for (ClusterServer node : lost) {
-      node.start();
+    for (ClusterServer server : lost) {
+      server.start();
     }
     return nanos;
   }
@@ -116,7 +117,7 @@ public final class FailoverBenchmark {
       throws IOException, InterruptedException, ExecutionException, GeneralSecurityException {
     ClusterServer leader = cluster.leader();
     List<ClusterServer> survivors =
-        cluster.nodes().stream().filter(node -> node != leader).toList();
+        cluster.servers().stream().filter(server -> server != leader).toList();
     long lost = System.nanoTime();
     if (fault == Fault.FREEZE) {
       leader.signal("STOP");
@@ -124,9 +125,9 @@ public final class FailoverBenchmark {
       leader.kill();
     }
     List<Future<Long>> writes = new ArrayList<>();
-    for (ClusterServer node : survivors) {
-      String name = "after-" + round + "-" + node.name();
-      writes.add(clients.submit(() -> write(node, name, lost)));
+    for (ClusterServer server : survivors) {
+      String name = "after-" + round + "-" + server.name();
+      writes.add(clients.submit(() -> write(server, name, lost)));
     }
     List<Long> nanos = new ArrayList<>();
     for (Future<Long> write : writes) {
@@ -145,16 +146,16 @@ public final class FailoverBenchmark {
   /// Repeats a write until it is acknowledged.
   ///
   /// @return the nanoseconds since `began`
-  private static long write(ClusterServer node, String name, long began)
+  private static long write(ClusterServer server, String name, long began)
       throws IOException, InterruptedException {
     String map = configMap(name);
-    ClusterServer.Answer answer = node.send("POST", MAPS, map);
+    ClusterServer.Answer answer = server.send("POST", MAPS, map);
     // 409: an earlier attempt, whose response was lost, has succeeded.
     while (answer.status() != 201 && answer.status() != 409) {
       if (System.nanoTime() - began > RECOVERY_TIMEOUT.toNanos()) {
-        throw new IOException("no write through " + node.name() + ": " + answer);
+        throw new IOException("no write through " + server.name() + ": " + answer);
       }
-      answer = node.send("POST", MAPS, map);
+      answer = server.send("POST", MAPS, map);
     }
     return System.nanoTime() - began;
   }

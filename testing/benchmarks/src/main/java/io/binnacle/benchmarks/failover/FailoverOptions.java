@@ -6,7 +6,7 @@ import java.nio.file.Path;
 /// The options of `failover`.
 ///
 /// @param jar the server's jar
-/// @param directory where the nodes keep their data
+/// @param directory where the servers keep their data
 /// @param rounds how often the fault happens
 record FailoverOptions(Path jar, Path directory, int rounds, Fault fault) {
   static final String USAGE =
@@ -20,7 +20,7 @@ record FailoverOptions(Path jar, Path directory, int rounds, Fault fault) {
     /// The leader is stopped by SIGSTOP: as when a machine fails, the others only notice silence.
     FREEZE,
 
-    /// Two of the three nodes are killed.
+    /// Two of the three servers are killed.
     QUORUM;
 
     static Fault named(String name) {

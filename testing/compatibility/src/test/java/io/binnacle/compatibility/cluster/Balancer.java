@@ -17,7 +17,7 @@ import java.util.List;
 final class Balancer implements AutoCloseable {
   private static final String EXAMPLE_SUBNET = "10.0.0.";
 
-  /// The names of the nodes in `haproxy.cfg`, in the order of their addresses.
+  /// The names of the servers in `haproxy.cfg`, in the order of their addresses.
   private static final List<String> SERVERS = List.of("a", "b", "c");
 
   private final ServerNetwork network;
@@ -78,14 +78,14 @@ final class Balancer implements AutoCloseable {
     return network.inside(host, "ip", "address").contains(virtualAddress(network) + "/");
   }
 
-  /// Sends all new connections to one node, until [#useAllNodes].
+  /// Sends all new connections to one server, until [#useAllServers].
   void useOnly(int node) throws IOException {
     for (int other = 0; other < SERVERS.size(); other++) {
       setState(SERVERS.get(other), other == node ? "ready" : "drain");
     }
   }
 
-  void useAllNodes() throws IOException {
+  void useAllServers() throws IOException {
     for (String server : SERVERS) {
       setState(server, "ready");
     }

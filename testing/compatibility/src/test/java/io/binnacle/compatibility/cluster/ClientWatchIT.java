@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/// kubectl and an informer of client-go watch on one of three nodes while nodes are killed and
+/// kubectl and an informer of client-go watch on one of three servers while servers are killed and
 /// writes go on through another one.
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag(Tier.FULL)
@@ -46,10 +46,10 @@ class ClientWatchIT {
   @BeforeEach
   void reviveTheDead() throws Exception {
     violations = new Violations();
-    for (Server node : nodes()) {
-      if (!node.alive()) {
-        node.launch();
-        node.awaitReady();
+    for (Server server : servers()) {
+      if (!server.alive()) {
+        server.launch();
+        server.awaitReady();
       }
     }
   }
@@ -96,7 +96,7 @@ class ClientWatchIT {
   }
 
   @Test
-  void clientsOfADeadNodeGoOnAtAnother() throws Exception {
+  void clientsOfKilledServerContinueOnAnother() throws Exception {
     List<Server> followers = others(leader());
     Server dead = followers.getFirst();
     Server next = followers.getLast();
@@ -107,7 +107,7 @@ class ClientWatchIT {
             Forwarder.preferring(
                 () ->
                     Stream.of(dead, next)
-                        .map(node -> URI.create(node.client().address()))
+                        .map(server -> URI.create(server.client().address()))
                         .toList());
         FollowingClient informer =
             FollowingClient.informer(forwarder.address(), dead.kubeconfig(), directory);
@@ -149,8 +149,8 @@ class ClientWatchIT {
     }
   }
 
-  private List<Server> nodes() {
-    return cluster.orElseThrow().nodes();
+  private List<Server> servers() {
+    return cluster.orElseThrow().servers();
   }
 
   private Server leader() throws InterruptedException {
@@ -158,11 +158,11 @@ class ClientWatchIT {
   }
 
   private List<Server> others(Server than) {
-    return nodes().stream().filter(node -> node != than).toList();
+    return servers().stream().filter(server -> server != than).toList();
   }
 
-  private static long revision(Server node) {
-    Answer list = node.client().list("?limit=1");
+  private static long revision(Server server) {
+    Answer list = server.client().list("?limit=1");
     assertThat(list.ok()).as("%s", list).isTrue();
     return list.revision();
   }
@@ -170,8 +170,9 @@ class ClientWatchIT {
   /// Writes an object, and waits until clients have seen it.
   ///
   /// @return its revision
-  private static long write(Server node, String name, FollowingClient... clients) throws Exception {
-    Answer written = node.client().create(name, name);
+  private static long write(Server server, String name, FollowingClient... clients)
+      throws Exception {
+    Answer written = server.client().create(name, name);
     assertThat(written.ok()).as("%s", written).isTrue();
     for (FollowingClient client : clients) {
       client.awaitChangeOf(name);

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The nodes of one cluster, each in its own network.
+/// The servers of one cluster, each in its own network.
 final class Cluster implements AutoCloseable {
   private static final String SECURE_PORT = "6443";
   private static final String PEER_PORT = "7443";
@@ -24,7 +24,7 @@ final class Cluster implements AutoCloseable {
   private static final Pattern LEADER =
       Pattern.compile("\"name\":\"([^\"]+)\",\"role\":\"leader\"");
 
-  private final List<Server> nodes = new ArrayList<>();
+  private final List<Server> servers = new ArrayList<>();
   private final Optional<ServerNetwork> network;
   private Optional<ExternalDatabase> database = Optional.empty();
 
@@ -32,12 +32,12 @@ final class Cluster implements AutoCloseable {
     this.network = network;
   }
 
-  /// A node alone.
+  /// A server alone.
   static Cluster ofOne(Path directory) throws Exception {
     Cluster cluster = new Cluster(Optional.empty());
     Path home = directory.resolve("n1");
     // On the port that it got first, also after a restart.
-    cluster.nodes.add(
+    cluster.servers.add(
         new Server(
             "n1",
             home,
@@ -54,14 +54,14 @@ final class Cluster implements AutoCloseable {
     return cluster.started();
   }
 
-  /// Several nodes that are members of one group. Needs root.
+  /// Several servers that are members of one group. Needs root.
   ///
-  /// @param more arguments of every node
+  /// @param more arguments of every server
   static Cluster of(int size, Path directory, String... more) throws Exception {
     return on(network(size), size, directory, more);
   }
 
-  /// Several nodes that serve etcd's protocol too, on all addresses of their own networks.
+  /// Several servers that serve etcd's protocol too, on all addresses of their own networks.
   static Cluster withEtcd(int size, Path directory) throws Exception {
     return of(size, directory, ETCD_API.toArray(String[]::new));
   }
@@ -88,15 +88,15 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  /// Several nodes on the first hosts of a network, which the cluster closes.
+  /// Several servers on the first hosts of a network, which the cluster closes.
   ///
-  /// @param more arguments of every node
+  /// @param more arguments of every server
   static Cluster on(ServerNetwork network, int size, Path directory, String... more)
       throws Exception {
     return start(network, size, directory, Cluster::parts, more);
   }
 
-  /// Several nodes with room for much data. Their disks and clocks cannot be harmed. Needs root.
+  /// Several servers with room for much data. Their disks and clocks cannot be harmed. Needs root.
   static Cluster large(int size, Path directory, String... more) throws Exception {
     Server.Parts parts = new Server.Parts(Optional.empty(), Optional.empty(), 1536);
     return start(network(size), size, directory, (_, _) -> parts, more);
@@ -136,7 +136,7 @@ final class Cluster implements AutoCloseable {
                   "--peer-port",
                   PEER_PORT));
       arguments.addAll(List.of(more));
-      cluster.nodes.add(new Server(name, home, parts, prefix, arguments));
+      cluster.servers.add(new Server(name, home, parts, prefix, arguments));
     }
     return cluster.started();
   }
@@ -161,7 +161,7 @@ final class Cluster implements AutoCloseable {
 
   private Cluster started() throws Exception {
     try {
-      Server first = nodes.getFirst();
+      Server first = servers.getFirst();
       if (network.isEmpty()) {
         first.launch();
         first.awaitReady();
@@ -169,12 +169,12 @@ final class Cluster implements AutoCloseable {
       }
       first.launch("--init");
       first.awaitReady();
-      for (Server node : nodes.subList(1, nodes.size())) {
-        // A token lets one node join.
-        node.launch(joining(first));
+      for (Server server : servers.subList(1, servers.size())) {
+        // A token lets one server join.
+        server.launch(joining(first));
       }
-      for (Server node : nodes.subList(1, nodes.size())) {
-        node.awaitReady();
+      for (Server server : servers.subList(1, servers.size())) {
+        server.awaitReady();
       }
       return this;
     } catch (AssertionError | Exception e) {
@@ -183,7 +183,7 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  /// What a node is told that is to join by another one.
+  /// What a server is told that is to join by another one.
   static String[] joining(Server by) throws Exception {
     String[] words = by.run("member", "token", "--data-dir", by.data().toString()).split(" ", -1);
     return new String[] {
@@ -191,37 +191,38 @@ final class Cluster implements AutoCloseable {
     };
   }
 
-  /// Lets a node that has ended join anew, as an operator does whose node lost its data.
-  void rejoin(Server node) throws Exception {
-    Server by = nodes.stream().filter(other -> other != node).findFirst().orElseThrow();
-    by.run("member", "remove", node.name(), "--data-dir", by.data().toString());
-    node.forget();
-    node.launch(joining(by));
-    node.awaitReady();
+  /// Lets a server that has ended join anew, as an operator does whose server lost its data.
+  void rejoin(Server server) throws Exception {
+    Server by = servers.stream().filter(other -> other != server).findFirst().orElseThrow();
+    by.run("member", "remove", server.name(), "--data-dir", by.data().toString());
+    server.forget();
+    server.launch(joining(by));
+    server.awaitReady();
   }
 
-  List<Server> nodes() {
-    return List.copyOf(nodes);
+  List<Server> servers() {
+    return List.copyOf(servers);
   }
 
-  /// A new client for each node of a cluster that was made [#withEtcd]; none for a node alone.
+  /// A new client for each server of a cluster that was made [#withEtcd]; none for a server alone.
   List<LeaseClient> leaseClients() throws IOException, GeneralSecurityException {
     List<LeaseClient> clients = new ArrayList<>();
-    for (int i = 0; network.isPresent() && i < nodes.size(); i++) {
+    for (int i = 0; network.isPresent() && i < servers.size(); i++) {
       String address = "https://" + network.get().address(i) + ":" + ETCD_PORT;
-      clients.add(new LeaseClient(address, Credentials.ofEtcd(nodes.get(i).data())));
+      clients.add(new LeaseClient(address, Credentials.ofEtcd(servers.get(i).data())));
     }
     return clients;
   }
 
-  /// The node that leads, as one of them says. Waits for it.
+  /// The server that leads, as one of them says. Waits for it.
   Server leader() throws InterruptedException {
     long deadline = System.nanoTime() + LED_WITHIN.toNanos();
     while (true) {
-      for (Server node : nodes) {
-        Matcher leader = LEADER.matcher(node.client().send("GET", "/binnacle/members", "").body());
+      for (Server server : servers) {
+        Matcher leader =
+            LEADER.matcher(server.client().send("GET", "/binnacle/members", "").body());
         if (leader.find()) {
-          return node(leader.group(1));
+          return server(leader.group(1));
         }
       }
       if (System.nanoTime() - deadline > 0) {
@@ -231,23 +232,23 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  private Server node(String name) {
-    return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+  private Server server(String name) {
+    return servers.stream().filter(server -> server.name().equals(name)).findFirst().orElseThrow();
   }
 
-  /// The way the nodes reach each other, when there are several.
+  /// The way the servers reach each other, when there are several.
   Optional<ServerNetwork> network() {
     return network;
   }
 
-  /// The database that has the data; empty if the nodes have it.
+  /// The database that has the data; empty if the servers have it.
   Optional<ExternalDatabase> database() {
     return database;
   }
 
   @Override
   public void close() {
-    nodes.forEach(Server::close);
+    servers.forEach(Server::close);
     database.ifPresent(ExternalDatabase::close);
     if (network.isPresent()) {
       network.get().close();

@@ -23,7 +23,7 @@ class ClusterFaultIT {
 
   @Test
   @Tag(Suite.FAULTS)
-  void aNodeAloneKeepsItsWord() throws Exception {
+  void oneServerStaysConsistentUnderFaults() throws Exception {
     Duration time = TestRun.current().duration(Duration.ofSeconds(5), LONG_RUN);
     try (Cluster cluster = Cluster.ofOne(directory)) {
       new FaultRun(cluster).run(time, 4);
@@ -32,7 +32,7 @@ class ClusterFaultIT {
 
   @Test
   @Tag(Suite.FAULTS)
-  void threeNodesKeepTheirWord() throws Exception {
+  void threeServersStayConsistentUnderFaults() throws Exception {
     Duration time = TestRun.current().duration(Duration.ofSeconds(20), LONG_RUN);
     try (Cluster cluster = Cluster.withEtcd(3, directory)) {
       new FaultRun(cluster).run(time, 3);
@@ -42,7 +42,7 @@ class ClusterFaultIT {
   @Test
   @Tag(Tier.LONG)
   @Tag(Suite.FAULTS)
-  void fiveNodesKeepTheirWord() throws Exception {
+  void fiveServersStayConsistentUnderFaults() throws Exception {
     Duration time = TestRun.current().duration(LONG_RUN, LONG_RUN);
     try (Cluster cluster = Cluster.withEtcd(5, directory)) {
       new FaultRun(cluster).run(time, 1);

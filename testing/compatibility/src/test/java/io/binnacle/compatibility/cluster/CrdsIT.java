@@ -51,12 +51,12 @@ class CrdsIT {
   }
 
   @Test
-  void whatOneNodeDefinesAllServeWithinASecondAndOthersWatchOn() throws Exception {
+  void allServersServeNewCrdWithoutEndingOtherWatches() throws Exception {
     try (Cluster cluster = Cluster.of(3, directory)) {
       Violations violations = new Violations();
-      List<Server> nodes = cluster.nodes();
-      Server written = nodes.getFirst();
-      Server watched = nodes.getLast();
+      List<Server> servers = cluster.servers();
+      Server written = servers.getFirst();
+      Server watched = servers.getLast();
       Workload workload = new Workload("other-", List.of(written), violations);
       long start = written.client().list("?limit=1").revision();
       try (FollowingClient informer =
@@ -65,15 +65,15 @@ class CrdsIT {
         List<Duration> delays = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
           ok(written.client().send("POST", DEFINITIONS, definition("first", 0)));
-          delays.add(reached(nodes, GROUP, answer -> answer.body().contains("\"first\"")));
-          for (Server node : nodes) {
-            String name = "of-" + node.name();
-            ok(node.client().send("POST", GADGETS, gadget(name, "")));
+          delays.add(reached(servers, GROUP, answer -> answer.body().contains("\"first\"")));
+          for (Server server : servers) {
+            String name = "of-" + server.name();
+            ok(server.client().send("POST", GADGETS, gadget(name, "")));
           }
           await(() -> change(written));
-          delays.add(reached(nodes, GROUP, answer -> answer.body().contains("\"second\"")));
+          delays.add(reached(servers, GROUP, answer -> answer.body().contains("\"second\"")));
           ok(written.client().send("DELETE", DEFINITION, ""));
-          delays.add(reached(nodes, GADGETS, answer -> answer.status() == 404));
+          delays.add(reached(servers, GADGETS, answer -> answer.status() == 404));
           await(() -> written.client().send("GET", DEFINITION, "").status() == 404);
         }
         workload.end();
@@ -103,21 +103,21 @@ class CrdsIT {
   /// Gives the definition another short name.
   ///
   /// @return false when its status was written meanwhile
-  private static boolean change(Server node) {
-    long revision = node.client().send("GET", DEFINITION, "").revision();
-    return node.client().send("PUT", DEFINITION, definition("second", revision)).ok();
+  private static boolean change(Server server) {
+    long revision = server.client().send("GET", DEFINITION, "").revision();
+    return server.client().send("PUT", DEFINITION, definition("second", revision)).ok();
   }
 
   private static void ok(Answer answer) {
     assertThat(answer.ok()).as("%s", answer).isTrue();
   }
 
-  /// Returns how long it takes until all nodes answer as expected.
-  private static Duration reached(List<Server> nodes, String path, Predicate<Answer> expected)
+  /// Returns how long it takes until all servers answer as expected.
+  private static Duration reached(List<Server> servers, String path, Predicate<Answer> expected)
       throws InterruptedException {
     long begun = System.nanoTime();
-    for (Server node : nodes) {
-      await(() -> expected.test(node.client().send("GET", path, "")));
+    for (Server server : servers) {
+      await(() -> expected.test(server.client().send("GET", path, "")));
     }
     return Duration.ofNanos(System.nanoTime() - begun);
   }
@@ -133,37 +133,37 @@ class CrdsIT {
   @Test
   void aDeletionThatAKillInterruptsFinishesAfterTheRestart() throws Exception {
     try (Cluster cluster = Cluster.ofOne(directory)) {
-      Server node = cluster.nodes().getFirst();
-      ok(node.client().send("POST", DEFINITIONS, definition("first", 0)));
-      await(() -> node.client().send("GET", GADGETS, "").ok());
-      ok(node.client().send("POST", GADGETS, gadget("held", "\"example.com/hold\"")));
+      Server server = cluster.servers().getFirst();
+      ok(server.client().send("POST", DEFINITIONS, definition("first", 0)));
+      await(() -> server.client().send("GET", GADGETS, "").ok());
+      ok(server.client().send("POST", GADGETS, gadget("held", "\"example.com/hold\"")));
       for (int i = 0; i < 50; i++) {
-        ok(node.client().send("POST", GADGETS, gadget("free-" + i, "")));
+        ok(server.client().send("POST", GADGETS, gadget("free-" + i, "")));
       }
-      ok(node.client().send("DELETE", DEFINITION, ""));
-      await(() -> isMarked(node));
-      node.kill();
+      ok(server.client().send("DELETE", DEFINITION, ""));
+      await(() -> isMarked(server));
+      server.kill();
 
-      node.launch();
-      node.awaitReady();
-      Answer definition = node.client().send("GET", DEFINITION, "");
+      server.launch();
+      server.awaitReady();
+      Answer definition = server.client().send("GET", DEFINITION, "");
       assertThat(definition.status()).isEqualTo(200);
       assertThat(definition.body()).contains("\"deletionTimestamp\"", "\"Terminating\"");
-      await(() -> !node.client().send("GET", GADGETS, "").body().contains("\"free-"));
-      assertThat(isMarked(node)).as("what has a finalizer stays").isTrue();
+      await(() -> !server.client().send("GET", GADGETS, "").body().contains("\"free-"));
+      assertThat(isMarked(server)).as("what has a finalizer stays").isTrue();
 
-      long revision = node.client().send("GET", GADGETS + "/held", "").revision();
+      long revision = server.client().send("GET", GADGETS + "/held", "").revision();
       String released =
           gadget("held", "")
               .replace("\"finalizers\":[]", "\"resourceVersion\":\"" + revision + "\"");
-      ok(node.client().send("PUT", GADGETS + "/held", released));
-      await(() -> node.client().send("GET", DEFINITION, "").status() == 404);
-      await(() -> node.client().send("GET", GADGETS, "").status() == 404);
+      ok(server.client().send("PUT", GADGETS + "/held", released));
+      await(() -> server.client().send("GET", DEFINITION, "").status() == 404);
+      await(() -> server.client().send("GET", GADGETS, "").status() == 404);
     }
   }
 
-  private static boolean isMarked(Server node) {
-    Answer held = node.client().send("GET", GADGETS + "/held", "");
+  private static boolean isMarked(Server server) {
+    Answer held = server.client().send("GET", GADGETS + "/held", "");
     return held.ok() && held.body().contains("\"deletionTimestamp\"");
   }
 }

@@ -38,9 +38,9 @@ public final class Credentials {
         KubeconfigKey.read(data(text, "client-key-data")));
   }
 
-  /// Those of the administrator of a node's etcd endpoint.
+  /// Those of the administrator of a server's etcd endpoint.
   ///
-  /// @param data the node's data directory
+  /// @param data the server's data directory
   static SSLContext ofEtcd(Path data) throws IOException, GeneralSecurityException {
     Path pki = data.resolve("pki/etcd");
     String key = Files.readString(pki.resolve("client.key")).replaceAll("-----[A-Z ]+-----", "");

@@ -41,8 +41,8 @@ class DeposedLeaderIT {
     try (Cluster cluster = Cluster.of(3, directory, "--controllers", "*")) {
       Server leader = cluster.leader();
       ServerClient client =
-          cluster.nodes().stream()
-              .filter(node -> node != leader)
+          cluster.servers().stream()
+              .filter(server -> server != leader)
               .findFirst()
               .orElseThrow()
               .client();
@@ -55,9 +55,9 @@ class DeposedLeaderIT {
         leader.pause();
         int logLength = leader.log().length();
         awaitCreations(events, PARALLELISM - PODS_BEFORE_PAUSE);
-        assertThat(cluster.nodes())
+        assertThat(cluster.servers())
             .as("another server has taken over")
-            .anyMatch(node -> node != leader && runsControllers(node));
+            .anyMatch(server -> server != leader && runsControllers(server));
 
         leader.resume();
         eventually("the old leader has stopped its controllers", () -> !runsControllers(leader));
@@ -83,8 +83,9 @@ class DeposedLeaderIT {
   }
 
   /// An unresponsive server counts as running them.
-  private static boolean runsControllers(Server node) {
-    return !node.client()
+  private static boolean runsControllers(Server server) {
+    return !server
+        .client()
         .send("GET", "/metrics", "")
         .body()
         .contains("leader_election_master_status{name=\"kube-controller-manager\"} 0.0");

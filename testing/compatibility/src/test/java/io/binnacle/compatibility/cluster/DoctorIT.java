@@ -50,19 +50,19 @@ class DoctorIT {
       """;
 
   @TempDir private Path folder;
-  private final List<Server> nodes = new ArrayList<>();
+  private final List<Server> servers = new ArrayList<>();
 
   @AfterEach
   void stop() {
-    nodes.forEach(Server::close);
+    servers.forEach(Server::close);
   }
 
   @Test
   void threeServers() throws Exception {
     ServerClock clockOfC = ServerClock.at(folder.resolve("clock"));
-    Server a = start(node("a", List.of()), "--init");
-    Server b = start(node("b", List.of()), Cluster.joining(a));
-    Server c = start(node("c", clockOfC.commandPrefix()), Cluster.joining(a));
+    Server a = start(server("a", List.of()), "--init");
+    Server b = start(server("b", List.of()), Cluster.joining(a));
+    Server c = start(server("c", clockOfC.commandPrefix()), Cluster.joining(a));
     assertThat(doctor(a, 0)).contains("checked a, b, c: no problems");
 
     aWrongClockIsReportedAndStopsTheSwitch(a, b, clockOfC);
@@ -149,7 +149,7 @@ class DoctorIT {
     Path backups = Files.createFile(folder.resolve("backups"));
     Server a =
         start(
-            node("a", List.of()),
+            server("a", List.of()),
             "--init",
             "--backup-dir=" + backups.resolve("below"),
             "--backup-interval=5s",
@@ -163,8 +163,8 @@ class DoctorIT {
 
   @Test
   void theDirectoryOfARemovedMember() throws Exception {
-    Server a = start(node("a", List.of()), "--init");
-    Server b = start(node("b", List.of()), Cluster.joining(a));
+    Server a = start(server("a", List.of()), "--init");
+    Server b = start(server("b", List.of()), Cluster.joining(a));
     assertThat(run(a, "member", "remove", "b").status()).isZero();
     assertThat(b.endsWithin(WITHIN)).isTrue();
 
@@ -172,9 +172,9 @@ class DoctorIT {
     assertThat(doctor(a, 0)).contains("checked a: no problems");
   }
 
-  private Server node(String name, List<String> prefix) throws IOException {
+  private Server server(String name, List<String> prefix) throws IOException {
     Path home = folder.resolve(name);
-    Server node =
+    Server server =
         new Server(
             name,
             home,
@@ -186,18 +186,18 @@ class DoctorIT {
                 "--data-dir=" + home.resolve("data"),
                 "--secure-port=" + ReservedPorts.next(),
                 "--peer-port=" + ReservedPorts.next()));
-    nodes.add(node);
-    return node;
+    servers.add(server);
+    return server;
   }
 
-  private static Server start(Server node, String... flags) throws Exception {
-    node.launch(flags);
-    node.awaitReady();
-    return node;
+  private static Server start(Server server, String... flags) throws Exception {
+    server.launch(flags);
+    server.awaitReady();
+    return server;
   }
 
-  private static void damageLog(Server node) throws IOException {
-    try (Stream<Path> files = Files.walk(node.data().resolve("store"))) {
+  private static void damageLog(Server server) throws IOException {
+    try (Stream<Path> files = Files.walk(server.data().resolve("store"))) {
       for (Path log :
           files.filter(file -> file.getFileName().toString().startsWith("log_")).toList()) {
         byte[] bytes = Files.readAllBytes(log);
@@ -207,18 +207,18 @@ class DoctorIT {
     }
   }
 
-  private String doctor(Server node, int status, String... flags) throws Exception {
+  private String doctor(Server server, int status, String... flags) throws Exception {
     ProcessResult ended =
-        run(node, Stream.concat(Stream.of("doctor"), Stream.of(flags)).toArray(String[]::new));
+        run(server, Stream.concat(Stream.of("doctor"), Stream.of(flags)).toArray(String[]::new));
     System.out.println(ended.out());
     assertThat(ended.status()).as(ended.out() + ended.err()).isEqualTo(status);
     return ended.out();
   }
 
-  private ProcessResult run(Server node, String... words) throws Exception {
+  private ProcessResult run(Server server, String... words) throws Exception {
     List<String> command = new ArrayList<>(Server.command(List.of()));
     command.addAll(List.of(words));
-    command.add("--data-dir=" + node.data());
+    command.add("--data-dir=" + server.data());
     return ProcessResult.of(command, folder, Map.of(), "", WITHIN);
   }
 }

@@ -17,7 +17,7 @@ import java.util.Random;
 import java.util.StringJoiner;
 
 /// PostgreSQL, or three etcd members, as the store of a cluster. They listen on the loopback
-/// address, so the nodes reach them through relays on the bridge of their network.
+/// address, so the servers reach them through relays on the bridge of their network.
 final class ExternalDatabase implements AutoCloseable {
   private static final int ETCD_MEMBERS = 3;
 
@@ -55,7 +55,7 @@ final class ExternalDatabase implements AutoCloseable {
     return bridge.getHostAddress() + ":" + relays.getLast().port();
   }
 
-  /// The flags of each node.
+  /// The flags of each server.
   List<String> flags() {
     return List.copyOf(flags);
   }

@@ -1,6 +1,6 @@
 package io.binnacle.compatibility.cluster;
 
-/// A way to harm a node.
+/// A way to harm a server.
 enum Fault {
   KILL,
   KILL_ALL,

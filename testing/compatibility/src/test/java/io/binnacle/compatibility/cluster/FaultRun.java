@@ -34,29 +34,29 @@ final class FaultRun {
     this.cluster = cluster;
   }
 
-  /// @param clientsPerNode how many work on each node at once
-  void run(Duration time, int clientsPerNode) throws Exception {
+  /// @param clientsPerServer how many work on each server at once
+  void run(Duration time, int clientsPerServer) throws Exception {
     try (FaultTally tally = FaultTally.begin(FaultRun.class)) {
-      run(time, clientsPerNode, tally);
+      run(time, clientsPerServer, tally);
     }
   }
 
-  private void run(Duration time, int clientsPerNode, FaultTally tally) throws Exception {
+  private void run(Duration time, int clientsPerServer, FaultTally tally) throws Exception {
     long seed = tally.seed();
-    List<Server> nodes = cluster.nodes();
+    List<Server> servers = cluster.servers();
     Nemesis nemesis = new Nemesis(cluster, seed, violations);
     long began = System.nanoTime();
-    createEvent(nodes.getFirst());
-    long start = nodes.getFirst().client().list("?limit=1").revision();
+    createEvent(servers.getFirst());
+    long start = servers.getFirst().client().list("?limit=1").revision();
     List<Watcher> watchers = new ArrayList<>();
-    Workload workload = new Workload("r", nodes, violations);
+    Workload workload = new Workload("r", servers, violations);
     LeaseHolders holders = new LeaseHolders(cluster.leaseClients(), violations, seed);
     try (holders;
-        VoteWatch _ = new VoteWatch(nodes, violations)) {
-      for (int i = 0; i < nodes.size(); i++) {
-        watchers.add(new Watcher(nodes, i, start, violations, seed + i));
+        VoteWatch _ = new VoteWatch(servers, violations)) {
+      for (int i = 0; i < servers.size(); i++) {
+        watchers.add(new Watcher(servers, i, start, violations, seed + i));
       }
-      workload.start(clientsPerNode, seed);
+      workload.start(clientsPerServer, seed);
       long end = System.nanoTime() + time.toNanos();
       long latest = end + PATIENCE.toNanos();
       while (violations.all().isEmpty()
@@ -105,26 +105,26 @@ final class FaultRun {
   }
 
   /// An object that a lease of an hour keeps.
-  private static void createEvent(Server node) {
+  private static void createEvent(Server server) {
     String event =
         """
         {"apiVersion":"v1","kind":"Event","metadata":{"name":"leased"},
         "involvedObject":{"kind":"ConfigMap","namespace":"default","name":"any"}}
         """;
     long deadline = System.nanoTime() + CATCHES_UP_WITHIN.toNanos();
-    Answer made = node.client().send("POST", EVENTS, event);
+    Answer made = server.client().send("POST", EVENTS, event);
     // A slow machine may need more than one attempt, of which the first may have done it.
     while (!made.ok() && made.status() != 409) {
       assertThat(System.nanoTime() - deadline).as("an event: %s", made).isNegative();
-      made = node.client().send("POST", EVENTS, event);
+      made = server.client().send("POST", EVENTS, event);
     }
   }
 
   /// A lease may end late, never early, whatever clocks and leaders did.
   private void judgeLeases(Duration age) {
     if (age.compareTo(LEASED) < 0) {
-      for (Server node : cluster.nodes()) {
-        Answer found = answered(() -> node.client().send("GET", EVENTS, ""));
+      for (Server server : cluster.servers()) {
+        Answer found = answered(() -> server.client().send("GET", EVENTS, ""));
         if (!found.body().contains("\"name\":\"leased\"")) {
           violations.add("what a lease of an hour keeps is not there after " + age + ": " + found);
         }
@@ -133,7 +133,9 @@ final class FaultRun {
   }
 
   private List<String> logs() {
-    return cluster.nodes().stream().map(node -> node.data().resolveSibling("").toString()).toList();
+    return cluster.servers().stream()
+        .map(server -> server.data().resolveSibling("").toString())
+        .toList();
   }
 
   /// Lets clients work between one harm and the next, so that there is something to harm.
@@ -161,7 +163,7 @@ final class FaultRun {
         answered(
             () ->
                 cluster
-                    .nodes()
+                    .servers()
                     .getFirst()
                     .client()
                     .create("last-" + attempts.incrementAndGet(), "last"));
@@ -183,21 +185,21 @@ final class FaultRun {
     }
   }
 
-  /// Every node must show the same objects, also those of its own memory.
+  /// Every server must show the same objects, also those of its own memory.
   private void judgeStates() throws InterruptedException {
-    Answer latest = answered(() -> cluster.nodes().getFirst().client().list(""));
+    Answer latest = answered(() -> cluster.servers().getFirst().client().list(""));
     if (!latest.ok()) {
       violations.add("the state cannot be listed: " + latest);
       return;
     }
     String exact = "?resourceVersionMatch=Exact&resourceVersion=" + latest.revision();
-    for (Server node : cluster.nodes()) {
-      // The node may not have come so far; a consistent list makes it.
-      answered(() -> node.client().list("?limit=1"));
-      Answer same = answered(() -> node.client().list(exact));
+    for (Server server : cluster.servers()) {
+      // The server may not have come so far; a consistent list makes it.
+      answered(() -> server.client().list("?limit=1"));
+      Answer same = answered(() -> server.client().list(exact));
       if (!same.body().equals(latest.body())) {
         violations.add(
-            node.name()
+            server.name()
                 + " shows another state at revision "
                 + latest.revision()
                 + ": "

@@ -40,8 +40,8 @@ class LargeRolloutIT {
         Cluster.large(3, directory, "--controllers", "*", "--scheduler", "--nodes", "" + NODES)) {
       Server acting = cluster.leader();
       ServerClient client =
-          cluster.nodes().stream()
-              .filter(node -> node != acting)
+          cluster.servers().stream()
+              .filter(server -> server != acting)
               .findFirst()
               .orElseThrow()
               .client();

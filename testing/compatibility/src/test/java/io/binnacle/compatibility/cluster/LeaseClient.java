@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 
-/// Calls of etcd's service `Lease` to one node, each sent once. Their messages are a few numbers,
+/// Calls of etcd's service `Lease` to one server, each sent once. Their messages are a few numbers,
 /// so it writes gRPC itself: a library's Netty cannot share the class path with fabric8's.
 ///
-/// A call that the node does not answer, or answers with an error, fails with an [IOException].
+/// A call that the server does not answer, or answers with an error, fails with an [IOException].
 final class LeaseClient implements AutoCloseable {
   /// A flag for compression and the length, which gRPC puts before a message.
   private static final int PREFIX_BYTES = 5;

@@ -26,7 +26,7 @@ final class LeaseHolders implements AutoCloseable {
 
   /// Starts the holders.
   ///
-  /// @param clients one for each node, which this closes
+  /// @param clients one for each server, which this closes
   LeaseHolders(List<LeaseClient> clients, Violations violations, long seed) {
     this.clients = List.copyOf(clients);
     this.violations = violations;
@@ -38,7 +38,7 @@ final class LeaseHolders implements AutoCloseable {
     }
   }
 
-  /// How often a node has told whether a lease is alive.
+  /// How often a server has told whether a lease is alive.
   int answers() {
     return answers.get();
   }
@@ -81,7 +81,7 @@ final class LeaseHolders implements AutoCloseable {
         }
         renewed = renews ? asked : renewed;
       } catch (IOException e) {
-        // The node is harmed, and has promised nothing.
+        // The server is harmed, and has promised nothing.
       }
     }
   }

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Clients reach three nodes through the balancers of `examples/load-balancer`, and by a name with
-/// three addresses. Then their node dies, or their balancer. Prints the figures of
+/// Clients reach three servers through the balancers of `examples/load-balancer`, and by a name
+/// with three addresses. Then their server dies, or their balancer. Prints the figures of
 /// `docs/operations/load-balancing.md`, and fails when a client that should recover does not.
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag(Tier.LONG)
@@ -91,12 +91,12 @@ class LoadBalancingIT {
     for (int host = 0; host < CLIENT_HOST; host++) {
       network().plugIn(host);
     }
-    for (Server node : nodes()) {
-      if (!node.alive()) {
-        node.launch();
-        node.awaitReady();
+    for (Server server : servers()) {
+      if (!server.alive()) {
+        server.launch();
+        server.awaitReady();
       }
-      await(node.name() + " is ready", () -> node.client().send("GET", "/readyz", "").ok());
+      await(server.name() + " is ready", () -> server.client().send("GET", "/readyz", "").ok());
     }
   }
 
@@ -106,35 +106,35 @@ class LoadBalancingIT {
   }
 
   @Test
-  void aKubeconfigNamesEachNode() throws Exception {
-    Server first = nodes().getFirst();
+  void kubeconfigHasAContextForEachServer() throws Exception {
+    Server first = servers().getFirst();
     String file = Files.copy(first.kubeconfig(), directory.resolve("all.kubeconfig")).toString();
     first.run("kubeconfig", "add-nodes", file, "--data-dir", first.data().toString());
     String kubectl = GoProgram.KUBECTL.path().toString();
-    for (Server node : nodes()) {
-      String context = "--context=admin@binnacle/" + node.name();
+    for (Server server : servers()) {
+      String context = "--context=admin@binnacle/" + server.name();
       assertThat(
               Shell.output(
                   kubectl, "--kubeconfig", file, context, "get", "--raw=/binnacle/members"))
-          .contains("\"self\":\"" + node.name() + "\"");
+          .contains("\"self\":\"" + server.name() + "\"");
     }
   }
 
   @Test
-  void aNodeIsKilled() throws Exception {
+  void clientsFailOverFromKilledServer() throws Exception {
     int victim = follower();
     Balancer active = connectClients(victim, BALANCER, DNS);
-    nodes().get(victim).kill();
-    active.useAllNodes();
+    servers().get(victim).kill();
+    active.useAllServers();
     observe("a node is killed", OBSERVED_AFTER_KILL, "DNS: fabric8");
   }
 
   @Test
-  void aNodeFallsSilent() throws Exception {
+  void clientsFailOverFromUnreachableServer() throws Exception {
     int victim = follower();
     Balancer active = connectClients(victim, BALANCER, DNS);
     network().unplug(victim);
-    active.useAllNodes();
+    active.useAllServers();
     observe("a node falls silent", OBSERVED_WITHOUT_NODE, "DNS: ");
   }
 
@@ -159,19 +159,19 @@ class LoadBalancingIT {
         "JavaScript, watch");
   }
 
-  /// Starts the balancers and all clients, which connect to one node.
+  /// Starts the balancers and all clients, which connect to one server.
   ///
   /// @param ways [#BALANCER], [#DNS] or both
   /// @return the balancer that has the virtual address
-  private Balancer connectClients(int node, String... ways) throws Exception {
+  private Balancer connectClients(int server, String... ways) throws Exception {
     Path home = Files.createTempDirectory(directory, "run");
     for (int host : BALANCER_HOSTS) {
       balancers.add(new Balancer(network(), host, home.resolve("balancer" + host)));
     }
     await("one balancer has the virtual address", () -> activeBalancers().size() == 1);
     Balancer active = activeBalancers().getFirst();
-    active.useOnly(node);
-    List<String> prefix = onClientHost(home, node);
+    active.useOnly(server);
+    List<String> prefix = onClientHost(home, server);
     String listed = write();
     for (ProbeProgram program : ProbeProgram.values()) {
       for (String way : ways) {
@@ -186,20 +186,20 @@ class LoadBalancingIT {
     assertThat(activeBalancers()).containsExactly(active);
     String connections = network().inside(CLIENT_HOST, "ss", "-Htn", "state", "established");
     for (int other = 0; other < NODES; other++) {
-      if (other != node) {
+      if (other != server) {
         assertThat(connections).doesNotContain(network().address(other) + ":");
       }
     }
     return active;
   }
 
-  /// What the command of a client begins with. Its hosts file has all nodes under one name, this
+  /// What the command of a client begins with. Its hosts file has all servers under one name, this
   /// one first.
   private List<String> onClientHost(Path home, int first) throws IOException {
     String hosts =
-        Stream.iterate(0, node -> node < NODES, node -> node + 1)
-            .sorted(Comparator.comparing(node -> node != first))
-            .map(node -> network().address(node) + " " + NAME + "\n")
+        Stream.iterate(0, server -> server < NODES, server -> server + 1)
+            .sorted(Comparator.comparing(server -> server != first))
+            .map(server -> network().address(server) + " " + NAME + "\n")
             .collect(Collectors.joining("", "127.0.0.1 localhost\n", ""));
     List<String> prefix = new ArrayList<>(network().commandPrefix(CLIENT_HOST));
     prefix.addAll(
@@ -211,7 +211,7 @@ class LoadBalancingIT {
   private Path kubeconfig(Path home, String host) throws IOException {
     Path file = home.resolve("kubeconfig");
     if (!Files.exists(file)) {
-      String admin = Files.readString(nodes().getFirst().kubeconfig());
+      String admin = Files.readString(servers().getFirst().kubeconfig());
       Files.writeString(
           file, admin.replaceAll("server: \\S+", "server: https://" + host + ":6443"));
     }
@@ -302,11 +302,11 @@ class LoadBalancingIT {
   /// to take the writes.
   private int follower() throws InterruptedException {
     writer = Optional.of(cluster.orElseThrow().leader());
-    return (nodes().indexOf(writer.get()) + 1) % NODES;
+    return (servers().indexOf(writer.get()) + 1) % NODES;
   }
 
-  private List<Server> nodes() {
-    return cluster.orElseThrow().nodes();
+  private List<Server> servers() {
+    return cluster.orElseThrow().servers();
   }
 
   private ServerNetwork network() {

@@ -8,8 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/// Does nodes harm, one way after the other, and makes it good again each time. Each way comes once
-/// before one comes again.
+/// Does servers harm, one way after the other, and makes it good again each time. Each way comes
+/// once before one comes again.
 final class Nemesis {
   private static final Duration HEALS_WITHIN = Duration.ofMinutes(3);
   private static final Duration FULL_WITHIN = Duration.ofMinutes(3);
@@ -61,28 +61,28 @@ final class Nemesis {
     }
   }
 
-  /// Harms once, for a while, and returns when a write succeeded on every node afterwards.
+  /// Harms once, for a while, and returns when a write succeeded on every server afterwards.
   void round() throws Exception {
-    List<Server> nodes = cluster.nodes();
-    int victim = random.nextInt(nodes.size());
-    int other = (victim + 1 + random.nextInt(Math.max(1, nodes.size() - 1))) % nodes.size();
-    harm(choose(nodes.get(victim)), victim, other);
+    List<Server> servers = cluster.servers();
+    int victim = random.nextInt(servers.size());
+    int other = (victim + 1 + random.nextInt(Math.max(1, servers.size() - 1))) % servers.size();
+    harm(choose(servers.get(victim)), victim, other);
   }
 
   private void harm(Fault fault, int victim, int other) throws Exception {
-    List<Server> nodes = cluster.nodes();
-    Server harmed = nodes.get(victim);
+    List<Server> servers = cluster.servers();
+    Server harmed = servers.get(victim);
     // The servers of a database change their leader only after five seconds.
     int longestMillis = cluster.database().isPresent() ? 10_000 : 4_000;
     Duration time = Duration.ofMillis(100 + random.nextInt(longestMillis - 100));
-    done.add(fault + " " + harmed.name() + " " + nodes.get(other).name() + " " + time);
+    done.add(fault + " " + harmed.name() + " " + servers.get(other).name() + " " + time);
     switch (fault) {
       case KILL -> kill(harmed);
-      case KILL_ALL -> nodes.forEach(this::kill);
+      case KILL_ALL -> servers.forEach(this::kill);
       case PAUSE -> harmed.pause();
       case PAUSE_TWO -> {
         harmed.pause();
-        nodes.get(other).pause();
+        servers.get(other).pause();
       }
       case ISOLATE -> network().isolate(victim);
       case CUT_ONE_WAY -> network().cut(victim, other);
@@ -91,7 +91,7 @@ final class Nemesis {
         network().cut(other, victim);
       }
       case SLOW_DISK -> harmed.disk().orElseThrow().slow(1 + random.nextInt(20));
-      case FULL_DISK -> fill(harmed, nodes.get(other));
+      case FULL_DISK -> fill(harmed, servers.get(other));
       case CLOCK -> jump(harmed);
       case TEAR_LOG -> tear(harmed);
       case FLIP_ENTRY -> flipEntry(harmed);
@@ -100,7 +100,7 @@ final class Nemesis {
       case POWER_LOSS -> {
         network().unplug(victim);
         kill(harmed);
-        awaitWrite(nodes.get(other));
+        awaitWrite(servers.get(other));
       }
       case DATABASE -> say(cluster.database().orElseThrow().harm(random));
     }
@@ -110,44 +110,45 @@ final class Nemesis {
     awaitWrites();
   }
 
-  private void kill(Server node) {
-    node.kill();
-    dead.add(node);
+  private void kill(Server server) {
+    server.kill();
+    dead.add(server);
   }
 
   private void say(String more) {
     done.add(done.removeLast() + ", " + more);
   }
 
-  private void jump(Server node) throws IOException {
+  private void jump(Server server) throws IOException {
     Duration jump = JUMPS.get(random.nextInt(JUMPS.size()));
     say("by " + jump);
-    node.clock().orElseThrow().jump(jump);
+    server.clock().orElseThrow().jump(jump);
   }
 
-  /// Takes the space, and writes until the node cannot: it must refuse writes and say why, and may
-  /// then end, to be started again when there is space.
-  private void fill(Server node, Server by) throws Exception {
-    node.disk().orElseThrow().fill();
+  /// Takes the space, and writes until the server cannot: it must refuse writes and say why, and
+  /// may then end, to be started again when there is space.
+  private void fill(Server server, Server by) throws Exception {
+    server.disk().orElseThrow().fill();
     long began = System.nanoTime();
-    while (node.alive() && System.nanoTime() - began < FULL_WITHIN.toNanos()) {
+    while (server.alive() && System.nanoTime() - began < FULL_WITHIN.toNanos()) {
       writeLarge(by);
-      ServerClient.Answer answer = node.client().create("full-" + random.nextLong(1L << 60), "x");
+      ServerClient.Answer answer = server.client().create("full-" + random.nextLong(1L << 60), "x");
       if (answer.status() >= 500 && answer.body().contains("space")) {
         say("refuses");
-        if (node.endsWithin(ENDS_WITHIN)) {
-          dead.add(node);
+        if (server.endsWithin(ENDS_WITHIN)) {
+          dead.add(server);
         }
         return;
       }
     }
-    if (node.alive()) {
-      violations.add(node.name() + " goes on with a full disk, and does not say so");
-    } else if (!node.log().contains("space")) {
-      violations.add(node.name() + " ended with a full disk, and does not say why: " + node.log());
+    if (server.alive()) {
+      violations.add(server.name() + " goes on with a full disk, and does not say so");
+    } else if (!server.log().contains("space")) {
+      violations.add(
+          server.name() + " ended with a full disk, and does not say why: " + server.log());
     } else {
       say("ended");
-      dead.add(node);
+      dead.add(server);
     }
   }
 
@@ -164,54 +165,54 @@ final class Nemesis {
     }
   }
 
-  private void tear(Server node) throws IOException {
-    kill(node);
-    new ServerLog(node.data()).tear(random);
+  private void tear(Server server) throws IOException {
+    kill(server);
+    new ServerLog(server.data()).tear(random);
   }
 
   /// What is in the log and was told of must not be left out in silence.
-  private void flipEntry(Server node) throws Exception {
-    node.kill();
-    Path file = new ServerLog(node.data()).flipEntry(random);
-    node.launch();
-    if (!node.awaitRefusal()) {
-      violations.add(node.name() + " starts with a turned bit in " + file);
-    } else if (!node.log().contains(String.valueOf(file.getFileName()))) {
-      violations.add(node.name() + " does not name " + file + ": " + node.log());
+  private void flipEntry(Server server) throws Exception {
+    server.kill();
+    Path file = new ServerLog(server.data()).flipEntry(random);
+    server.launch();
+    if (!server.awaitRefusal()) {
+      violations.add(server.name() + " starts with a turned bit in " + file);
+    } else if (!server.log().contains(String.valueOf(file.getFileName()))) {
+      violations.add(server.name() + " does not name " + file + ": " + server.log());
     } else {
-      rejoin(node);
+      rejoin(server);
     }
   }
 
   /// The one before it and the log have what a damaged snapshot held; whoever lacks them refuses.
-  private void flipSnapshot(Server node) throws Exception {
-    awaitSnapshot(node);
-    node.kill();
-    Path file = new ServerLog(node.data()).flipSnapshot(random);
-    node.launch();
-    if (node.awaitRefusal()) {
-      if (!node.log().contains(String.valueOf(file.getFileName()))) {
-        violations.add(node.name() + " does not name " + file + ": " + node.log());
+  private void flipSnapshot(Server server) throws Exception {
+    awaitSnapshot(server);
+    server.kill();
+    Path file = new ServerLog(server.data()).flipSnapshot(random);
+    server.launch();
+    if (server.awaitRefusal()) {
+      if (!server.log().contains(String.valueOf(file.getFileName()))) {
+        violations.add(server.name() + " does not name " + file + ": " + server.log());
       }
-      rejoin(node);
+      rejoin(server);
     }
   }
 
-  /// The clients write too little for a node to make a snapshot by itself.
-  private static void awaitSnapshot(Server node) throws Exception {
+  /// The clients write too little for a server to make a snapshot by itself.
+  private static void awaitSnapshot(Server server) throws Exception {
     long began = System.nanoTime();
-    while (!new ServerLog(node.data()).hasSnapshot()) {
-      ServerClient.Answer answer = node.client().send("POST", "/binnacle/defragment", "");
+    while (!new ServerLog(server.data()).hasSnapshot()) {
+      ServerClient.Answer answer = server.client().send("POST", "/binnacle/defragment", "");
       if (System.nanoTime() - began > HEALS_WITHIN.toNanos()) {
-        throw new AssertionError(node.name() + " makes no snapshot: " + answer);
+        throw new AssertionError(server.name() + " makes no snapshot: " + answer);
       }
       Thread.sleep(POLL_MILLIS);
     }
   }
 
-  private void rejoin(Server node) throws Exception {
+  private void rejoin(Server server) throws Exception {
     say("refused, joins anew");
-    cluster.rejoin(node);
+    cluster.rejoin(server);
   }
 
   private ServerNetwork network() {
@@ -224,25 +225,25 @@ final class Nemesis {
       network().heal();
     }
     if (cluster.database().isPresent()) {
-      for (int node = 0; node < cluster.nodes().size(); node++) {
-        network().plugIn(node);
+      for (int server = 0; server < cluster.servers().size(); server++) {
+        network().plugIn(server);
       }
       cluster.database().get().heal();
     }
-    for (Server node : cluster.nodes()) {
-      node.resume();
-      if (node.disk().isPresent()) {
-        node.disk().get().heal();
+    for (Server server : cluster.servers()) {
+      server.resume();
+      if (server.disk().isPresent()) {
+        server.disk().get().heal();
       }
-      if (node.clock().isPresent()) {
-        node.clock().get().jump(Duration.ZERO);
+      if (server.clock().isPresent()) {
+        server.clock().get().jump(Duration.ZERO);
       }
     }
-    for (Server node : dead) {
-      node.launch();
+    for (Server server : dead) {
+      server.launch();
     }
-    for (Server node : dead) {
-      node.awaitReady();
+    for (Server server : dead) {
+      server.awaitReady();
     }
     say("up after " + (System.nanoTime() - began) / 1_000_000 + " ms");
     dead.clear();
@@ -250,21 +251,21 @@ final class Nemesis {
 
   private void awaitWrites() {
     long began = System.nanoTime();
-    if (cluster.nodes().stream().allMatch(this::awaitWrite)) {
+    if (cluster.servers().stream().allMatch(this::awaitWrite)) {
       say("healed in " + (System.nanoTime() - began) / 1_000_000 + " ms");
     }
   }
 
   /// Returns whether a write succeeded in time.
-  private boolean awaitWrite(Server node) {
+  private boolean awaitWrite(Server server) {
     long began = System.nanoTime();
     while (true) {
-      ServerClient.Answer answer = node.client().create("heal-" + random.nextLong(1L << 60), "x");
+      ServerClient.Answer answer = server.client().create("heal-" + random.nextLong(1L << 60), "x");
       if (answer.ok()) {
         return true;
       }
       if (System.nanoTime() - began > HEALS_WITHIN.toNanos()) {
-        violations.add(node.name() + " does not heal after " + done.getLast() + ": " + answer);
+        violations.add(server.name() + " does not heal after " + done.getLast() + ": " + answer);
         return false;
       }
     }

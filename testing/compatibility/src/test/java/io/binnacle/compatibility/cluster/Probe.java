@@ -29,7 +29,7 @@ final class Probe implements AutoCloseable {
   /// @param text for the table
   record Outcome(boolean recovered, String text) {}
 
-  /// @param way how it reaches the nodes, for its name
+  /// @param way how it reaches the servers, for its name
   /// @param prefix what the command begins with
   /// @param home for its caches and its log
   Probe(String way, ProbeProgram program, List<String> prefix, Path kubeconfig, Path home)

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What three nodes promise of reads and writes while some of them are paused or gone.
+/// What three servers promise of reads and writes while some of them are paused or gone.
 @Tag(Tier.FULL)
 class QuorumIT {
   private static final int READERS = 4;
@@ -33,7 +33,7 @@ class QuorumIT {
 
   private static Cluster cluster;
 
-  /// All tests leave the nodes as they found them.
+  /// All tests leave the servers as they found them.
   @BeforeAll
   static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
     cluster = Cluster.of(3, directory);
@@ -46,7 +46,7 @@ class QuorumIT {
     }
   }
 
-  /// Which node sleeps.
+  /// Which server sleeps.
   enum Sleeper {
     LEADER,
     FOLLOWER
@@ -55,19 +55,19 @@ class QuorumIT {
   @ParameterizedTest
   @EnumSource
   @Tag(Suite.FAULTS)
-  void aNodeThatSleptShowsNothingStale(Sleeper which) throws Exception {
+  void pausedServerReturnsNoStaleReads(Sleeper which) throws Exception {
     try (ExecutorService readers = Executors.newCachedThreadPool()) {
-      awaitWrite(cluster.nodes().getFirst(), "0");
+      awaitWrite(cluster.servers().getFirst(), "0");
       int answered = 0;
       IntPredicate rounds = TestRun.current().rounds(1, 100);
       int round = 0;
       while (rounds.test(round)) {
         round++;
         Server leader = cluster.leader();
-        int led = cluster.nodes().indexOf(leader);
+        int led = cluster.servers().indexOf(leader);
         Server sleeper =
-            which == Sleeper.LEADER ? leader : cluster.nodes().get((led + 1 + round % 2) % 3);
-        Server other = cluster.nodes().get((cluster.nodes().indexOf(sleeper) + 1) % 3);
+            which == Sleeper.LEADER ? leader : cluster.servers().get((led + 1 + round % 2) % 3);
+        Server other = cluster.servers().get((cluster.servers().indexOf(sleeper) + 1) % 3);
         sleeper.pause();
         String value = Integer.toString(round);
         awaitWrite(other, value);
@@ -96,23 +96,23 @@ class QuorumIT {
 
   @Test
   void whoIsAloneReadsItsOwnAndWritesNothing() throws Exception {
-    Server left = cluster.nodes().getFirst();
+    Server left = cluster.servers().getFirst();
     awaitWrite(left, "before");
-    cluster.nodes().get(1).kill();
-    cluster.nodes().get(2).kill();
+    cluster.servers().get(1).kill();
+    cluster.servers().get(2).kill();
     awaitRefusal(() -> left.client().update("slept", 0, "alone"));
     assertThat(left.client().getLocal("slept").shown().value()).isEqualTo("before");
     awaitRefusal(() -> left.client().get("slept"));
-    cluster.nodes().get(1).launch();
-    cluster.nodes().get(2).launch();
-    cluster.nodes().get(1).awaitReady();
-    cluster.nodes().get(2).awaitReady();
+    cluster.servers().get(1).launch();
+    cluster.servers().get(2).launch();
+    cluster.servers().get(1).awaitReady();
+    cluster.servers().get(2).awaitReady();
     awaitWrite(left, "after");
     assertThat(left.client().get("slept").shown().value()).isEqualTo("after");
   }
 
-  /// Requests until the node refuses one in the time that a client has for each. A slow machine may
-  /// need more than one, of which none may succeed.
+  /// Requests until the server refuses one in the time that a client has for each. A slow machine
+  /// may need more than one, of which none may succeed.
   private static void awaitRefusal(Supplier<Answer> request) {
     long deadline = System.nanoTime() + WITHIN.toNanos();
     Answer answer = request.get();
@@ -123,32 +123,32 @@ class QuorumIT {
     }
   }
 
-  private static Answer awaitRead(Server node) {
+  private static Answer awaitRead(Server server) {
     long deadline = System.nanoTime() + WITHIN.toNanos();
-    Answer answer = node.client().get("slept");
+    Answer answer = server.client().get("slept");
     while (!answer.ok()) {
       assertThat(System.nanoTime() - deadline)
-          .as("no read through %s: %s", node.name(), answer)
+          .as("no read through %s: %s", server.name(), answer)
           .isNegative();
-      answer = node.client().get("slept");
+      answer = server.client().get("slept");
     }
     return answer;
   }
 
-  /// Writes through a node as soon as there is a majority.
-  private static void awaitWrite(Server node, String value) {
+  /// Writes through a server as soon as there is a majority.
+  private static void awaitWrite(Server server, String value) {
     long deadline = System.nanoTime() + WITHIN.toNanos();
-    Answer answer = write(node, value);
+    Answer answer = write(server, value);
     while (!answer.ok()) {
       assertThat(System.nanoTime() - deadline)
-          .as("no write through %s: %s", node.name(), answer)
+          .as("no write through %s: %s", server.name(), answer)
           .isNegative();
-      answer = write(node, value);
+      answer = write(server, value);
     }
   }
 
-  private static Answer write(Server node, String value) {
-    Answer updated = node.client().update("slept", 0, value);
-    return updated.status() == 404 ? node.client().create("slept", value) : updated;
+  private static Answer write(Server server, String value) {
+    Answer updated = server.client().update("slept", 0, value);
+    return updated.status() == 404 ? server.client().create("slept", value) : updated;
   }
 }

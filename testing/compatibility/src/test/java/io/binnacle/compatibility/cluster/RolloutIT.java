@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The node that runs the controllers is killed in the middle of a rollout.
+/// The server that runs the controllers is killed in the middle of a rollout.
 @Tag(Tier.LONG)
 @Tag(Suite.FAULTS)
 class RolloutIT {
@@ -30,14 +30,14 @@ class RolloutIT {
   private static final Pattern DELETED = Pattern.compile("\"deletionTimestamp\":");
 
   @Test
-  void anotherNodeFinishesIt(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+  void anotherServerFinishesTheRollout(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
       throws Exception {
     try (Cluster cluster =
         Cluster.of(3, directory, "--controllers", "*", "--scheduler", "--nodes", "2")) {
       Server acting = cluster.leader();
       ServerClient client =
-          cluster.nodes().stream()
-              .filter(node -> node != acting)
+          cluster.servers().stream()
+              .filter(server -> server != acting)
               .findFirst()
               .orElseThrow()
               .client();

@@ -44,7 +44,7 @@ final class Server implements AutoCloseable {
     this.arguments = List.copyOf(arguments);
   }
 
-  /// What of a node can be harmed beside its process and its network, where the machine lets us.
+  /// What of a server can be harmed beside its process and its network, where the machine lets us.
   record Parts(Optional<ServerDisk> disk, Optional<ServerClock> clock, int heapMebibytes) {
     static final int SMALL_HEAP = 384;
 
@@ -88,7 +88,7 @@ final class Server implements AutoCloseable {
     paused = false;
   }
 
-  /// Runs a command of the jar to its end, where this node is.
+  /// Runs a command of the jar to its end, where this server is.
   String run(String... words) throws Exception {
     List<String> command = new ArrayList<>(prefix);
     command.addAll(command(List.of()));

@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Requests to one node as its administrator, each sent once. Thread-safe.
+/// Requests to one server as its administrator, each sent once. Thread-safe.
 final class ServerClient {
   /// A write must have failed by then where there is no majority.
   static final Duration PATIENCE = Duration.ofSeconds(6);
@@ -28,13 +28,13 @@ final class ServerClient {
   private static final Pattern VALUE = Pattern.compile("\"data\":\\{\"value\":\"([^\"]*)\"\\}");
   private static final Pattern NAME = Pattern.compile("\"name\":\"([^\"]*)\"");
 
-  private final String node;
+  private final String server;
   private final String address;
   private final HttpClient http;
 
-  ServerClient(String node, String address, Path kubeconfig)
+  ServerClient(String server, String address, Path kubeconfig)
       throws IOException, GeneralSecurityException {
-    this.node = node;
+    this.server = server;
     this.address = address;
     this.http =
         HttpClient.newBuilder()
@@ -73,8 +73,8 @@ final class ServerClient {
     }
   }
 
-  String node() {
-    return node;
+  String server() {
+    return server;
   }
 
   String address() {
@@ -85,7 +85,7 @@ final class ServerClient {
     return send("GET", MAPS + "/" + name, "");
   }
 
-  /// As the node has it, whether or not that is the latest.
+  /// As the server has it, whether or not that is the latest.
   Answer getLocal(String name) {
     return send("GET", MAPS + "/" + name + "?resourceVersion=0", "");
   }

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The wall clock of one node, which jumps when it is told to: libfaketime, where it is installed,
-/// stands between the node's process and the C library. The monotonic clock goes on as it is.
+/// The wall clock of one server, which jumps when it is told to: libfaketime, where it is
+/// installed, stands between the server's process and the C library. The monotonic clock goes on as
+/// it is.
 final class ServerClock {
   private static final Path LIBRARIES = Path.of("/usr/lib");
   private static final String NAME = "faketime/libfaketime.so.1";
@@ -24,7 +25,7 @@ final class ServerClock {
     this.file = file;
   }
 
-  /// @param file where the node is told what its clock shows
+  /// @param file where the server is told what its clock shows
   static ServerClock at(Path file) throws IOException {
     Path library =
         library()

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A disk of a node's own: a file with a file system in it, which can be filled, and which the
-/// kernel slows down for the node's processes where control groups of version 1 let it.
+/// A disk of a server's own: a file with a file system in it, which can be filled, and which the
+/// kernel slows down for the server's processes where control groups of version 1 let it.
 final class ServerDisk implements AutoCloseable {
   private static final Path GROUPS = Path.of("/sys/fs/cgroup/blkio");
   private static final long BYTES = 1L << 30;
@@ -88,7 +88,7 @@ final class ServerDisk implements AutoCloseable {
     Shell.run(command.toArray(String[]::new));
   }
 
-  /// Makes the disk as it was, but for what the node wrote.
+  /// Makes the disk as it was, but for what the server wrote.
   void heal() throws IOException {
     Files.deleteIfExists(place.resolve(BALLAST));
     if (group.isPresent()) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/// The files of a node's store while no process has them, and how a disk may leave them.
+/// The files of a server's store while no process has them, and how a disk may leave them.
 ///
 /// A file of the log is a header of eight bytes, then entries: the length as a varint, as many
 /// bytes, a checksum of four; zeros follow the last.
@@ -30,7 +30,7 @@ final class ServerLog {
 
   private final Path store;
 
-  /// @param data the node's data directory
+  /// @param data the server's data directory
   ServerLog(Path data) {
     this.store = data.resolve("store");
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/// Watches which term and vote each member has on its disk. A node that goes back to an earlier
+/// Watches which term and vote each member has on its disk. A server that goes back to an earlier
 /// term, or takes back a vote, could help to elect two leaders at once.
 final class VoteWatch implements AutoCloseable {
   private static final long POLL_MILLIS = 20;
@@ -25,16 +25,16 @@ final class VoteWatch implements AutoCloseable {
   /// @param candidate who got the vote; empty when nobody did
   private record Vote(long term, String candidate) {}
 
-  VoteWatch(List<Server> nodes, Violations violations) {
+  VoteWatch(List<Server> servers, Violations violations) {
     this.violations = violations;
-    this.thread = Thread.ofVirtual().name("votes").start(() -> watch(nodes));
+    this.thread = Thread.ofVirtual().name("votes").start(() -> watch(servers));
   }
 
-  private void watch(List<Server> nodes) {
+  private void watch(List<Server> servers) {
     try {
       while (!closed) {
-        for (Server node : nodes) {
-          look(node.name(), node.data());
+        for (Server server : servers) {
+          look(server.name(), server.data());
         }
         Thread.sleep(POLL_MILLIS);
       }
@@ -43,11 +43,11 @@ final class VoteWatch implements AutoCloseable {
     }
   }
 
-  /// Compares what a node has on its disk with what it had as the same member. A node that joins
-  /// anew is another member, which has not voted.
+  /// Compares what a server has on its disk with what it had as the same member. A server that
+  /// joins anew is another member, which has not voted.
   ///
   /// @param data its data directory
-  void look(String node, Path data) {
+  void look(String server, Path data) {
     Optional<String> member = member(data);
     if (member.isEmpty()) {
       return;
@@ -55,12 +55,12 @@ final class VoteWatch implements AutoCloseable {
     try {
       Optional<Vote> vote = read(data.resolve("store/log"));
       if (vote.isPresent() && member.equals(member(data))) {
-        judge(node, member.get(), vote.get());
+        judge(server, member.get(), vote.get());
       }
     } catch (IOException | UncheckedIOException e) {
       // The directory may be removed while it is read.
       if (member.equals(member(data))) {
-        violations.add(node + " has a vote that cannot be read: " + e);
+        violations.add(server + " has a vote that cannot be read: " + e);
       }
     }
   }
@@ -98,14 +98,14 @@ final class VoteWatch implements AutoCloseable {
         Long.parseLong(content.getProperty("term")), content.getProperty("votedFor", ""));
   }
 
-  private void judge(String node, String member, Vote now) {
+  private void judge(String server, String member, Vote now) {
     Vote before = last.put(member, now);
     if (before == null) {
       return;
     }
     if (now.term() < before.term()) {
       violations.add(
-          node
+          server
               + " went back from term "
               + before.term()
               + " to "
@@ -115,7 +115,7 @@ final class VoteWatch implements AutoCloseable {
         && !before.candidate().isEmpty()
         && !now.candidate().equals(before.candidate())) {
       violations.add(
-          node + " forgot its vote for " + before.candidate() + " in term " + now.term());
+          server + " forgot its vote for " + before.candidate() + " in term " + now.term());
     }
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Plants what a power failure may do to a node that does not force its votes to the disk.
+/// Plants what a power failure may do to a server that does not force its votes to the disk.
 class VoteWatchTest {
   private final Violations violations = new Violations();
 
@@ -61,7 +61,7 @@ class VoteWatchTest {
   }
 
   @Test
-  void aNodeThatJoinsAnewHasNotVoted() throws Exception {
+  void rejoinedServerHasNotVoted() throws Exception {
     try (VoteWatch votes = new VoteWatch(List.of(), violations)) {
       has(votes, 7, "b");
       member = "a-2";

@@ -14,13 +14,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A client that watches ConfigMaps on one node, and goes on on another from where it was when the
-/// watch ends. Thread-safe.
+/// A client that watches ConfigMaps on one server, and goes on on another from where it was when
+/// the watch ends. Thread-safe.
 final class Watcher implements AutoCloseable {
   private static final Pattern TYPE = Pattern.compile("^\\{\"type\":\"([A-Z]+)\"");
 
   private final String name;
-  private final List<Server> nodes;
+  private final List<Server> servers;
   private final Violations violations;
   private final Random random;
   private final List<Seen> events = new ArrayList<>();
@@ -34,10 +34,10 @@ final class Watcher implements AutoCloseable {
 
   /// Starts to watch.
   ///
-  /// @param first the index of the node to begin with
+  /// @param first the index of the server to begin with
   /// @param after the revision after which to begin
-  Watcher(List<Server> nodes, int first, long after, Violations violations, long seed) {
-    this.nodes = List.copyOf(nodes);
+  Watcher(List<Server> servers, int first, long after, Violations violations, long seed) {
+    this.servers = List.copyOf(servers);
     this.violations = violations;
     this.random = new Random(seed);
     this.at = after;
@@ -46,10 +46,10 @@ final class Watcher implements AutoCloseable {
   }
 
   private void follow(int first) {
-    int node = first;
+    int server = first;
     while (!over) {
       try {
-        HttpResponse<InputStream> answer = nodes.get(node).client().watch(reached());
+        HttpResponse<InputStream> answer = servers.get(server).client().watch(reached());
         try (BufferedReader lines =
             new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8))) {
           if (answer.statusCode() == 200) {
@@ -59,14 +59,14 @@ final class Watcher implements AutoCloseable {
           }
         }
       } catch (IOException e) {
-        // The node was killed; another one goes on.
+        // The server was killed; another one goes on.
       } catch (InterruptedException e) {
         return;
       }
       resumed();
-      // A start takes a while, and there may be no other node.
+      // A start takes a while, and there may be no other server.
       LockSupport.parkNanos(20_000_000);
-      node = random.nextInt(nodes.size());
+      server = random.nextInt(servers.size());
     }
   }
 
@@ -91,7 +91,7 @@ final class Watcher implements AutoCloseable {
     for (String line = lines.readLine(); line != null && !over; line = lines.readLine()) {
       Matcher type = TYPE.matcher(line);
       if (!type.find() || !line.endsWith("}")) {
-        // Cut off by the end of the node.
+        // Cut off by the end of the server.
         return;
       }
       if (type.group(1).equals("ERROR")) {

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/// Clients on every node that create, replace, read and delete the same few ConfigMaps, and
+/// Clients on every server that create, replace, read and delete the same few ConfigMaps, and
 /// remember what they were told. The objects change every few seconds, which keeps each one's
 /// history short.
 ///
@@ -24,7 +24,7 @@ final class Workload {
   private static final int OBJECTS = 4;
 
   private final String prefix;
-  private final List<Server> nodes;
+  private final List<Server> servers;
   private final Violations violations;
   private final long began = System.nanoTime();
   private final Map<String, RegisterHistory> histories = new ConcurrentHashMap<>();
@@ -36,20 +36,21 @@ final class Workload {
   private volatile boolean over;
 
   /// @param prefix what the objects' names begin with, such as no other object's does
-  Workload(String prefix, List<Server> nodes, Violations violations) {
+  Workload(String prefix, List<Server> servers, Violations violations) {
     this.prefix = prefix;
-    this.nodes = List.copyOf(nodes);
+    this.servers = List.copyOf(servers);
     this.violations = violations;
   }
 
-  /// Starts clients, each of one node.
-  void start(int clientsPerNode, long seed) {
+  /// Starts clients, each of one server.
+  void start(int clientsPerServer, long seed) {
     Random seeds = new Random(seed);
-    for (Server node : nodes) {
-      for (int i = 0; i < clientsPerNode; i++) {
-        String who = node.name() + "/" + i;
+    for (Server server : servers) {
+      for (int i = 0; i < clientsPerServer; i++) {
+        String who = server.name() + "/" + i;
         Random random = new Random(seeds.nextLong());
-        threads.add(Thread.ofPlatform().name("client-" + who).start(() -> work(node, who, random)));
+        threads.add(
+            Thread.ofPlatform().name("client-" + who).start(() -> work(server, who, random)));
       }
     }
   }
@@ -96,17 +97,17 @@ final class Workload {
         });
   }
 
-  private void work(Server node, String who, Random random) {
+  private void work(Server server, String who, Random random) {
     Map<String, Long> seenLocally = new HashMap<>();
-    ServerClient before = node.client();
+    ServerClient before = server.client();
     while (!over) {
-      ServerClient client = node.client();
+      ServerClient client = server.client();
       if (client != before) {
-        // A node that starts again may know less at first.
+        // A server that starts again may know less at first.
         seenLocally.clear();
         before = client;
       }
-      if (!node.alive()) {
+      if (!server.alive()) {
         LockSupport.parkNanos(20_000_000);
         continue;
       }
@@ -199,7 +200,7 @@ final class Workload {
     Answer answer = client.list("?limit=1");
     if (answer.ok() && answer.revision() < least) {
       violations.add(
-          client.node()
+          client.server()
               + " listed at revision "
               + answer.revision()
               + " after revision "
@@ -215,7 +216,7 @@ final class Workload {
       Long before = seen.put(name, revision);
       if (before != null && before > revision) {
         violations.add(
-            client.node() + " showed " + name + " at " + before + " and then at " + revision);
+            client.server() + " showed " + name + " at " + before + " and then at " + revision);
       }
     }
   }
