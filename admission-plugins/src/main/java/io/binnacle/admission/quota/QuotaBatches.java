@@ -172,14 +172,14 @@ final class QuotaBatches {
 
   /// Decides a request at once, unless it pays: then it has to wait until the quotas are written.
   private static void charge(Waiter waiter, List<QuotaAccount> accounts) {
-    Bill bill = new Bill(waiter.request, waiter.evaluator, accounts);
-    Optional<String> objection = bill.objection();
+    QuotaCharge charge = new QuotaCharge(waiter.request, waiter.evaluator, accounts);
+    Optional<String> objection = charge.objection();
     if (objection.isPresent()) {
       waiter.refuse(AdmissionErrors.forbidden(waiter.request, objection.get()));
-    } else if (bill.isFree()) {
+    } else if (charge.isFree()) {
       waiter.allow();
     } else {
-      bill.pay();
+      charge.pay();
     }
   }
 

@@ -18,20 +18,20 @@ record EstimatedCall(
   private static final double PER_REGEX_CHARACTER = 0.25;
 
   // The lengths that Kubernetes assumes.
-  private static final Amount IP_ADDRESS = new Amount(16);
-  private static final Amount FORMAT_NAME = new Amount(64);
+  private static final CostOrLength IP_ADDRESS = new CostOrLength(16);
+  private static final CostOrLength FORMAT_NAME = new CostOrLength(64);
   private static final int FORMAT_REGEX = 128;
 
   /// Returns the highest cost, including that of the operands.
-  Amount cost() {
+  CostOrLength cost() {
     return overload.equals("conditional")
         ? operands.get(0).cost().plus(operands.get(1).cost().max(operands.get(2).cost()))
         : total(operands).plus(ownCost());
   }
 
-  private Amount ownCost() {
+  private CostOrLength ownCost() {
     return switch (operation()) {
-      case "logical_and", "logical_or" -> Amount.ZERO;
+      case "logical_and", "logical_or" -> CostOrLength.ZERO;
       case "equals" -> equalityCost();
       case "not_equals",
           "less_string",
@@ -66,11 +66,11 @@ record EstimatedCall(
           max(0).times(max(1)).scaledBy(1).plus(1);
       case "list_sets_equivalent_list" -> max(0).times(max(1)).scaledBy(2).plus(1);
       case "list_slice", "lists_range", "list_reverse", "list_flatten" -> newListCost(1);
-      case "list_flatten_int" -> newListCost(literalOr(1, Amount.UNLIMITED).toDouble());
+      case "list_flatten_int" -> newListCost(literalOr(1, CostOrLength.UNLIMITED).toDouble());
       case "list_distinct" -> newListCost(2);
       case "sort" ->
           newListCost(overload.matches("list_(string|bytes)_.*") ? 2 + PER_CHARACTER : 2);
-      default -> Amount.ONE;
+      default -> CostOrLength.ONE;
     };
   }
 
@@ -102,8 +102,8 @@ record EstimatedCall(
                   replacedLength(min(0), max(1), min(2), min(2).compareTo(max(1)) < 0),
                   replacedLength(max(0), min(1), max(2), max(2).compareTo(min(1)) > 0));
           case "list_slice" ->
-              Size.exactly(literalOr(2, max(0)).bits() - literalOr(1, Amount.ZERO).bits());
-          case "lists_range" -> Size.exactly(literalOr(0, Amount.UNLIMITED).bits());
+              Size.exactly(literalOr(2, max(0)).bits() - literalOr(1, CostOrLength.ZERO).bits());
+          case "lists_range" -> Size.exactly(literalOr(0, CostOrLength.UNLIMITED).bits());
           case "list_distinct", "sort" ->
               operands.getLast().size().times(operands.getLast().size());
           default -> null;
@@ -132,32 +132,32 @@ record EstimatedCall(
     };
   }
 
-  private static Amount read(Amount characters) {
+  private static CostOrLength read(CostOrLength characters) {
     return characters.scaledBy(PER_CHARACTER);
   }
 
-  private Amount equalityCost() {
+  private CostOrLength equalityCost() {
     String type = operands.get(0).type().name();
     return switch (type.equals(operands.get(1).type().name()) ? type : "") {
-      case "net.IP", "net.CIDR", "kubernetes.Quantity", "kubernetes.Semver" -> Amount.ONE;
+      case "net.IP", "net.CIDR", "kubernetes.Quantity", "kubernetes.Semver" -> CostOrLength.ONE;
       case "kubernetes.NamedFormat" -> read(FORMAT_NAME);
-      case "kubernetes.URL" -> read(shape(1).size().map(Size::max).orElse(Amount.ONE));
+      case "kubernetes.URL" -> read(shape(1).size().map(Size::max).orElse(CostOrLength.ONE));
       default -> read(max(0).min(max(1)));
     };
   }
 
-  private Amount containsIpCost() {
-    Amount parsing = overload.endsWith("_string") ? read(max(1)) : Amount.ZERO;
+  private CostOrLength containsIpCost() {
+    CostOrLength parsing = overload.endsWith("_string") ? read(max(1)) : CostOrLength.ZERO;
     return read(IP_ADDRESS.plus(IP_ADDRESS)).plus(parsing);
   }
 
-  private Amount newListCost(double perItem) {
+  private CostOrLength newListCost(double perItem) {
     return resultSize().orElseThrow().max().scaledBy(perItem).plus(1 + NEW_LIST);
   }
 
-  private Amount itemCost(CelType type) {
+  private CostOrLength itemCost(CelType type) {
     boolean isText = type.kind() == CelKind.STRING || type.kind() == CelKind.BYTES;
-    return isText ? read(itemSize().max()).plus(1) : Amount.ONE;
+    return isText ? read(itemSize().max()).plus(1) : CostOrLength.ONE;
   }
 
   /// Returns the type of the receiver's items; empty if it is a string or `dyn`.
@@ -175,7 +175,8 @@ record EstimatedCall(
 
   private Size joinedSize() {
     Size items = itemType().isPresent() ? size(0).times(itemSize()) : Size.exactly(0);
-    Size gaps = Size.of(min(0).max(Amount.ONE).bits() - 1, max(0).max(Amount.ONE).bits() - 1);
+    Size gaps =
+        Size.of(min(0).max(CostOrLength.ONE).bits() - 1, max(0).max(CostOrLength.ONE).bits() - 1);
     return operands.size() > 1 ? items.plus(gaps.times(size(1))) : items;
   }
 
@@ -183,9 +184,9 @@ record EstimatedCall(
   /// match, and one that consists of matches. An empty string matches around every character.
   ///
   /// @param allMatch whether the text that consists of matches is the bound
-  private static Amount replacedLength(
-      Amount text, Amount match, Amount replacement, boolean allMatch) {
-    if (match.equals(Amount.ZERO)) {
+  private static CostOrLength replacedLength(
+      CostOrLength text, CostOrLength match, CostOrLength replacement, boolean allMatch) {
+    if (match.equals(CostOrLength.ZERO)) {
       return text.plus(text.plus(1).times(replacement));
     }
     return allMatch ? text.dividedBy(match).times(replacement) : text;
@@ -195,7 +196,7 @@ record EstimatedCall(
     return shape(one).contents().flatMap(first -> shape(other).contents().map(first::or));
   }
 
-  private Amount literalOr(int operand, Amount otherwise) {
+  private CostOrLength literalOr(int operand, CostOrLength otherwise) {
     return operands.get(operand).literal().orElse(otherwise);
   }
 
@@ -207,11 +208,11 @@ record EstimatedCall(
     return operands.get(operand).size();
   }
 
-  private Amount min(int operand) {
+  private CostOrLength min(int operand) {
     return size(operand).min();
   }
 
-  private Amount max(int operand) {
+  private CostOrLength max(int operand) {
     return size(operand).max();
   }
 }

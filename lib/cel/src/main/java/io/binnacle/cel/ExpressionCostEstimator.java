@@ -25,7 +25,7 @@ record ExpressionCostEstimator(
   private static final long NEW_MAP = 30;
   private static final long NEW_OBJECT = 40;
 
-  static Amount highestCost(CelAbstractSyntaxTree tree, SizeEstimates sizes) {
+  static CostOrLength highestCost(CelAbstractSyntaxTree tree, SizeEstimates sizes) {
     return new ExpressionCostEstimator(tree, sizes, Map.of()).estimate(tree.getExpr()).cost();
   }
 
@@ -41,9 +41,9 @@ record ExpressionCostEstimator(
 
   private Estimate estimate(CelExpr e) {
     return switch (e.getKind()) {
-      case NOT_SET -> result(e, Amount.ZERO, Shape.UNKNOWN);
+      case NOT_SET -> result(e, CostOrLength.ZERO, Shape.UNKNOWN);
       case CONSTANT ->
-          result(e, Amount.ZERO, Shape.computed(length(e.constant()), Optional.empty()));
+          result(e, CostOrLength.ZERO, Shape.computed(length(e.constant()), Optional.empty()));
       case IDENT -> variable(e, Shape.at(List.of(e.ident().name())));
       case SELECT -> field(e, estimate(e.select().operand()));
       case CALL ->
@@ -71,7 +71,7 @@ record ExpressionCostEstimator(
   }
 
   /// Completes an estimate: a value without a size of its own has that of its declaration or type.
-  private Estimate result(CelExpr e, Amount cost, Shape shape) {
+  private Estimate result(CelExpr e, CostOrLength cost, Shape shape) {
     // The type checker gives no type to the field name in `a.?b`, which is a string.
     CelType type = tree.getType(e.id()).orElse(SimpleType.STRING);
     Optional<Size> size = shape.size().or(() -> sizes.of(shape.path())).or(() -> fixedSize(type));
@@ -83,8 +83,8 @@ record ExpressionCostEstimator(
   /// @param undeclared the shape if no macro declares the variable
   private Estimate variable(CelExpr e, Shape undeclared) {
     Shape value = scope.getOrDefault(e.ident().name(), undeclared);
-    Estimate declared = result(e, Amount.ONE, value.withSize(Optional.empty()));
-    return declared.shape().size().isPresent() ? declared : result(e, Amount.ONE, value);
+    Estimate declared = result(e, CostOrLength.ONE, value.withSize(Optional.empty()));
+    return declared.shape().size().isPresent() ? declared : result(e, CostOrLength.ONE, value);
   }
 
   private Estimate field(CelExpr e, Estimate owner) {
@@ -109,7 +109,7 @@ record ExpressionCostEstimator(
             .toList();
     return result(
         e,
-        overloads.stream().map(EstimatedCall::cost).reduce(Amount.ZERO, Amount::max),
+        overloads.stream().map(EstimatedCall::cost).reduce(CostOrLength.ZERO, CostOrLength::max),
         overloads.stream()
             .flatMap(overload -> overload.result().stream())
             .reduce((one, other) -> one.withSize(one.size().map(other.sizeOrUnknown()::or)))
@@ -121,7 +121,7 @@ record ExpressionCostEstimator(
     Estimate start = estimate(macro.accuInit());
     ExpressionCostEstimator inner = with(macro.accuVar(), start.shape());
     Estimate end = inner.estimate(macro.result());
-    Amount once = total(List.of(source, start, end));
+    CostOrLength once = total(List.of(source, start, end));
     // Macros that only name a value, such as `cel.bind`, expand to a loop that never runs.
     if (macro.loopCondition().getKind() == CelExpr.ExprKind.Kind.CONSTANT
         && !macro.loopCondition().constant().booleanValue()) {
@@ -153,8 +153,8 @@ record ExpressionCostEstimator(
         : with(macro.iterVar(), shape.anyKey(isList)).with(macro.iterVar2(), shape.anyValue());
   }
 
-  static Amount total(List<Estimate> parts) {
-    return parts.stream().map(Estimate::cost).reduce(Amount.ZERO, Amount::plus);
+  static CostOrLength total(List<Estimate> parts) {
+    return parts.stream().map(Estimate::cost).reduce(CostOrLength.ZERO, CostOrLength::plus);
   }
 
   private static Size anyOf(List<Estimate> parts) {

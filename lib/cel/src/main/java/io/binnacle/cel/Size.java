@@ -1,19 +1,19 @@
 package io.binnacle.cel;
 
 /// How many characters, bytes or entries a value can have.
-record Size(Amount min, Amount max) {
-  static final Size UNKNOWN = upTo(Amount.UNLIMITED);
+record Size(CostOrLength min, CostOrLength max) {
+  static final Size UNKNOWN = upTo(CostOrLength.UNLIMITED);
 
   static Size of(long min, long max) {
-    return new Size(new Amount(min), new Amount(max));
+    return new Size(new CostOrLength(min), new CostOrLength(max));
   }
 
   static Size exactly(long size) {
     return of(size, size);
   }
 
-  static Size upTo(Amount max) {
-    return new Size(Amount.ZERO, max);
+  static Size upTo(CostOrLength max) {
+    return new Size(CostOrLength.ZERO, max);
   }
 
   Size plus(Size other) {

@@ -91,7 +91,7 @@ public final class FieldManager {
     try {
       TypedObject before = toTyped(ManagedFields.withoutEntries(live));
       TypedObject after = toTyped(content);
-      Changes changes =
+      FieldChanges changes =
           ownership.changes(
               before,
               emptyFields.isEmpty() ? after : toTyped(emptyFields.restoreInAtomicLists(content)));
@@ -230,7 +230,7 @@ public final class FieldManager {
     Ownership.Applied applied = ownership.apply(managed, live, patch, self, now);
     boolean isKubectl = LastAppliedAnnotation.isMaintainedBy(manager);
     if (!force && !applied.taken().isEmpty()) {
-      Conflicts conflicts =
+      FieldConflicts conflicts =
           isKubectl
               ? applied.taken().minus(LastAppliedAnnotation.unchangedFields(live, apiVersion))
               : applied.taken();

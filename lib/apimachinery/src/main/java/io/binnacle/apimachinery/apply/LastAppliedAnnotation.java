@@ -44,7 +44,7 @@ final class LastAppliedAnnotation {
     try {
       ShapeCheck.SENT.require(applied, "");
       Part root = Part.root(applied);
-      return Changes.between(root, Part.root(live)).untouched(root.fields());
+      return FieldChanges.between(root, Part.root(live)).untouched(root.fields());
     } catch (SchemaMismatchException _) {
       return FieldSet.EMPTY;
     }

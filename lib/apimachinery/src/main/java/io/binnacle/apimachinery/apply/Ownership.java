@@ -38,14 +38,14 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
   /// An object before and after a write, in the version of the endpoint.
   ///
   /// @param changes the differences, without the fields that the endpoint resets
-  record Write(TypedObject before, TypedObject after, Changes changes) {}
+  record Write(TypedObject before, TypedObject after, FieldChanges changes) {}
 
-  Changes changes(TypedObject before, TypedObject after) throws SchemaMismatchException {
+  FieldChanges changes(TypedObject before, TypedObject after) throws SchemaMismatchException {
     if (converter.mayMismatch()) {
       ShapeCheck.STORED.require(before, "");
       ShapeCheck.STORED.require(after, "");
     }
-    return Changes.between(Part.root(before), Part.root(after)).map(reset::filter);
+    return FieldChanges.between(Part.root(before), Part.root(after)).map(reset::filter);
   }
 
   /// Records an update. It never conflicts, and its manager gains the fields that it wrote.
@@ -67,7 +67,7 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
   ///
   /// @param object the object after it; the live one if that is equal
   /// @param taken the fields that it changed although other managers owned them
-  record Applied(ObjectValue object, Conflicts taken) {}
+  record Applied(ObjectValue object, FieldConflicts taken) {}
 
   /// Records an apply as if it were forced. Its manager owns exactly the fields that it sent.
   Applied apply(
@@ -86,7 +86,7 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
     }
     boolean isSame = Values.equal(result.object(), live.object());
     managed.put(current.at(isSame ? lastTime : time(now)));
-    Conflicts taken =
+    FieldConflicts taken =
         takeChangedFields(managed, new Write(live, result, changes(live, result)), self);
     return new Applied(isSame ? live.object() : result.object(), taken);
   }
@@ -105,10 +105,10 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
   /// Takes the written and removed fields from their managers, and drops managers without fields.
   ///
   /// @param applier the manager that loses nothing; null for an update, which has no conflicts
-  private Conflicts takeChangedFields(
+  private FieldConflicts takeChangedFields(
       ManagedFields managed, Write write, @Nullable ManagerId applier)
       throws SchemaMismatchException {
-    Map<String, Changes> byVersion = new HashMap<>();
+    Map<String, FieldChanges> byVersion = new HashMap<>();
     byVersion.put(apiVersion, write.changes());
     Map<ManagerId, FieldSet> taken = new HashMap<>();
     for (ManagerEntry entry : managed.all()) {
@@ -116,7 +116,7 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
         managed.putOrRemove(entry);
         continue;
       }
-      Changes changes = byVersion.get(entry.apiVersion());
+      FieldChanges changes = byVersion.get(entry.apiVersion());
       if (changes == null) {
         changes = changesIn(entry.apiVersion(), write);
         byVersion.put(entry.apiVersion(), changes);
@@ -126,21 +126,21 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
       }
       managed.putOrRemove(entry.with(changes.untouched(entry.fields())));
     }
-    return new Conflicts(taken);
+    return new FieldConflicts(taken);
   }
 
-  private Changes changesIn(String version, Write write) throws SchemaMismatchException {
+  private FieldChanges changesIn(String version, Write write) throws SchemaMismatchException {
     Optional<TypedObject> before = converter.convert(write.before().object(), version);
     Optional<TypedObject> after = converter.convert(write.after().object(), version);
     if (before.isEmpty() || after.isEmpty()) {
-      return Changes.NONE;
+      return FieldChanges.NONE;
     }
     if (converter.mayMismatch()) {
       // Unlike in the version of the request, kube-apiserver accepts no duplicate keys here.
       ShapeCheck.SENT.require(before.get(), "");
       ShapeCheck.SENT.require(after.get(), "failed to convert new object: ");
     }
-    Changes changes = Changes.between(Part.root(before.get()), Part.root(after.get()));
+    FieldChanges changes = FieldChanges.between(Part.root(before.get()), Part.root(after.get()));
     return reset.inAllVersions() ? changes.map(reset::filter) : changes;
   }
 

@@ -12,19 +12,19 @@ import java.util.function.UnaryOperator;
 ///
 /// @param written the fields that are new or have another value
 /// @param removed the fields that are gone
-record Changes(FieldSet written, FieldSet removed) {
-  static final Changes NONE = new Changes(FieldSet.EMPTY, FieldSet.EMPTY);
-  private static final Changes WRITTEN = new Changes(FieldSet.SELF, FieldSet.EMPTY);
+record FieldChanges(FieldSet written, FieldSet removed) {
+  static final FieldChanges NONE = new FieldChanges(FieldSet.EMPTY, FieldSet.EMPTY);
+  private static final FieldChanges WRITTEN = new FieldChanges(FieldSet.SELF, FieldSet.EMPTY);
 
   /// Most of an object is unchanged, and equality is the cheapest way to see that. But each level
   /// above a change repeats the test, so deeper levels go without it.
   private static final int LEVELS_WITH_SHORTCUT = 12;
 
-  static Changes between(Part before, Part after) throws SchemaMismatchException {
+  static FieldChanges between(Part before, Part after) throws SchemaMismatchException {
     return between(before, after, 0).map(FieldSet::withoutSelf);
   }
 
-  private static Changes between(Part before, Part after, int level)
+  private static FieldChanges between(Part before, Part after, int level)
       throws SchemaMismatchException {
     if (!before.hasParts() && !after.hasParts()) {
       if (Values.equal(before.value(), after.value())) {
@@ -58,7 +58,7 @@ record Changes(FieldSet written, FieldSet removed) {
     }
   }
 
-  private static Changes ofParts(Part before, Part after, int level)
+  private static FieldChanges ofParts(Part before, Part after, int level)
       throws SchemaMismatchException {
     List<FieldSet.Branch> written = new ArrayList<>();
     List<FieldSet.Branch> removed = new ArrayList<>();
@@ -70,7 +70,7 @@ record Changes(FieldSet written, FieldSet removed) {
         continue;
       }
       inBoth++;
-      Changes below = between(old, now, level + 1);
+      FieldChanges below = between(old, now, level + 1);
       if (!below.isEmpty()) {
         written.add(new FieldSet.Branch(old.step(), below.written));
         removed.add(new FieldSet.Branch(old.step(), below.removed));
@@ -83,7 +83,7 @@ record Changes(FieldSet written, FieldSet removed) {
         }
       }
     }
-    return new Changes(
+    return new FieldChanges(
         FieldSet.of(!before.hasShapeOf(after), written), FieldSet.of(false, removed));
   }
 
@@ -103,8 +103,8 @@ record Changes(FieldSet written, FieldSet removed) {
     return written.isEmpty() && removed.isEmpty();
   }
 
-  Changes map(UnaryOperator<FieldSet> filter) {
-    return new Changes(filter.apply(written), filter.apply(removed));
+  FieldChanges map(UnaryOperator<FieldSet> filter) {
+    return new FieldChanges(filter.apply(written), filter.apply(removed));
   }
 
   /// Returns the fields of a set that the write leaves alone.

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// What one request costs each of the quotas that apply to its object. Confined to one thread.
-final class Bill {
+final class QuotaCharge {
   private final AdmissionRequest request;
   private final Evaluator evaluator;
   private final ObjectValue object;
@@ -21,7 +21,7 @@ final class Bill {
   /// Has every account that applies, with an empty amount if the request is free there.
   private final Map<QuotaAccount, ResourceList> amounts = new LinkedHashMap<>();
 
-  Bill(AdmissionRequest request, Evaluator evaluator, List<QuotaAccount> accounts) {
+  QuotaCharge(AdmissionRequest request, Evaluator evaluator, List<QuotaAccount> accounts) {
     this.request = request;
     this.evaluator = evaluator;
     this.object = request.object().orElse(ObjectValue.empty());

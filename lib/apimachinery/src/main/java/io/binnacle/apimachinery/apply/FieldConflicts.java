@@ -11,15 +11,15 @@ import java.util.TreeMap;
 /// The fields that an apply changes although other managers own them.
 ///
 /// @param byManager the fields that each manager owns; a set may be empty
-record Conflicts(Map<ManagerId, FieldSet> byManager) {
+record FieldConflicts(Map<ManagerId, FieldSet> byManager) {
   boolean isEmpty() {
     return byManager.values().stream().allMatch(FieldSet::isEmpty);
   }
 
-  Conflicts minus(FieldSet fields) {
+  FieldConflicts minus(FieldSet fields) {
     Map<ManagerId, FieldSet> rest = new HashMap<>(byManager);
     rest.replaceAll((_, owned) -> owned.minus(fields));
-    return new Conflicts(rest);
+    return new FieldConflicts(rest);
   }
 
   /// Returns the 409 Conflict with a cause for each field, worded as kube-apiserver words it.
