@@ -7,6 +7,7 @@ import (
 	"log"
 	"path"
 	"path/filepath"
+	"strconv"
 	"strings"
 )
 
@@ -32,36 +33,41 @@ type declaration struct {
 	imports    map[string]string
 }
 
-// resolve returns the named type to which an expression in the declaration refers.
+// unconverted returns x for T(x).
+func unconverted(expression ast.Expr) ast.Expr {
+	if call, isCall := expression.(*ast.CallExpr); isCall && len(call.Args) == 1 {
+		return call.Args[0]
+	}
+	return expression
+}
+
+// resolve returns the type or constant to which an expression in the declaration refers.
 func (d declaration) resolve(expression ast.Expr) typeName {
-	switch e := expression.(type) {
+	switch e := unconverted(expression).(type) {
 	case *ast.Ident:
 		return typeName{d.pkg, e.Name}
 	case *ast.SelectorExpr:
 		return typeName{d.imports[e.X.(*ast.Ident).Name], e.Sel.Name}
 	}
-	log.Fatalf("%s has a field of the unsupported type %T", d.typeName, expression)
+	log.Fatalf("%s has an unsupported expression: %T", d.typeName, expression)
 	return typeName{}
 }
 
-// sources parses the packages of Kubernetes' staging modules on demand.
+// sources parses the packages of a release on demand.
 type sources struct {
-	version   string
-	modules   map[string]string
+	release   *release
 	parsed    map[string]bool
 	types     map[typeName]declaration
 	constants map[typeName]string
+	maps      map[string][]declaration
 }
 
-func newSources(version string) *sources {
-	return &sources{version, map[string]string{}, map[string]bool{}, map[typeName]declaration{}, map[typeName]string{}}
+func newSources(r *release) *sources {
+	return &sources{r, map[string]bool{}, map[typeName]declaration{}, map[typeName]string{}, map[string][]declaration{}}
 }
 
 func (s *sources) find(name typeName) declaration {
-	if !s.parsed[name.pkg] {
-		s.parsed[name.pkg] = true
-		s.parsePackage(name.pkg)
-	}
+	s.parsePackage(name.pkg)
 	found, exists := s.types[name]
 	if !exists {
 		log.Fatalf("%s declares no type %s", name.pkg, name.name)
@@ -69,12 +75,28 @@ func (s *sources) find(name typeName) declaration {
 	return found
 }
 
-func (s *sources) parsePackage(pkg string) {
-	module, directory, _ := strings.Cut(strings.TrimPrefix(pkg, "k8s.io/"), "/")
-	if s.modules[module] == "" {
-		s.modules[module] = download("k8s.io/" + module + "@" + s.version)
+// text returns the value of a string constant.
+func (s *sources) text(name typeName) string {
+	s.parsePackage(name.pkg)
+	value, err := strconv.Unquote(s.constants[name])
+	if err != nil {
+		log.Fatalf("%s declares no string %s", name.pkg, name.name)
 	}
-	files, _ := filepath.Glob(filepath.Join(s.modules[module], directory, "*.go"))
+	return value
+}
+
+// mapLiterals returns the map literals anywhere in a package, as declarations without a name.
+func (s *sources) mapLiterals(pkg string) []declaration {
+	s.parsePackage(pkg)
+	return s.maps[pkg]
+}
+
+func (s *sources) parsePackage(pkg string) {
+	if s.parsed[pkg] {
+		return
+	}
+	s.parsed[pkg] = true
+	files, _ := filepath.Glob(filepath.Join(s.release.path(pkg), "*.go"))
 	for _, name := range files {
 		if strings.HasSuffix(name, "_test.go") || strings.Contains(filepath.Base(name), "generated") {
 			continue
@@ -97,6 +119,13 @@ func (s *sources) addFile(pkg string, file *ast.File) {
 			imports[path.Base(imported)] = imported
 		}
 	}
+	for node := range ast.Preorder(file) {
+		if literal, isLiteral := node.(*ast.CompositeLit); isLiteral {
+			if _, isMap := literal.Type.(*ast.MapType); isMap {
+				s.maps[pkg] = append(s.maps[pkg], declaration{typeName{pkg: pkg}, literal, nil, imports})
+			}
+		}
+	}
 	for _, decl := range file.Decls {
 		group, isGroup := decl.(*ast.GenDecl)
 		if !isGroup {
@@ -109,7 +138,7 @@ func (s *sources) addFile(pkg string, file *ast.File) {
 				s.types[name] = declaration{name, spec.Type, group.Doc, imports}
 			case *ast.ValueSpec:
 				for i, value := range spec.Values {
-					if literal, isLiteral := value.(*ast.BasicLit); isLiteral {
+					if literal, isLiteral := unconverted(value).(*ast.BasicLit); isLiteral {
 						s.constants[typeName{pkg, spec.Names[i].Name}] = literal.Value
 					}
 				}

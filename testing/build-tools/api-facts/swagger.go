@@ -1,9 +1,6 @@
 package main
 
 import (
-	"encoding/json"
-	"log"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -30,18 +27,6 @@ var (
 	prerelease = regexp.MustCompile(`\.v\d+(alpha|beta)\d+\.`)
 	collection = regexp.MustCompile(`^/(?:api|apis/[^/]+)/v\w+/(?:namespaces/\{namespace\}/)?([a-z]+)$`)
 )
-
-func readSwagger(file string) swagger {
-	var api swagger
-	data, err := os.ReadFile(file)
-	if err == nil {
-		err = json.Unmarshal(data, &api)
-	}
-	if err != nil {
-		log.Fatalf("cannot read %s: %v", file, err)
-	}
-	return api
-}
 
 func (s swagger) stableTypes() []string {
 	var names []string

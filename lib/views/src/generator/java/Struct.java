@@ -19,6 +19,15 @@ record Struct(String name, List<String> facts, List<Field> fields) {
       return start < 0 ? Optional.empty() : Optional.of(type.substring(start + 1));
     }
 
+    /// Returns the minor number of the last Kubernetes version that has the field in this form.
+    int lastVersion() {
+      return facts.stream()
+          .filter(fact -> fact.startsWith("until="))
+          .mapToInt(fact -> Integer.parseInt(fact.substring(fact.indexOf('.') + 1)))
+          .findFirst()
+          .orElse(Integer.MAX_VALUE);
+    }
+
     boolean isPointer() {
       return facts.contains("p") || facts.contains("n");
     }
@@ -29,19 +38,32 @@ record Struct(String name, List<String> facts, List<Field> fields) {
     }
   }
 
+  /// Reads the structs and fields of all Kubernetes versions. Where versions differ, the newest
+  /// counts. Fields of alpha and beta types are left out, because a view is never removed.
   static Map<String, Struct> readAll(Path table) throws IOException {
     Map<String, Struct> structs = new LinkedHashMap<>();
     List<Field> fields = new ArrayList<>();
     for (String line : Files.readAllLines(table)) {
       List<String> words = List.of(line.split("\\s", -1));
       if (line.startsWith("T ")) {
-        fields = new ArrayList<>();
+        Struct earlier = structs.get(words.get(1));
+        fields = earlier == null ? new ArrayList<>() : earlier.fields();
         structs.put(words.get(1), new Struct(words.get(1), words.subList(2, words.size()), fields));
-      } else if (!line.startsWith("#")) {
-        fields.add(new Field(words.get(0), words.get(1), words.subList(3, words.size())));
+      } else if (!line.startsWith("#")
+          && !words.get(1).matches(".*\\.v\\d+(alpha|beta)\\d+\\..*")) {
+        add(new Field(words.get(0), words.get(1), words.subList(3, words.size())), fields);
       }
     }
     return structs;
+  }
+
+  private static void add(Field field, List<Field> fields) {
+    int known = fields.stream().map(Field::name).toList().indexOf(field.name());
+    if (known < 0) {
+      fields.add(field);
+    } else if (field.lastVersion() >= fields.get(known).lastVersion()) {
+      fields.set(known, field);
+    }
   }
 
   /// Returns the class of a struct's view: `io.binnacle.views.core.v1.Pod`.

@@ -11,6 +11,7 @@ import io.binnacle.spi.expression.DeviceSelector;
 import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.webhook.ClientTlsSettings;
@@ -78,6 +79,15 @@ public interface PluginContext {
   /// @since 1.2
   default String serverId() {
     return "";
+  }
+
+  /// Returns the Kubernetes version, the feature gates and the built-in resources of the control
+  /// plane. Never blocks, and returns the same value for as long as the extension exists.
+  ///
+  /// @throws UnsupportedOperationException when no API server runs
+  /// @since 1.4
+  default KubernetesFeatures kubernetesFeatures() {
+    throw new UnsupportedOperationException("no API server is available in this context");
   }
 
   /// Reads API objects from the server's cache and follows their changes:

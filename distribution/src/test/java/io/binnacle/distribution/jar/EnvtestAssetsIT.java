@@ -7,7 +7,7 @@ import static io.binnacle.distribution.jar.EnvtestRequests.request;
 import static io.binnacle.distribution.jar.EnvtestRequests.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apis.KubernetesApi;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
@@ -77,7 +77,7 @@ class EnvtestAssetsIT {
   void theVersionIsThatOfTheApi() throws Exception {
     Process process = new ProcessBuilder(path("kube-apiserver"), "--version").start();
     assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-        .isEqualTo("Kubernetes " + KubernetesApi.NEWEST_VERSION.gitVersion() + "\n");
+        .isEqualTo("Kubernetes " + KubernetesRelease.DEFAULT.version().gitVersion() + "\n");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.schema.SchemaSet;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -18,7 +19,7 @@ import java.util.Optional;
 /// generation. [LiveCatalog] has the current catalog.
 public final class ResourceCatalog {
   private final long generation;
-  private final KubernetesVersion version;
+  private final KubernetesFeatures features;
   private final SchemaSet schemas;
   private final List<ServedResource> builtIn;
   private final Map<GroupVersionResource, ServedResource> byAddress;
@@ -30,12 +31,12 @@ public final class ResourceCatalog {
 
   private ResourceCatalog(
       long generation,
-      KubernetesVersion version,
+      KubernetesFeatures features,
       SchemaSet schemas,
       List<ServedResource> builtIn,
       Collection<? extends ServedResource> customResources) {
     this.generation = generation;
-    this.version = version;
+    this.features = features;
     this.schemas = schemas;
     this.builtIn = builtIn;
     List<ServedResource> all = new ArrayList<>(builtIn);
@@ -70,14 +71,14 @@ public final class ResourceCatalog {
   /// @param builtIn the resources in discovery order
   /// @param schemas the schemas of their kinds, and those of `meta.k8s.io`
   public static ResourceCatalog of(
-      KubernetesVersion version, List<? extends ServedResource> builtIn, SchemaSet schemas) {
-    return new ResourceCatalog(0, version, schemas, List.copyOf(builtIn), List.of());
+      KubernetesFeatures features, List<? extends ServedResource> builtIn, SchemaSet schemas) {
+    return new ResourceCatalog(0, features, schemas, List.copyOf(builtIn), List.of());
   }
 
   /// Returns the next catalog, with the built-in resources and these custom ones, which are in
   /// discovery order.
   ResourceCatalog withCustomResources(Collection<? extends ServedResource> customResources) {
-    return new ResourceCatalog(generation + 1, version, schemas, builtIn, customResources);
+    return new ResourceCatalog(generation + 1, features, schemas, builtIn, customResources);
   }
 
   /// Returns a number that each change raises.
@@ -130,9 +131,9 @@ public final class ResourceCatalog {
         byStoragePath.getOrDefault(resource.storagePath(), List.of()));
   }
 
-  /// Returns the release of Kubernetes to which the built-in resources belong.
-  public KubernetesVersion version() {
-    return version;
+  /// Returns the version and the feature gates to which the built-in resources belong.
+  public KubernetesFeatures features() {
+    return features;
   }
 
   /// Returns the schemas of the built-in kinds and the types in them.

@@ -3,6 +3,7 @@ package io.binnacle.kernel.catalog;
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.schema.Field;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
@@ -56,14 +57,14 @@ public record MadeUpResource(
 
   public static final ResourceCatalog CATALOG =
       ResourceCatalog.of(
-          new KubernetesVersion(1, 36, 0),
+          KubernetesRelease.DEFAULT.defaults(),
           List.of(
               GIZMOS,
               SPROCKETS,
               of("v1", "Relic", StorageTraits.DEFAULT).deprecated(),
               of("v1", "Antique", StorageTraits.DEFAULT).deprecated(),
               of("toys/v1", "Robot", StorageTraits.DEFAULT)),
-          BuiltInSchemas.all());
+          KubernetesRelease.DEFAULT.schemas());
 
   private static MadeUpResource of(String apiVersion, String name, StorageTraits storage) {
     GroupVersionKind kind = GroupVersionKind.of(apiVersion, name);
@@ -113,7 +114,10 @@ public record MadeUpResource(
             .get("test.Object");
     // Any built-in kind has the three fields that all objects have.
     List<Field> common =
-        BuiltInSchemas.of(new GroupVersionKind("", "v1", "Binding")).fields().stream()
+        BuiltInSchemas.of(
+                KubernetesRelease.DEFAULT.version(), new GroupVersionKind("", "v1", "Binding"))
+            .fields()
+            .stream()
             .filter(field -> List.of("apiVersion", "kind", "metadata").contains(field.name()))
             .toList();
     return new StructSchema(

@@ -1,8 +1,10 @@
 package io.binnacle.apimachinery;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.model.KubernetesFeatures;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.SplittableRandom;
@@ -33,6 +35,11 @@ public interface FakePluginContext extends PluginContext {
   @Override
   default Meters meters() {
     return Meters.none();
+  }
+
+  @Override
+  default KubernetesFeatures kubernetesFeatures() {
+    return KubernetesRelease.DEFAULT.defaults();
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.binnacle.structural;
 
-import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.JsonTypeName;
 import io.binnacle.apimachinery.schema.NormalizedObject;
@@ -12,10 +12,10 @@ import io.binnacle.spi.value.Value;
 
 /// Decodes `metadata` as Go's `metav1.ObjectMeta`. Pure.
 final class ObjectMeta {
-  /// Loaded on first use.
+  /// Loaded on first use. The type is the same in all versions.
   private static final class Holder {
     private static final StructSchema SCHEMA =
-        BuiltInSchemas.all().get("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta");
+        KubernetesRelease.DEFAULT.schemas().get("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta");
   }
 
   private ObjectMeta() {}

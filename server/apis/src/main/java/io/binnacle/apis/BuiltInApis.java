@@ -1,6 +1,7 @@
 package io.binnacle.apis;
 
-import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.admissionregistration.MutatingAdmissionPolicyBindingKind;
 import io.binnacle.apis.admissionregistration.MutatingAdmissionPolicyKind;
 import io.binnacle.apis.admissionregistration.MutatingWebhookConfigurationKind;
@@ -45,7 +46,7 @@ import io.binnacle.apis.core.volume.PersistentVolumeKind;
 import io.binnacle.apis.discovery.EndpointSliceKind;
 import io.binnacle.apis.flowcontrol.FlowSchemaKind;
 import io.binnacle.apis.flowcontrol.PriorityLevelConfigurationKind;
-import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.networking.IngressClassKind;
 import io.binnacle.apis.networking.IngressKind;
 import io.binnacle.apis.networking.IpAddressKind;
@@ -69,117 +70,139 @@ import io.binnacle.apis.storage.StorageClassKind;
 import io.binnacle.apis.storage.VolumeAttachmentKind;
 import io.binnacle.apis.storage.VolumeAttributesClassKind;
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.spi.model.KubernetesFeatures;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /// Registers the built-in kinds. A server does not read them here: it gets a [KubernetesApi] with
 /// its options. Thread-safe.
 public final class BuiltInApis {
-  /// The generally available kinds of Kubernetes 1.36, in discovery order. The preferred version of
-  /// a group comes first.
-  private static final List<KindDefinition> KINDS =
-      List.of(
-          // v1
-          BindingKind.DEFINITION,
-          ComponentStatusKind.DEFINITION,
-          ConfigMapKind.DEFINITION,
-          EndpointsKind.DEFINITION,
-          EventKind.CORE_V1,
-          LimitRangeKind.DEFINITION,
-          NamespaceKind.DEFINITION,
-          NodeKind.DEFINITION,
-          PersistentVolumeClaimKind.DEFINITION,
-          PersistentVolumeKind.DEFINITION,
-          PodKind.DEFINITION,
-          PodTemplateKind.DEFINITION,
-          ReplicationControllerKind.DEFINITION,
-          ResourceQuotaKind.DEFINITION,
-          SecretKind.DEFINITION,
-          ServiceAccountKind.DEFINITION,
-          ServiceKind.DEFINITION,
-          // apiregistration.k8s.io/v1
-          ApiServiceKind.DEFINITION,
-          // apps/v1
-          ControllerRevisionKind.DEFINITION,
-          DaemonSetKind.DEFINITION,
-          DeploymentKind.DEFINITION,
-          ReplicaSetKind.DEFINITION,
-          StatefulSetKind.DEFINITION,
-          // events.k8s.io/v1
-          EventKind.EVENTS_V1,
-          // authentication.k8s.io/v1
-          SelfSubjectReviewKind.DEFINITION,
-          TokenReviewKind.DEFINITION,
-          // authorization.k8s.io/v1
-          LocalSubjectAccessReviewKind.DEFINITION,
-          SelfSubjectAccessReviewKind.DEFINITION,
-          SelfSubjectRulesReviewKind.DEFINITION,
-          SubjectAccessReviewKind.DEFINITION,
-          // autoscaling/v2
-          HorizontalPodAutoscalerKind.V2,
-          // autoscaling/v1
-          HorizontalPodAutoscalerKind.V1,
-          // batch/v1
-          CronJobKind.DEFINITION,
-          JobKind.DEFINITION,
-          // certificates.k8s.io/v1
-          CertificateSigningRequestKind.DEFINITION,
-          // networking.k8s.io/v1
-          IngressClassKind.DEFINITION,
-          IngressKind.DEFINITION,
-          IpAddressKind.DEFINITION,
-          NetworkPolicyKind.DEFINITION,
-          ServiceCidrKind.DEFINITION,
-          // policy/v1
-          PodDisruptionBudgetKind.DEFINITION,
-          // rbac.authorization.k8s.io/v1
-          ClusterRoleBindingKind.DEFINITION,
-          ClusterRoleKind.DEFINITION,
-          RoleBindingKind.DEFINITION,
-          RoleKind.DEFINITION,
-          // storage.k8s.io/v1
-          CsiDriverKind.DEFINITION,
-          CsiNodeKind.DEFINITION,
-          CsiStorageCapacityKind.DEFINITION,
-          StorageClassKind.DEFINITION,
-          VolumeAttachmentKind.DEFINITION,
-          VolumeAttributesClassKind.DEFINITION,
-          // admissionregistration.k8s.io/v1
-          MutatingAdmissionPolicyKind.DEFINITION,
-          MutatingAdmissionPolicyBindingKind.DEFINITION,
-          MutatingWebhookConfigurationKind.DEFINITION,
-          ValidatingAdmissionPolicyKind.DEFINITION,
-          ValidatingAdmissionPolicyBindingKind.DEFINITION,
-          ValidatingWebhookConfigurationKind.DEFINITION,
-          // apiextensions.k8s.io/v1
-          CustomResourceDefinitionKind.DEFINITION,
-          // scheduling.k8s.io/v1
-          PriorityClassKind.DEFINITION,
-          // coordination.k8s.io/v1
-          LeaseKind.DEFINITION,
-          // node.k8s.io/v1
-          RuntimeClassKind.DEFINITION,
-          // discovery.k8s.io/v1
-          EndpointSliceKind.DEFINITION,
-          // resource.k8s.io/v1
-          DeviceClassKind.DEFINITION,
-          ResourceClaimKind.DEFINITION,
-          ResourceClaimTemplateKind.DEFINITION,
-          ResourceSliceKind.DEFINITION,
-          // flowcontrol.apiserver.k8s.io/v1
-          FlowSchemaKind.DEFINITION,
-          PriorityLevelConfigurationKind.DEFINITION);
+  /// More different APIs than this in one process are rare, and only cost time to build again.
+  private static final int MOST_SHARED = 16;
 
-  private static final KubernetesApi NEWEST =
-      KubernetesApi.of(KubernetesApi.NEWEST_VERSION, KINDS, BuiltInSchemas.all());
+  private static final Map<KubernetesFeatures, KubernetesApi> SHARED =
+      Collections.synchronizedMap(new LruMap<>(MOST_SHARED));
 
   private BuiltInApis() {}
 
-  public static KubernetesApi newest() {
-    return NEWEST;
+  /// Returns the API of control planes with these features, which all of them share.
+  public static KubernetesApi of(KubernetesFeatures features) {
+    return SHARED.computeIfAbsent(features, BuiltInApis::build);
   }
 
-  /// Returns the catalog of [#newest], for code that belongs to no server.
+  /// Returns the API of a control plane whose version and features are not specified.
+  public static KubernetesApi defaults() {
+    return of(KubernetesRelease.DEFAULT.defaults());
+  }
+
+  /// Returns the catalog of [#defaults].
   public static ResourceCatalog catalog() {
-    return NEWEST.catalog();
+    return defaults().catalog();
+  }
+
+  private static KubernetesApi build(KubernetesFeatures features) {
+    return KubernetesApi.of(
+        features,
+        kinds(features).stream()
+            .filter(kind -> features.serves(kind.address()))
+            .map(kind -> kind.build(features))
+            .toList());
+  }
+
+  /// The stable kinds of all versions, in discovery order. The preferred version of a group comes
+  /// first. A kind takes the features only if its definition depends on them.
+  private static List<KindBuilder> kinds(KubernetesFeatures features) {
+    return List.of(
+        // v1
+        BindingKind.definition(),
+        ComponentStatusKind.definition(),
+        ConfigMapKind.definition(),
+        EndpointsKind.definition(),
+        EventKind.coreV1(),
+        LimitRangeKind.definition(),
+        NamespaceKind.definition(),
+        NodeKind.definition(),
+        PersistentVolumeClaimKind.definition(),
+        PersistentVolumeKind.definition(),
+        PodKind.definition(),
+        PodTemplateKind.definition(),
+        ReplicationControllerKind.definition(),
+        ResourceQuotaKind.definition(),
+        SecretKind.definition(),
+        ServiceAccountKind.definition(),
+        ServiceKind.definition(),
+        // apiregistration.k8s.io/v1
+        ApiServiceKind.definition(),
+        // apps/v1
+        ControllerRevisionKind.definition(),
+        DaemonSetKind.definition(),
+        DeploymentKind.definition(),
+        ReplicaSetKind.definition(),
+        StatefulSetKind.definition(),
+        // events.k8s.io/v1
+        EventKind.eventsV1(),
+        // authentication.k8s.io/v1
+        SelfSubjectReviewKind.definition(),
+        TokenReviewKind.definition(),
+        // authorization.k8s.io/v1
+        LocalSubjectAccessReviewKind.definition(),
+        SelfSubjectAccessReviewKind.definition(),
+        SelfSubjectRulesReviewKind.definition(),
+        SubjectAccessReviewKind.definition(),
+        // autoscaling/v2
+        HorizontalPodAutoscalerKind.v2(),
+        // autoscaling/v1
+        HorizontalPodAutoscalerKind.v1(),
+        // batch/v1
+        CronJobKind.definition(),
+        JobKind.definition(),
+        // certificates.k8s.io/v1
+        CertificateSigningRequestKind.definition(),
+        // networking.k8s.io/v1
+        IngressClassKind.definition(),
+        IngressKind.definition(),
+        IpAddressKind.definition(),
+        NetworkPolicyKind.definition(),
+        ServiceCidrKind.definition(),
+        // policy/v1
+        PodDisruptionBudgetKind.definition(),
+        // rbac.authorization.k8s.io/v1
+        ClusterRoleBindingKind.definition(),
+        ClusterRoleKind.definition(),
+        RoleBindingKind.definition(),
+        RoleKind.definition(),
+        // storage.k8s.io/v1
+        CsiDriverKind.definition(),
+        CsiNodeKind.definition(features),
+        CsiStorageCapacityKind.definition(),
+        StorageClassKind.definition(),
+        VolumeAttachmentKind.definition(),
+        VolumeAttributesClassKind.definition(),
+        // admissionregistration.k8s.io/v1
+        MutatingAdmissionPolicyKind.definition(),
+        MutatingAdmissionPolicyBindingKind.definition(),
+        MutatingWebhookConfigurationKind.definition(),
+        ValidatingAdmissionPolicyKind.definition(),
+        ValidatingAdmissionPolicyBindingKind.definition(),
+        ValidatingWebhookConfigurationKind.definition(),
+        // apiextensions.k8s.io/v1
+        CustomResourceDefinitionKind.definition(),
+        // scheduling.k8s.io/v1
+        PriorityClassKind.definition(),
+        // coordination.k8s.io/v1
+        LeaseKind.definition(),
+        // node.k8s.io/v1
+        RuntimeClassKind.definition(),
+        // discovery.k8s.io/v1
+        EndpointSliceKind.definition(),
+        // resource.k8s.io/v1
+        DeviceClassKind.definition(),
+        ResourceClaimKind.definition(),
+        ResourceClaimTemplateKind.definition(),
+        ResourceSliceKind.definition(),
+        // flowcontrol.apiserver.k8s.io/v1
+        FlowSchemaKind.definition(),
+        PriorityLevelConfigurationKind.definition());
   }
 }

@@ -1,6 +1,6 @@
 package io.binnacle.apis;
 
-import io.binnacle.apimachinery.schema.SchemaSet;
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apis.allocation.StoredAllocations;
 import io.binnacle.apis.core.event.EventKind;
 import io.binnacle.apis.defaults.Defaulter;
@@ -8,43 +8,45 @@ import io.binnacle.apis.kind.ApiDependencies;
 import io.binnacle.apis.kind.BuiltInResource;
 import io.binnacle.apis.kind.ClusterLookups;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.kernel.catalog.KubernetesVersion;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.ResourceHandlers;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The built-in API of one Kubernetes version. Immutable, so all servers of that version in a
-/// process can share one instance.
+/// The built-in API for one Kubernetes version and its feature gates. Immutable, so all such
+/// servers in a process can share one instance.
 ///
 /// @param kinds in discovery order
-/// @param catalog has the version, the schemas, and a resource for each kind
+/// @param catalog has the features, the schemas, and a resource for each kind
 public record KubernetesApi(
     List<KindDefinition> kinds, Defaulter defaulter, ResourceCatalog catalog) {
-
-  /// The version of [BuiltInApis#newest], for callers that must not wait until the kinds are
-  /// loaded.
-  public static final KubernetesVersion NEWEST_VERSION = new KubernetesVersion(1, 36, 3);
 
   public KubernetesApi {
     kinds = List.copyOf(kinds);
   }
 
-  static KubernetesApi of(
-      KubernetesVersion version, List<KindDefinition> kinds, SchemaSet schemas) {
+  static KubernetesApi of(KubernetesFeatures features, List<KindDefinition> kinds) {
     Defaulter defaulter =
         new Defaulter(kinds.stream().flatMap(kind -> kind.defaults().stream()).toList());
     return new KubernetesApi(
         kinds,
         defaulter,
-        ResourceCatalog.of(version, BuiltInResource.all(kinds, defaulter), schemas));
+        ResourceCatalog.of(
+            features,
+            BuiltInResource.all(kinds, defaulter),
+            BuiltInSchemas.of(features.version())));
+  }
+
+  public KubernetesFeatures features() {
+    return catalog.features();
   }
 
   /// Returns the resources that the object store must know: the served ones, and those that are

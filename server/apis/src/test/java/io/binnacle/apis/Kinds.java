@@ -1,9 +1,11 @@
 package io.binnacle.apis;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.kind.TestClusterLookups;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.spi.model.KubernetesFeatures;
 
 /// Finds the definitions of built-in kinds for tests.
 public final class Kinds {
@@ -11,14 +13,22 @@ public final class Kinds {
 
   /// @param resource e.g. `pods` or `deployments.apps`, in the preferred version
   public static KindDefinition of(String resource) {
-    return BuiltInApis.newest().kinds().stream()
+    return of(KubernetesRelease.DEFAULT.defaults(), resource);
+  }
+
+  public static KindDefinition of(KubernetesFeatures features, String resource) {
+    return BuiltInApis.of(features).kinds().stream()
         .filter(kind -> kind.resource().address().qualifiedResource().equals(resource))
         .findFirst()
         .orElseThrow();
   }
 
   public static KindDefinition of(ResourceDefinition resource) {
-    return BuiltInApis.newest().kinds().stream()
+    return of(KubernetesRelease.DEFAULT.defaults(), resource);
+  }
+
+  public static KindDefinition of(KubernetesFeatures features, ResourceDefinition resource) {
+    return BuiltInApis.of(features).kinds().stream()
         .filter(kind -> kind.resource().address().equals(resource.address()))
         .findFirst()
         .orElseThrow();
@@ -26,6 +36,10 @@ public final class Kinds {
 
   /// Returns the strategy of a resource in a cluster without objects.
   public static Strategy strategy(String resource) {
-    return of(resource).strategy().apply(TestClusterLookups.empty());
+    return strategy(KubernetesRelease.DEFAULT.defaults(), resource);
+  }
+
+  public static Strategy strategy(KubernetesFeatures features, String resource) {
+    return of(features, resource).strategy().apply(TestClusterLookups.empty());
   }
 }

@@ -125,7 +125,7 @@ public final class SharedStorePlugin implements Plugin {
         StartupManifests.NONE,
         ResourceOptions.DEFAULTS,
         TlsPolicy.DEFAULT,
-        BuiltInApis.newest());
+        BuiltInApis.defaults());
   }
 
   static PluginRegistry registry(Path scratch) throws IOException {

@@ -1,6 +1,6 @@
 package io.binnacle.customresources;
 
-import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.apimachinery.schema.Field;
@@ -74,9 +74,10 @@ final class CrdVersions {
         .orElse(ObjectValue.empty());
   }
 
+  /// These fields are the same in all Kubernetes versions.
   private static StructSchema anyObject() {
     List<Field> fields =
-        BuiltInSchemas.all().get("io.k8s.api.core.v1.Namespace").fields().stream()
+        KubernetesRelease.DEFAULT.schemas().get("io.k8s.api.core.v1.Namespace").fields().stream()
             .filter(field -> List.of("apiVersion", "kind", "metadata").contains(field.name()))
             .toList();
     return new StructSchema(

@@ -137,7 +137,7 @@ public final class DiscoveryHandler implements PathHandler {
     return switch (parts[0]) {
       case "version" ->
           parts.length == 1
-              ? Optional.of(() -> ServerVersion.document(served.version()))
+              ? Optional.of(() -> ServerVersion.document(served.features().version()))
               : Optional.empty();
       case "api" ->
           switch (parts.length) {

@@ -255,7 +255,7 @@ final class OpenApiDocuments {
     ObjectValue info =
         ObjectValue.builder()
             .put("title", "Kubernetes")
-            .put("version", catalog.version().majorMinor())
+            .put("version", catalog.features().version().majorMinor())
             .build();
     if (format == Format.V3) {
       return ObjectValue.builder()

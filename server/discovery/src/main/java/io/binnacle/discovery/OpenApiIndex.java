@@ -72,7 +72,7 @@ final class OpenApiIndex {
   }
 
   private EntityTag tag(String name, String identities) {
-    String text = name + " " + catalog.version().gitVersion() + " " + BUILD + identities;
+    String text = name + " " + catalog.features().version().gitVersion() + " " + BUILD + identities;
     return new EntityTag(CachedDocument.hash(text.getBytes(StandardCharsets.UTF_8)));
   }
 

@@ -1,6 +1,6 @@
 package io.binnacle.discovery;
 
-import io.binnacle.kernel.catalog.KubernetesVersion;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Map;
 import java.util.TreeMap;

@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apis.BuiltInApis;
-import io.binnacle.kernel.catalog.KubernetesVersion;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -252,12 +254,16 @@ class DocumentNegotiationTest {
   @Test
   void reportsTheVersionOfItsOwnCatalog() {
     ResourceCatalog older =
-        ResourceCatalog.of(new KubernetesVersion(1, 34, 2), List.of(), CATALOG.schemas());
+        ResourceCatalog.of(
+            KubernetesFeatures.of(new KubernetesVersion(1, 34, 2), Set.of(), Set.of()),
+            List.of(),
+            CATALOG.schemas());
     DiscoveryHandler other = new DiscoveryHandler(() -> older, () -> RemoteApis.NONE, () -> "h:2");
 
     assertThat(version(other).text("gitVersion")).hasValue("v1.34.2+binnacle");
     assertThat(version(other).text("minCompatibilityMinor")).hasValue("33");
-    assertThat(version(discovery).text("gitVersion")).hasValue(CATALOG.version().gitVersion());
+    assertThat(version(discovery).text("gitVersion"))
+        .hasValue(CATALOG.features().version().gitVersion());
   }
 
   private static ObjectValue version(DiscoveryHandler handler) {

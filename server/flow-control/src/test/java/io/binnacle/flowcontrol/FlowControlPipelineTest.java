@@ -4,7 +4,7 @@ import static io.binnacle.kernel.request.TestRequests.request;
 import static io.binnacle.kernel.request.TestRequests.unendingRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
@@ -49,7 +49,7 @@ class FlowControlPipelineTest {
           metrics,
           new AuditIds(new SplittableRandom(1)),
           Optional.empty(),
-          new StatusRendering(BuiltInSchemas.all()),
+          new StatusRendering(KubernetesRelease.DEFAULT.schemas()),
           new FlowControl(
               1,
               _ -> Optional.empty(),

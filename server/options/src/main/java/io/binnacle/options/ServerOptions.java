@@ -137,7 +137,40 @@ public record ServerOptions(
         StartupManifests.NONE,
         ResourceOptions.DEFAULTS,
         TlsPolicy.DEFAULT,
-        BuiltInApis.newest());
+        BuiltInApis.defaults());
+  }
+
+  /// Returns these options for another Kubernetes version or other features.
+  public ServerOptions withKubernetes(KubernetesApi other) {
+    return new ServerOptions(
+        dataDirectory,
+        ephemeral,
+        bindAddress,
+        securePort,
+        advertisedHost,
+        certificateNames,
+        peers,
+        serviceClusterIpRange,
+        tokens,
+        certificates,
+        kubelets,
+        storage,
+        authenticators,
+        authorizers,
+        authorizationFile,
+        admission,
+        controllers,
+        flowControl,
+        maintenance,
+        encryption,
+        audit,
+        tracingFile,
+        etcd,
+        nodeAuthorization,
+        manifests,
+        resources,
+        tls,
+        other);
   }
 
   /// Returns the ranges of the cluster IPs of Services, the primary one first.

@@ -3,7 +3,7 @@ package io.binnacle.servertests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.patch.JsonPatch;
 import io.binnacle.apimachinery.schema.AnySchema;
 import io.binnacle.apimachinery.schema.Field;
@@ -133,7 +133,7 @@ class FieldPathsTest {
   private static boolean exists(LiteralPath path) {
     List<String> steps = path.steps();
     return (steps.size() == 1 && MAP_KEY.matcher(steps.getFirst()).matches())
-        || BuiltInSchemas.all().all().stream().anyMatch(type -> has(type, steps));
+        || KubernetesRelease.LATEST.schemas().all().stream().anyMatch(type -> has(type, steps));
   }
 
   private static boolean has(Schema schema, List<String> steps) {

@@ -1,6 +1,8 @@
 package io.binnacle.controllers.cluster;
 
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.controllermanager.client.LoopbackClient;
@@ -28,6 +30,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
@@ -67,31 +70,34 @@ public final class TestCluster implements AutoCloseable {
   private final WriteRecorder writes = new WriteRecorder();
   private volatile boolean waitsForControllers = true;
 
-  private TestCluster(Path directory, List<ExtensionChoice> controllers) throws Exception {
+  private TestCluster(
+      Path directory, KubernetesFeatures features, List<ExtensionChoice> controllers)
+      throws Exception {
     plugins = PluginRegistry.load(new TestPlugins(directory), Optional.empty());
     server =
         BinnacleServer.start(
             new ServerOptions(
-                directory,
-                true,
-                "127.0.0.1",
-                0,
-                "",
-                List.of(),
-                Optional.empty(),
-                "10.96.0.0/16",
-                new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
-                CertificateOptions.none(),
-                KubeletOptions.defaults(),
-                choice(ExtensionPoint.STORAGE, "memory"),
-                List.of(choice(ExtensionPoint.AUTHENTICATION, Administrators.NAME)),
-                List.of(choice(ExtensionPoint.AUTHORIZATION, "rbac")),
-                Optional.empty(),
-                ADMISSION.stream().map(name -> choice(ExtensionPoint.ADMISSION, name)).toList(),
-                new ControllerOptions(controllers, List.of(), List.of()),
-                FlowControlOptions.defaults(),
-                MaintenanceOptions.none(),
-                EncryptionOptions.NONE),
+                    directory,
+                    true,
+                    "127.0.0.1",
+                    0,
+                    "",
+                    List.of(),
+                    Optional.empty(),
+                    "10.96.0.0/16",
+                    new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
+                    CertificateOptions.none(),
+                    KubeletOptions.defaults(),
+                    choice(ExtensionPoint.STORAGE, "memory"),
+                    List.of(choice(ExtensionPoint.AUTHENTICATION, Administrators.NAME)),
+                    List.of(choice(ExtensionPoint.AUTHORIZATION, "rbac")),
+                    Optional.empty(),
+                    ADMISSION.stream().map(name -> choice(ExtensionPoint.ADMISSION, name)).toList(),
+                    new ControllerOptions(controllers, List.of(), List.of()),
+                    FlowControlOptions.defaults(),
+                    MaintenanceOptions.none(),
+                    EncryptionOptions.NONE)
+                .withKubernetes(BuiltInApis.of(features)),
             plugins,
             new ServerEnvironment(
                 time,
@@ -112,8 +118,15 @@ public final class TestCluster implements AutoCloseable {
   ///
   /// @param directory an empty directory
   public static TestCluster start(Path directory, String... controllers) throws Exception {
+    return start(directory, KubernetesRelease.DEFAULT.defaults(), controllers);
+  }
+
+  /// Starts a server with a Kubernetes version and feature gates.
+  public static TestCluster start(
+      Path directory, KubernetesFeatures features, String... controllers) throws Exception {
     return new TestCluster(
         directory,
+        features,
         Stream.of(controllers).map(name -> choice(ExtensionPoint.CONTROLLERS, name)).toList());
   }
 
@@ -122,11 +135,18 @@ public final class TestCluster implements AutoCloseable {
   /// @param controllers the settings by the names of the controllers
   public static TestCluster start(Path directory, Map<String, ObjectValue> controllers)
       throws Exception {
+    return start(directory, KubernetesRelease.DEFAULT.defaults(), controllers);
+  }
+
+  /// Starts a server with a Kubernetes version and feature gates, and controllers with settings.
+  public static TestCluster start(
+      Path directory, KubernetesFeatures features, Map<String, ObjectValue> controllers)
+      throws Exception {
     List<ExtensionChoice> choices = new ArrayList<>();
     controllers.forEach(
         (name, settings) ->
             choices.add(new ExtensionChoice(name, settings, "controllers." + name, "test")));
-    return new TestCluster(directory, choices);
+    return new TestCluster(directory, features, choices);
   }
 
   /// Sends requests as an administrator. Its reads are `fetch` and `fetchAll` alone.

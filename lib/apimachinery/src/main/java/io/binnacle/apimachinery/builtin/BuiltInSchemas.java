@@ -4,14 +4,16 @@ import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.schema.SchemaFile;
 import io.binnacle.apimachinery.schema.SchemaSet;
 import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The schemas of the Kubernetes kinds and of the types in them. They come from `api-facts.txt` in
 /// this package, to which the build adds `descriptions.txt`.
 public final class BuiltInSchemas {
-  private static final SchemaSet ALL =
-      SchemaFile.parse(JarResource.text(BuiltInSchemas.class, "api-facts.txt"));
+  private static final Map<KubernetesVersion, SchemaSet> BY_VERSION = new ConcurrentHashMap<>();
 
   /// The packages of the groups whose types are not in the Go module `k8s.io/api`.
   private static final Map<String, String> PACKAGES =
@@ -21,13 +23,19 @@ public final class BuiltInSchemas {
 
   private BuiltInSchemas() {}
 
-  public static SchemaSet all() {
-    return ALL;
+  /// Returns the schemas of a version, always as the same instances.
+  public static SchemaSet of(KubernetesVersion version) {
+    return BY_VERSION.computeIfAbsent(
+        version,
+        _ ->
+            SchemaFile.parse(
+                JarResource.text(BuiltInSchemas.class, "api-facts.txt"),
+                line -> VersionRange.includes(line, version)));
   }
 
-  /// Returns the schema of a kind.
-  public static StructSchema of(GroupVersionKind kind) {
-    return ALL.get(nameOf(kind));
+  /// Returns the schema of a kind in a version.
+  public static StructSchema of(KubernetesVersion version, GroupVersionKind kind) {
+    return of(version).get(nameOf(kind));
   }
 
   /// Returns the OpenAPI name of a type. It has only the first label of the group:

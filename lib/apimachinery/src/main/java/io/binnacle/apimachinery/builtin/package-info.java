@@ -1,5 +1,4 @@
-/// The schemas of the Kubernetes types, which the build generates from the official Java client
-/// (`src/generator`).
+/// The schemas of the Kubernetes types, from the table of API facts.
 @NullMarked
 package io.binnacle.apimachinery.builtin;
 

@@ -12,16 +12,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Reads schemas in the format of the table of API facts, which this module's README describes.
 public final class SchemaFile {
   private final Map<String, StructSchema> structs = new HashMap<>();
 
-  private SchemaFile() {}
+  private final Predicate<String> applies;
+
+  private SchemaFile(Predicate<String> applies) {
+    this.applies = applies;
+  }
+
+  public static SchemaSet parse(String text) {
+    return parse(text, _ -> true);
+  }
 
   /// Finds the structs. The lines of their fields are read when these are first needed.
-  public static SchemaSet parse(String text) {
-    SchemaFile file = new SchemaFile();
+  ///
+  /// @param applies selects the lines of structs and fields
+  public static SchemaSet parse(String text, Predicate<String> applies) {
+    SchemaFile file = new SchemaFile(applies);
     int start = text.startsWith("#") ? text.indexOf("\nT ") + 1 : 0;
     while (start < text.length()) {
       int next = text.indexOf("\nT ", start);
@@ -35,13 +46,22 @@ public final class SchemaFile {
   /// @param lines the line that begins the struct, and those of its fields
   private void addStruct(String lines) {
     int newline = lines.indexOf('\n');
-    String[] head = (newline < 0 ? lines : lines.substring(0, newline)).strip().split(" ", -1);
+    String first = (newline < 0 ? lines : lines.substring(0, newline)).strip();
+    if (!applies.test(first)) {
+      return;
+    }
+    String[] head = first.split(" ", -1);
     boolean isAtomic = Arrays.asList(head).contains("atomic");
     structs.put(head[1], new StructSchema(head[1], isAtomic, () -> fields(lines)));
   }
 
   private List<Field> fields(String lines) {
-    return lines.lines().skip(1).filter(line -> !line.isEmpty()).map(this::field).toList();
+    return lines
+        .lines()
+        .skip(1)
+        .filter(line -> !line.isEmpty() && applies.test(line))
+        .map(this::field)
+        .toList();
   }
 
   private StructSchema struct(String name) {

@@ -3,6 +3,8 @@ package io.binnacle.apimachinery.validation;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldErrorList;
+import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -33,7 +35,7 @@ public final class ValidatedField {
   /// What a message prints as the invalid value where upstream passes an empty string instead.
   public static final String NO_VALUE = "\"\"";
 
-  private final FieldErrorList errors;
+  private final Validation validation;
   private final FieldPath path;
   private final Optional<Value> value;
   private final Optional<Value> shown;
@@ -42,22 +44,22 @@ public final class ValidatedField {
   /// for each member.
   private final boolean shownAsIs;
 
-  private ValidatedField(FieldErrorList errors, FieldPath path, Optional<Value> value) {
-    this(errors, path, value, value, /* shownAsIs= */ true);
+  private ValidatedField(Validation validation, FieldPath path, Optional<Value> value) {
+    this(validation, path, value, value, /* shownAsIs= */ true);
   }
 
   private ValidatedField(
-      FieldErrorList errors, FieldPath path, Optional<Value> value, Optional<Value> shown) {
-    this(errors, path, value, shown, /* shownAsIs= */ false);
+      Validation validation, FieldPath path, Optional<Value> value, Optional<Value> shown) {
+    this(validation, path, value, shown, /* shownAsIs= */ false);
   }
 
   private ValidatedField(
-      FieldErrorList errors,
+      Validation validation,
       FieldPath path,
       Optional<Value> value,
       Optional<Value> shown,
       boolean shownAsIs) {
-    this.errors = errors;
+    this.validation = validation;
     this.path = path;
     this.value = value;
     this.shown = shown;
@@ -68,19 +70,51 @@ public final class ValidatedField {
   ///
   /// @param errors collects the errors
   public static ValidatedField root(ObjectValue object, List<FieldError> errors) {
-    return new ValidatedField(new FieldErrorList(errors), FieldPath.ROOT, Optional.of(object));
+    return new ValidatedField(
+        new Validation(errors, Optional.empty()), FieldPath.ROOT, Optional.of(object));
   }
 
   /// The root of an object that error messages print differently.
   public static ValidatedField root(
       ObjectValue object, ObjectValue shown, List<FieldError> errors) {
     return new ValidatedField(
-        new FieldErrorList(errors), FieldPath.ROOT, Optional.of(object), Optional.of(shown));
+        new Validation(errors, Optional.empty()),
+        FieldPath.ROOT,
+        Optional.of(object),
+        Optional.of(shown));
   }
 
   /// An object whose errors are dropped, e.g. the stored one that the new one is compared with.
   public static ValidatedField ignoringErrors(ObjectValue object) {
     return root(object, new ArrayList<>());
+  }
+
+  /// This field as one of an object that is written to a control plane with these features.
+  public ValidatedField in(KubernetesFeatures features) {
+    return new ValidatedField(
+        new Validation(validation.errors(), Optional.of(features)), path, value, shown, shownAsIs);
+  }
+
+  /// The root of another object in the same control plane, usually the stored one that this one is
+  /// compared with. Its errors are dropped.
+  public ValidatedField other(ObjectValue object) {
+    return new ValidatedField(
+        new Validation(new ArrayList<>(), validation.features()),
+        FieldPath.ROOT,
+        Optional.of(object));
+  }
+
+  /// The version and the feature gates under which the object is validated.
+  ///
+  /// @throws IllegalStateException if the root got none from [#in] or [#other]
+  public KubernetesFeatures features() {
+    return validation
+        .features()
+        .orElseThrow(() -> new IllegalStateException(path + " is validated without features"));
+  }
+
+  public boolean isEnabled(FeatureGate gate) {
+    return gate.isEnabledIn(features());
   }
 
   /// The field at a path of names.
@@ -101,8 +135,8 @@ public final class ValidatedField {
   /// @param shownPart ignored if messages print the part itself
   private ValidatedField with(FieldPath partPath, Optional<Value> part, Optional<Value> shownPart) {
     return shownAsIs
-        ? new ValidatedField(errors, partPath, part)
-        : new ValidatedField(errors, partPath, part, shownPart);
+        ? new ValidatedField(validation, partPath, part)
+        : new ValidatedField(validation, partPath, part, shownPart);
   }
 
   private static Optional<Value> member(Optional<Value> whole, String name) {
@@ -147,7 +181,7 @@ public final class ValidatedField {
   /// This field with another value for one of its members.
   public ValidatedField withField(String name, Value newValue) {
     return new ValidatedField(
-        errors,
+        validation,
         path,
         Optional.of(object().with(name, newValue)),
         Optional.of(shownObject().with(name, newValue)));
@@ -155,18 +189,19 @@ public final class ValidatedField {
 
   /// This field with its errors collected in another list.
   public ValidatedField collectingErrorsIn(List<FieldError> errors) {
-    return new ValidatedField(new FieldErrorList(errors), path, value, shown, shownAsIs);
+    return new ValidatedField(
+        new Validation(errors, validation.features()), path, value, shown, shownAsIs);
   }
 
   /// This value with another path, on which its errors are reported: upstream does not always
   /// report an error on the path of the field.
   public ValidatedField withPath(String otherPath) {
-    return new ValidatedField(errors, FieldPath.of(otherPath), value, shown, shownAsIs);
+    return new ValidatedField(validation, FieldPath.of(otherPath), value, shown, shownAsIs);
   }
 
   /// This field with another value.
   public ValidatedField withValue(Value newValue) {
-    return new ValidatedField(errors, path, Optional.of(newValue));
+    return new ValidatedField(validation, path, Optional.of(newValue));
   }
 
   public String path() {
@@ -287,7 +322,7 @@ public final class ValidatedField {
   }
 
   public void report(FieldError error) {
-    errors.add(error);
+    validation.errors().add(error);
   }
 
   /// Reports an error whose message has none of Kubernetes' forms.
@@ -327,7 +362,7 @@ public final class ValidatedField {
 
   /// Reports the value as invalid.
   public void reportInvalid(String detail) {
-    if (errors.hasRoom()) {
+    if (validation.errors().hasRoom()) {
       reportInvalid(detail, goText());
     }
   }
@@ -389,13 +424,13 @@ public final class ValidatedField {
   }
 
   public void reportDuplicate() {
-    if (errors.hasRoom()) {
+    if (validation.errors().hasRoom()) {
       report(FieldError.duplicate(path(), goText()));
     }
   }
 
   public void reportNotFound() {
-    if (errors.hasRoom()) {
+    if (validation.errors().hasRoom()) {
       report(FieldError.notFound(path(), goText()));
     }
   }
@@ -410,7 +445,7 @@ public final class ValidatedField {
 
   /// Reports a value that is not one of the supported ones. A string is printed like an enum.
   public void reportNotSupported(List<String> supported) {
-    if (errors.hasRoom()) {
+    if (validation.errors().hasRoom()) {
       boolean text = value.orElse(NullValue.NULL) instanceof TextValue;
       report(FieldError.notSupported(path(), text ? jsonText() : goText(), supported));
     }
@@ -530,5 +565,12 @@ public final class ValidatedField {
         .map(member -> field("metadata", member))
         .filter(name -> !name.isEmpty())
         .toList();
+  }
+
+  /// What the fields of one object share.
+  private record Validation(FieldErrorList errors, Optional<KubernetesFeatures> features) {
+    Validation(List<FieldError> errors, Optional<KubernetesFeatures> features) {
+      this(new FieldErrorList(errors), features);
+    }
   }
 }

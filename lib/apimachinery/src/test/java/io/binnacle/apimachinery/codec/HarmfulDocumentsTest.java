@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
@@ -158,7 +159,9 @@ class HarmfulDocumentsTest {
   @Test
   void jsonInProtobufIsNoDeeperThanJson() throws Exception {
     StructSchema schema =
-        BuiltInSchemas.of(new GroupVersionKind("apps", "v1", "ControllerRevision"));
+        BuiltInSchemas.of(
+            KubernetesRelease.DEFAULT.version(),
+            new GroupVersionKind("apps", "v1", "ControllerRevision"));
     for (int depth : new int[] {JsonReader.MAX_DEPTH - 1, JsonReader.MAX_DEPTH}) {
       Value deep = json("[".repeat(depth) + "]".repeat(depth));
       byte[] message = ProtobufWriter.message(ObjectValue.of("data", deep), schema);

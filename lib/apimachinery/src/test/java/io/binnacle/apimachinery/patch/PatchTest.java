@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
@@ -20,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class PatchTest {
-  private static final StructSchema POD = BuiltInSchemas.of(new GroupVersionKind("", "v1", "Pod"));
+  private static final StructSchema POD =
+      BuiltInSchemas.of(KubernetesRelease.DEFAULT.version(), new GroupVersionKind("", "v1", "Pod"));
 
   record Case(String object, String patch, String result) {}
 

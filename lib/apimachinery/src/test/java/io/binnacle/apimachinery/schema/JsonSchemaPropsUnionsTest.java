@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,9 @@ import org.junit.jupiter.api.Test;
 
 class JsonSchemaPropsUnionsTest {
   private final StructSchema definitions =
-      BuiltInSchemas.of(GroupVersionKind.of("apiextensions.k8s.io/v1", "CustomResourceDefinition"));
+      BuiltInSchemas.of(
+          KubernetesRelease.DEFAULT.version(),
+          GroupVersionKind.of("apiextensions.k8s.io/v1", "CustomResourceDefinition"));
 
   private NormalizedObject conform(String schema) throws Exception {
     String definition =

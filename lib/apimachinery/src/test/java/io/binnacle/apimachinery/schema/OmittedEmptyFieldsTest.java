@@ -2,15 +2,16 @@ package io.binnacle.apimachinery.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class OmittedEmptyFieldsTest {
-  private static final StructSchema POD = BuiltInSchemas.all().get("io.k8s.api.core.v1.Pod");
+  private static final StructSchema POD =
+      KubernetesRelease.DEFAULT.schemas().get("io.k8s.api.core.v1.Pod");
 
   private static ObjectValue json(String text) {
     return JsonReader.readStored(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));

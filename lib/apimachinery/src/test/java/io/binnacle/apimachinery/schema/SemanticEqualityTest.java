@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,9 @@ class SemanticEqualityTest {
   }
 
   private static SemanticEquality meaning(String kind) {
-    return new SemanticEquality(BuiltInSchemas.of(new GroupVersionKind("", "v1", kind)));
+    return new SemanticEquality(
+        BuiltInSchemas.of(
+            KubernetesRelease.DEFAULT.version(), new GroupVersionKind("", "v1", kind)));
   }
 
   private static ObjectValue object(String json) {

@@ -43,7 +43,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField spec = object.field("spec");
-    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    ValidatedField before = object.other(old).field("spec");
     check(
         object,
         !spec.field("paramKind").value().equals(before.field("paramKind").value())

@@ -27,7 +27,7 @@ final class WebhookRules implements KindRules {
   }
 
   private static void check(ValidatedField object, ObjectValue old) {
-    List<ValidatedField> before = ValidatedField.ignoringErrors(old).field("webhooks").items();
+    List<ValidatedField> before = object.other(old).field("webhooks").items();
     boolean allowAnyEffect =
         !before.stream().allMatch(h -> h.field("sideEffects").isOneOf("None", "NoneOnDryRun"));
     boolean allowUnsupportedVersions =

@@ -37,7 +37,7 @@ final class ApiApprovalRules {
 
   /// Accepts a missing or invalid annotation if the stored CRD has the same error.
   static void checkUpdate(ValidatedField crd, ObjectValue old) {
-    Approval before = approval(annotation(ValidatedField.ignoringErrors(old)).text());
+    Approval before = approval(annotation(crd.other(old)).text());
     if (isProtected(crd.field("spec", "group").text())
         && approval(annotation(crd).text()) != before) {
       checkAnnotation(crd);

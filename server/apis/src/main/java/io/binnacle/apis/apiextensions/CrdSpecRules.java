@@ -51,7 +51,7 @@ record CrdSpecRules(
         spec.field("validation"), hasStatus, isSchemaUnchanged(spec, spec.field("version").text()));
     ColumnAndSubresourceRules.checkSubresources(spec.field("subresources"));
     spec.field("additionalPrinterColumns").items().forEach(ColumnAndSubresourceRules::checkColumn);
-    ValidatedField oldSpec = ValidatedField.ignoringErrors(old).field("spec");
+    ValidatedField oldSpec = spec.other(old).field("spec");
     checkSelectableFields(
         spec,
         spec.field("validation"),
@@ -99,8 +99,7 @@ record CrdSpecRules(
 
   /// Whether the stored CRD has the same schema for a version.
   private boolean isSchemaUnchanged(ValidatedField spec, String version) {
-    Optional<ObjectValue> before =
-        schemaOf(ValidatedField.ignoringErrors(old).field("spec"), version);
+    Optional<ObjectValue> before = schemaOf(spec.other(old).field("spec"), version);
     return before.isPresent() && before.equals(schemaOf(spec, version));
   }
 

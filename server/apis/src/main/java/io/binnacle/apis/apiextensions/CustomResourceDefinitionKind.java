@@ -5,6 +5,7 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.ListValue;
@@ -17,36 +18,36 @@ import java.util.Optional;
 
 /// The kind CustomResourceDefinition of `apiextensions.k8s.io/v1`.
 public final class CustomResourceDefinitionKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped(
-              "apiextensions.k8s.io/v1", "CustomResourceDefinition", "customresourcedefinitions")
-          .shortNames("crd", "crds")
-          .categories("api-extensions")
-          .statusSubresource()
-          .storagePath("apiextensions.k8s.io/customresourcedefinitions")
-          .deletion(new CustomResourceDefinitionDeletion())
-          .traits(
-              KindTraits.plain()
-                  .withStatus()
-                  .withGeneration("spec")
-                  .withResourceVersionRequired()
-                  .withDeletedObjectReturned())
-          .strategy(CustomResourceDefinitionStrategy::new)
-          .defaults(
-              constant("apiextensions.v1.ServiceReference", "port", 443),
-              computed(
-                  "apiextensions.v1.CustomResourceDefinition",
-                  CustomResourceDefinitionKind::withStoredVersions),
-              computed(
-                  "apiextensions.v1.CustomResourceDefinitionSpec",
-                  CustomResourceDefinitionKind::withSpecDefaults))
-          .allowUnqualifiedFinalizers()
-          .rules(new CustomResourceDefinitionRules())
-          .warnings(new SchemaFormatWarnings())
-          .resetFields("status", ResetFields.only("spec"))
-          .build();
-
   private CustomResourceDefinitionKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped(
+            "apiextensions.k8s.io/v1", "CustomResourceDefinition", "customresourcedefinitions")
+        .shortNames("crd", "crds")
+        .categories("api-extensions")
+        .statusSubresource()
+        .storagePath("apiextensions.k8s.io/customresourcedefinitions")
+        .deletion(new CustomResourceDefinitionDeletion())
+        .traits(
+            KindTraits.plain()
+                .withStatus()
+                .withGeneration("spec")
+                .withResourceVersionRequired()
+                .withDeletedObjectReturned())
+        .strategy(CustomResourceDefinitionStrategy::new)
+        .defaults(
+            constant("apiextensions.v1.ServiceReference", "port", 443),
+            computed(
+                "apiextensions.v1.CustomResourceDefinition",
+                CustomResourceDefinitionKind::withStoredVersions),
+            computed(
+                "apiextensions.v1.CustomResourceDefinitionSpec",
+                CustomResourceDefinitionKind::withSpecDefaults))
+        .allowUnqualifiedFinalizers()
+        .rules(new CustomResourceDefinitionRules())
+        .warnings(new SchemaFormatWarnings())
+        .resetFields("status", ResetFields.only("spec"));
+  }
 
   /// Sets an empty `status.storedVersions` to the storage version.
   private static ObjectValue withStoredVersions(ObjectValue crd) {

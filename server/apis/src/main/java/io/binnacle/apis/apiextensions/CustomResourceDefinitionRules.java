@@ -30,7 +30,7 @@ public final class CustomResourceDefinitionRules implements KindRules {
     new CrdSpecRules(
             SchemaValidationOptions.forUpdate(before), ConversionRules.forUpdate(before), before)
         .check(spec);
-    ValidatedField oldSpec = ValidatedField.ignoringErrors(before).field("spec");
+    ValidatedField oldSpec = object.other(before).field("spec");
     if (InternalCrd.conditionIsTrue(before, "Established")) {
       spec.field("scope").requireUnchangedEnum(oldSpec.field("scope"));
       spec.field("names", "kind").requireUnchanged(oldSpec.field("names", "kind"));

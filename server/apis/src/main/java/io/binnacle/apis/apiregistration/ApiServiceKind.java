@@ -7,6 +7,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
@@ -16,25 +17,25 @@ import java.util.List;
 
 /// The kind APIService of `apiregistration.k8s.io/v1`.
 public final class ApiServiceKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("apiregistration.k8s.io/v1", "APIService", "apiservices")
-          .categories("api-extensions")
-          .statusSubresource()
-          .storagePath("apiregistration.k8s.io/apiservices")
-          .traits(
-              KindTraits.plain()
-                  .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
-                  .withResourceVersionRequired())
-          .strategy(ApiServiceStrategy::new)
-          .defaults(constant("apiregistration.v1.ServiceReference", "port", 443))
-          .nameRule(ObjectNameRule.PATH_SEGMENT)
-          .allowUnqualifiedFinalizers()
-          .metadataChecks("", AS_CHANGED, AS_NEW)
-          .rules(new ApiServiceRules())
-          .table(ApiServiceKind.class, ApiServiceKind::cells)
-          .build();
-
   private ApiServiceKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("apiregistration.k8s.io/v1", "APIService", "apiservices")
+        .categories("api-extensions")
+        .statusSubresource()
+        .storagePath("apiregistration.k8s.io/apiservices")
+        .traits(
+            KindTraits.plain()
+                .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
+                .withResourceVersionRequired())
+        .strategy(ApiServiceStrategy::new)
+        .defaults(constant("apiregistration.v1.ServiceReference", "port", 443))
+        .nameRule(ObjectNameRule.PATH_SEGMENT)
+        .allowUnqualifiedFinalizers()
+        .metadataChecks("", AS_CHANGED, AS_NEW)
+        .rules(new ApiServiceRules())
+        .table(ApiServiceKind.class, ApiServiceKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     String service =

@@ -6,6 +6,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -14,14 +15,14 @@ import java.util.Locale;
 
 /// The kind ControllerRevision of `apps/v1`.
 public final class ControllerRevisionKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("apps/v1", "ControllerRevision", "controllerrevisions")
-          .metadataChecks("", AS_CHANGED, AS_NEW)
-          .rules(new ControllerRevisionRules())
-          .table(ControllerRevisionKind.class, ControllerRevisionKind::cells)
-          .build();
-
   private ControllerRevisionKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("apps/v1", "ControllerRevision", "controllerrevisions")
+        .metadataChecks("", AS_CHANGED, AS_NEW)
+        .rules(new ControllerRevisionRules())
+        .table(ControllerRevisionKind.class, ControllerRevisionKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     String controller =

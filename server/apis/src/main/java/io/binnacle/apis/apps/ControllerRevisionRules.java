@@ -21,6 +21,6 @@ final class ControllerRevisionRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     object.field("revision").requireNotNegative();
-    object.field("data").requireUnchanged(ValidatedField.ignoringErrors(old).field("data"));
+    object.field("data").requireUnchanged(object.other(old).field("data"));
   }
 }

@@ -52,8 +52,7 @@ final class ControllerTemplateRules {
   /// @param old the stored controller; empty on creation
   static void checkTemplate(ValidatedField template, Optional<ObjectValue> old) {
     if (old.isPresent()) {
-      PodTemplateRules.check(
-          template, ValidatedField.ignoringErrors(old.get()).field("spec", "template"));
+      PodTemplateRules.check(template, template.other(old.get()).field("spec", "template"));
     } else {
       PodTemplateRules.check(template);
     }

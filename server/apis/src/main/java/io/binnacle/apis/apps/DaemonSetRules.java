@@ -22,9 +22,7 @@ final class DaemonSetRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    object
-        .field("spec", "selector")
-        .requireUnchanged(ValidatedField.ignoringErrors(old).field("spec", "selector"));
+    object.field("spec", "selector").requireUnchanged(object.other(old).field("spec", "selector"));
     checkSpec(object.field("spec"), Optional.of(old));
   }
 

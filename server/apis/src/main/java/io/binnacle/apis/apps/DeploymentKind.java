@@ -5,8 +5,9 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.table.PrintedObject;
-import io.binnacle.apis.core.podspec.DisabledPodFeatures;
+import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.WorkloadCells;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -18,38 +19,38 @@ import java.util.List;
 
 /// The kind Deployment of `apps/v1`.
 public final class DeploymentKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("apps/v1", "Deployment", "deployments")
-          .shortNames("deploy")
-          .categories("all")
-          .scaleSubresource()
-          .statusSubresource()
-          .traits(
-              KindTraits.plain()
-                  .withStatus(StatusRule.SEPARATE, StatusMetadata.ALL_BUT_LABELS)
-                  .withGeneration("spec", "metadata.annotations"))
-          .defaults(
-              constant("apps.v1.DeploymentSpec", "replicas", 1),
-              constant("apps.v1.DeploymentSpec", "revisionHistoryLimit", 10),
-              constant("apps.v1.DeploymentSpec", "progressDeadlineSeconds", 600),
-              computed(
-                  "apps.v1.DeploymentStrategy",
-                  strategy ->
-                      RollingUpdateDefaults.withRollingUpdate(
-                          strategy,
-                          ObjectValue.builder()
-                              .put("maxUnavailable", "25%")
-                              .put("maxSurge", "25%")
-                              .build())))
-          .disabledFeatures(DisabledPodFeatures.at("spec.template.spec"))
-          .rules(new DeploymentRules())
-          .warnings(
-              new WorkloadWarnings(
-                  /* namesPods= */ true, /* checksOldTemplate= */ false, List.of("spec")))
-          .table(DeploymentKind.class, DeploymentKind::cells)
-          .build();
-
   private DeploymentKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("apps/v1", "Deployment", "deployments")
+        .shortNames("deploy")
+        .categories("all")
+        .scaleSubresource()
+        .statusSubresource()
+        .traits(
+            KindTraits.plain()
+                .withStatus(StatusRule.SEPARATE, StatusMetadata.ALL_BUT_LABELS)
+                .withGeneration("spec", "metadata.annotations"))
+        .defaults(
+            constant("apps.v1.DeploymentSpec", "replicas", 1),
+            constant("apps.v1.DeploymentSpec", "revisionHistoryLimit", 10),
+            constant("apps.v1.DeploymentSpec", "progressDeadlineSeconds", 600),
+            computed(
+                "apps.v1.DeploymentStrategy",
+                strategy ->
+                    RollingUpdateDefaults.withRollingUpdate(
+                        strategy,
+                        ObjectValue.builder()
+                            .put("maxUnavailable", "25%")
+                            .put("maxSurge", "25%")
+                            .build())))
+        .gatedFields(GatedPodFields.at("spec.template.spec"))
+        .rules(new DeploymentRules())
+        .warnings(
+            new WorkloadWarnings(
+                /* namesPods= */ true, /* checksOldTemplate= */ false, List.of("spec")))
+        .table(DeploymentKind.class, DeploymentKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     return row(

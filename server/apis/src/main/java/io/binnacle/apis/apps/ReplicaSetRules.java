@@ -17,9 +17,7 @@ final class ReplicaSetRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     checkSpec(object.field("spec"), Optional.of(old));
-    object
-        .field("spec", "selector")
-        .requireUnchanged(ValidatedField.ignoringErrors(old).field("spec", "selector"));
+    object.field("spec", "selector").requireUnchanged(object.other(old).field("spec", "selector"));
   }
 
   private static void checkSpec(ValidatedField spec, Optional<ObjectValue> old) {

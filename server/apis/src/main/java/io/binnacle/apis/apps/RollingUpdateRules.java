@@ -73,7 +73,7 @@ final class RollingUpdateRules {
   /// Checks that `collisionCount` of a status does not decrease.
   static void checkCollisionCount(ValidatedField status, ObjectValue stored) {
     ValidatedField count = status.field("collisionCount");
-    ValidatedField old = ValidatedField.ignoringErrors(stored).field("status", "collisionCount");
+    ValidatedField old = status.other(stored).field("status", "collisionCount");
     if (old.integer().isPresent() && count.integer().orElse(0) < old.integer().getAsLong()) {
       count.reportInvalid("cannot be decremented", Long.toString(count.integer().orElse(0)));
     }

@@ -7,9 +7,10 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
-import io.binnacle.apis.core.podspec.DisabledPodFeatures;
+import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
-import io.binnacle.apis.kind.DisabledFeatureGate;
+import io.binnacle.apis.kind.GatedFields;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.WorkloadCells;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -21,52 +22,48 @@ import java.util.List;
 
 /// The kind StatefulSet of `apps/v1`.
 public final class StatefulSetKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("apps/v1", "StatefulSet", "statefulsets")
-          .shortNames("sts")
-          .categories("all")
-          .scaleSubresource()
-          .statusSubresource()
-          .traits(KindTraits.plain().withStatus().withGeneration("spec"))
-          .defaults(
-              constant("apps.v1.StatefulSetSpec", "podManagementPolicy", "OrderedReady"),
-              constant("apps.v1.StatefulSetSpec", "replicas", 1),
-              constant("apps.v1.StatefulSetSpec", "revisionHistoryLimit", 10),
-              constant(
-                  "apps.v1.StatefulSetSpec",
-                  "persistentVolumeClaimRetentionPolicy",
-                  ObjectValue.empty()),
-              constant(
-                  "apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy",
-                  "whenDeleted",
-                  "Retain"),
-              constant(
-                  "apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy",
-                  "whenScaled",
-                  "Retain"),
-              // Unlike in Deployments and DaemonSets, `rollingUpdate` is not added to a strategy
-              // that has a type.
-              computed(
-                  "apps.v1.StatefulSetUpdateStrategy",
-                  strategy ->
-                      RollingUpdateDefaults.withRollingUpdateDefaults(
-                          strategy,
-                          isZero(strategy, "type"),
-                          ObjectValue.of("partition", Value.of(0)))),
-              computed("apps.v1.StatefulSetSpec", StatefulSetKind::withTypesOfClaimTemplates))
-          .disabledFeatures(DisabledPodFeatures.at("spec.template.spec"))
-          .disabledFeatures(
-              DisabledFeatureGate.of(
-                  "MaxUnavailableStatefulSet", "spec.updateStrategy.rollingUpdate.maxUnavailable"))
-          .nameRule(ObjectNameRule.DNS_LABEL)
-          .rules(new StatefulSetRules())
-          .warnings(
-              new WorkloadWarnings(
-                  /* namesPods= */ false, /* checksOldTemplate= */ false, List.of("spec")))
-          .table(StatefulSetKind.class, StatefulSetKind::cells)
-          .build();
-
   private StatefulSetKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("apps/v1", "StatefulSet", "statefulsets")
+        .shortNames("sts")
+        .categories("all")
+        .scaleSubresource()
+        .statusSubresource()
+        .traits(KindTraits.plain().withStatus().withGeneration("spec"))
+        .defaults(
+            constant("apps.v1.StatefulSetSpec", "podManagementPolicy", "OrderedReady"),
+            constant("apps.v1.StatefulSetSpec", "replicas", 1),
+            constant("apps.v1.StatefulSetSpec", "revisionHistoryLimit", 10),
+            constant(
+                "apps.v1.StatefulSetSpec",
+                "persistentVolumeClaimRetentionPolicy",
+                ObjectValue.empty()),
+            constant(
+                "apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy", "whenDeleted", "Retain"),
+            constant(
+                "apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy", "whenScaled", "Retain"),
+            // Unlike in Deployments and DaemonSets, `rollingUpdate` is not added to a strategy
+            // that has a type.
+            computed(
+                "apps.v1.StatefulSetUpdateStrategy",
+                strategy ->
+                    RollingUpdateDefaults.withRollingUpdateDefaults(
+                        strategy,
+                        isZero(strategy, "type"),
+                        ObjectValue.of("partition", Value.of(0)))),
+            computed("apps.v1.StatefulSetSpec", StatefulSetKind::withTypesOfClaimTemplates))
+        .gatedFields(GatedPodFields.at("spec.template.spec"))
+        .gatedFields(
+            GatedFields.of(
+                "MaxUnavailableStatefulSet", "spec.updateStrategy.rollingUpdate.maxUnavailable"))
+        .nameRule(ObjectNameRule.DNS_LABEL)
+        .rules(new StatefulSetRules())
+        .warnings(
+            new WorkloadWarnings(
+                /* namesPods= */ false, /* checksOldTemplate= */ false, List.of("spec")))
+        .table(StatefulSetKind.class, StatefulSetKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     return row(

@@ -43,7 +43,7 @@ final class StatefulSetRules implements KindRules {
     // the stored errors.
     List<FieldError> storedErrors = new ArrayList<>();
     checkSpec(
-        ValidatedField.root(old, storedErrors).field("spec"),
+        object.other(old).collectingErrorsIn(storedErrors).field("spec"),
         Optional.of(old),
         /* validateTemplate= */ true);
     checkSpec(object.field("spec"), Optional.of(old), storedErrors.isEmpty());

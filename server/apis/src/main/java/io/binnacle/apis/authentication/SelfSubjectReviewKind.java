@@ -2,18 +2,19 @@ package io.binnacle.apis.authentication;
 
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 
 /// The kind SelfSubjectReview of `authentication.k8s.io/v1`.
 public final class SelfSubjectReviewKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped(
-              "authentication.k8s.io/v1", "SelfSubjectReview", "selfsubjectreviews")
-          .verbs(CREATE)
-          .review(
-              _ -> {},
-              (reviews, request, review) -> reviews.answerSelfSubjectReview(request.user(), review))
-          .build();
-
   private SelfSubjectReviewKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped(
+            "authentication.k8s.io/v1", "SelfSubjectReview", "selfsubjectreviews")
+        .verbs(CREATE)
+        .review(
+            _ -> {},
+            (reviews, request, review) -> reviews.answerSelfSubjectReview(request.user(), review));
+  }
 }

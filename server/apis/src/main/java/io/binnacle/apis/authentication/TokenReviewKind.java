@@ -2,20 +2,21 @@ package io.binnacle.apis.authentication;
 
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.review.AccessReviewValidation;
 import io.binnacle.kernel.request.RequestNotes;
 
 /// The kind TokenReview of `authentication.k8s.io/v1`.
 public final class TokenReviewKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("authentication.k8s.io/v1", "TokenReview", "tokenreviews")
-          .verbs(CREATE)
-          // As in kube-apiserver, the warnings for the token's user are dropped.
-          .review(
-              AccessReviewValidation::checkTokenReview,
-              (reviews, _, review) -> reviews.answerTokenReview(review, new RequestNotes()))
-          .build();
-
   private TokenReviewKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("authentication.k8s.io/v1", "TokenReview", "tokenreviews")
+        .verbs(CREATE)
+        // As in kube-apiserver, the warnings for the token's user are dropped.
+        .review(
+            AccessReviewValidation::checkTokenReview,
+            (reviews, _, review) -> reviews.answerTokenReview(review, new RequestNotes()));
+  }
 }

@@ -2,19 +2,20 @@ package io.binnacle.apis.authorization;
 
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.review.AccessReviewValidation;
 
 /// The kind LocalSubjectAccessReview of `authorization.k8s.io/v1`.
 public final class LocalSubjectAccessReviewKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced(
-              "authorization.k8s.io/v1", "LocalSubjectAccessReview", "localsubjectaccessreviews")
-          .verbs(CREATE)
-          .review(
-              AccessReviewValidation::checkLocalSubjectAccessReview,
-              (reviews, _, review) -> reviews.answerSubjectAccessReview(review))
-          .build();
-
   private LocalSubjectAccessReviewKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced(
+            "authorization.k8s.io/v1", "LocalSubjectAccessReview", "localsubjectaccessreviews")
+        .verbs(CREATE)
+        .review(
+            AccessReviewValidation::checkLocalSubjectAccessReview,
+            (reviews, _, review) -> reviews.answerSubjectAccessReview(review));
+  }
 }

@@ -2,20 +2,21 @@ package io.binnacle.apis.authorization;
 
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.review.AccessReviewValidation;
 
 /// The kind SelfSubjectAccessReview of `authorization.k8s.io/v1`.
 public final class SelfSubjectAccessReviewKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped(
-              "authorization.k8s.io/v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews")
-          .verbs(CREATE)
-          .review(
-              AccessReviewValidation::checkSelfSubjectAccessReview,
-              (reviews, request, review) ->
-                  reviews.answerSelfSubjectAccessReview(request.user(), review))
-          .build();
-
   private SelfSubjectAccessReviewKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped(
+            "authorization.k8s.io/v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews")
+        .verbs(CREATE)
+        .review(
+            AccessReviewValidation::checkSelfSubjectAccessReview,
+            (reviews, request, review) ->
+                reviews.answerSelfSubjectAccessReview(request.user(), review));
+  }
 }

@@ -2,20 +2,21 @@ package io.binnacle.apis.authorization;
 
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.review.AccessReviewValidation;
 
 /// The kind SelfSubjectRulesReview of `authorization.k8s.io/v1`.
 public final class SelfSubjectRulesReviewKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped(
-              "authorization.k8s.io/v1", "SelfSubjectRulesReview", "selfsubjectrulesreviews")
-          .verbs(CREATE)
-          .review(
-              AccessReviewValidation::checkSelfSubjectRulesReview,
-              (reviews, request, review) ->
-                  reviews.answerSelfSubjectRulesReview(request.user(), review))
-          .build();
-
   private SelfSubjectRulesReviewKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped(
+            "authorization.k8s.io/v1", "SelfSubjectRulesReview", "selfsubjectrulesreviews")
+        .verbs(CREATE)
+        .review(
+            AccessReviewValidation::checkSelfSubjectRulesReview,
+            (reviews, request, review) ->
+                reviews.answerSelfSubjectRulesReview(request.user(), review));
+  }
 }

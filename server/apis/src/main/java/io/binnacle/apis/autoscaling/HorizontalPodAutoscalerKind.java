@@ -22,30 +22,30 @@ public final class HorizontalPodAutoscalerKind {
 
   private static final long DEFAULT_CPU_TARGET = 80;
 
-  public static final KindDefinition V2 =
-      inVersion("autoscaling/v2")
-          .defaults(
-              constant("autoscaling.v2.HorizontalPodAutoscalerSpec", "minReplicas", 1),
-              computed(
-                  "autoscaling.v2.HorizontalPodAutoscalerSpec",
-                  HorizontalPodAutoscalerKind::withCpuMetric),
-              computed(
-                  "autoscaling.v2.HorizontalPodAutoscalerBehavior",
-                  HorizontalPodAutoscalerKind::withScalingRules))
-          .build();
-
-  public static final KindDefinition V1 =
-      inVersion("autoscaling/v1")
-          .conversion(new HpaConversion())
-          .strategy(HpaV1Strategy::new)
-          .defaults(
-              constant("autoscaling.v1.HorizontalPodAutoscalerSpec", "minReplicas", 1),
-              computed(
-                  "autoscaling.v1.HorizontalPodAutoscaler",
-                  HorizontalPodAutoscalerKind::withCpuTarget))
-          .build();
-
   private HorizontalPodAutoscalerKind() {}
+
+  public static KindBuilder v2() {
+    return inVersion("autoscaling/v2")
+        .defaults(
+            constant("autoscaling.v2.HorizontalPodAutoscalerSpec", "minReplicas", 1),
+            computed(
+                "autoscaling.v2.HorizontalPodAutoscalerSpec",
+                HorizontalPodAutoscalerKind::withCpuMetric),
+            computed(
+                "autoscaling.v2.HorizontalPodAutoscalerBehavior",
+                HorizontalPodAutoscalerKind::withScalingRules));
+  }
+
+  public static KindBuilder v1() {
+    return inVersion("autoscaling/v1")
+        .conversion(new HpaConversion())
+        .strategy(HpaV1Strategy::new)
+        .defaults(
+            constant("autoscaling.v1.HorizontalPodAutoscalerSpec", "minReplicas", 1),
+            computed(
+                "autoscaling.v1.HorizontalPodAutoscaler",
+                HorizontalPodAutoscalerKind::withCpuTarget));
+  }
 
   private static KindBuilder inVersion(String apiVersion) {
     return KindDefinition.namespaced(

@@ -30,7 +30,7 @@ public final class HpaRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField spec = object.field("spec");
-    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    ValidatedField before = object.other(old).field("spec");
     ValidatedField minimum = before.field("minReplicas");
     ValidatedField target = spec.field("scaleTargetRef");
     ValidatedField targetBefore = before.field("scaleTargetRef");

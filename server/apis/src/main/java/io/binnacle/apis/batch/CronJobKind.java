@@ -5,8 +5,9 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.table.PrintedObject;
-import io.binnacle.apis.core.podspec.DisabledPodFeatures;
+import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.Value;
@@ -14,29 +15,29 @@ import java.util.List;
 
 /// The kind CronJob of `batch/v1`.
 public final class CronJobKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("batch/v1", "CronJob", "cronjobs")
-          .shortNames("cj")
-          .categories("all")
-          .statusSubresource()
-          .traits(KindTraits.plain().withStatus().withGeneration("spec"))
-          .defaults(
-              constant("batch.v1.CronJobSpec", "concurrencyPolicy", "Allow"),
-              constant("batch.v1.CronJobSpec", "suspend", Value.of(false)),
-              constant("batch.v1.CronJobSpec", "successfulJobsHistoryLimit", 3),
-              constant("batch.v1.CronJobSpec", "failedJobsHistoryLimit", 1))
-          .disabledFeatures(DisabledPodFeatures.at("spec.jobTemplate.spec.template.spec"))
-          .metadataChecks("status")
-          .rules(new CronJobRules())
-          .warnings(
-              new WorkloadWarnings(
-                  /* namesPods= */ true,
-                  /* checksOldTemplate= */ false,
-                  List.of("spec", "jobTemplate", "spec")))
-          .table(CronJobKind.class, CronJobKind::cells)
-          .build();
-
   private CronJobKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("batch/v1", "CronJob", "cronjobs")
+        .shortNames("cj")
+        .categories("all")
+        .statusSubresource()
+        .traits(KindTraits.plain().withStatus().withGeneration("spec"))
+        .defaults(
+            constant("batch.v1.CronJobSpec", "concurrencyPolicy", "Allow"),
+            constant("batch.v1.CronJobSpec", "suspend", Value.of(false)),
+            constant("batch.v1.CronJobSpec", "successfulJobsHistoryLimit", 3),
+            constant("batch.v1.CronJobSpec", "failedJobsHistoryLimit", 1))
+        .gatedFields(GatedPodFields.at("spec.jobTemplate.spec.template.spec"))
+        .metadataChecks("status")
+        .rules(new CronJobRules())
+        .warnings(
+            new WorkloadWarnings(
+                /* namesPods= */ true,
+                /* checksOldTemplate= */ false,
+                List.of("spec", "jobTemplate", "spec")))
+        .table(CronJobKind.class, CronJobKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     String[] pod = {"spec", "jobTemplate", "spec", "template", "spec"};

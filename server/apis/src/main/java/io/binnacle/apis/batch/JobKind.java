@@ -8,9 +8,10 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
-import io.binnacle.apis.core.podspec.DisabledPodFeatures;
+import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.WorkloadCells;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -26,32 +27,32 @@ import java.util.Optional;
 public final class JobKind {
   private static final long DEFAULT_BACKOFF_LIMIT = 6;
 
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("batch/v1", "Job", "jobs")
-          .categories("all")
-          .statusSubresource()
-          .traits(
-              KindTraits.plain()
-                  .withStatus()
-                  .withGeneration("spec")
-                  .withDefaultPropagation(DefaultPropagation.ORPHAN))
-          .strategy(JobStrategy::new)
-          .defaults(
-              constant("batch.v1.PodFailurePolicyOnPodConditionsPattern", "status", "True"),
-              computed("batch.v1.Job", JobKind::withJobDefaults))
-          .disabledFeatures(DisabledPodFeatures.at("spec.template.spec"))
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new JobRules())
-          .warnings(
-              new WorkloadWarnings(
-                  /* namesPods= */ true, /* checksOldTemplate= */ false, List.of("spec")))
-          .fieldLabels(
-              FieldLabels.of("metadata.name", "metadata.namespace", "status.successful")
-                  .withError(label -> "field label \"" + label + "\" not supported for Job"))
-          .table(JobKind.class, JobKind::cells)
-          .build();
-
   private JobKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("batch/v1", "Job", "jobs")
+        .categories("all")
+        .statusSubresource()
+        .traits(
+            KindTraits.plain()
+                .withStatus()
+                .withGeneration("spec")
+                .withDefaultPropagation(DefaultPropagation.ORPHAN))
+        .strategy(JobStrategy::new)
+        .defaults(
+            constant("batch.v1.PodFailurePolicyOnPodConditionsPattern", "status", "True"),
+            computed("batch.v1.Job", JobKind::withJobDefaults))
+        .gatedFields(GatedPodFields.at("spec.template.spec"))
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new JobRules())
+        .warnings(
+            new WorkloadWarnings(
+                /* namesPods= */ true, /* checksOldTemplate= */ false, List.of("spec")))
+        .fieldLabels(
+            FieldLabels.of("metadata.name", "metadata.namespace", "status.successful")
+                .withError(label -> "field label \"" + label + "\" not supported for Job"))
+        .table(JobKind.class, JobKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     return row(

@@ -91,7 +91,7 @@ final class JobRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField job, ObjectValue old) {
-    ValidatedField oldJob = ValidatedField.ignoringErrors(old);
+    ValidatedField oldJob = job.other(old);
     ValidatedField oldSpec = oldJob.field("spec");
     boolean requirePrefixedLabels =
         oldSpec.field("template", "metadata", "labels").keys().stream()
@@ -170,6 +170,6 @@ final class JobRules implements KindRules {
 
   @Override
   public void validateStatusUpdate(ValidatedField job, ObjectValue old) {
-    JobStatusRules.check(job, ValidatedField.ignoringErrors(old));
+    JobStatusRules.check(job, job.other(old));
   }
 }

@@ -63,7 +63,7 @@ final class JobSpecRules {
     }
     ValidatedField template = spec.field("template");
     if (oldTemplate.isPresent()) {
-      PodTemplateRules.check(template, ValidatedField.ignoringErrors(oldTemplate.get()));
+      PodTemplateRules.check(template, spec.other(oldTemplate.get()));
     } else {
       PodTemplateRules.check(template);
     }

@@ -13,6 +13,7 @@ import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.Value;
@@ -21,27 +22,27 @@ import java.util.List;
 
 /// The kind CertificateSigningRequest of `certificates.k8s.io/v1`.
 public final class CertificateSigningRequestKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped(
-              "certificates.k8s.io/v1", "CertificateSigningRequest", "certificatesigningrequests")
-          .shortNames("csr")
-          .subresource("approval", GET, PATCH, UPDATE)
-          .statusSubresource()
-          .traits(KindTraits.plain().withStatus())
-          .strategy(CertificateSigningRequestStrategy::new)
-          .nameRule(ObjectNameRule.BY_KIND_RULES)
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .metadataChecks("status", AS_NEW, AS_CHANGED)
-          .metadataChecks("approval", AS_NEW, AS_CHANGED)
-          .rules(new CertificateSigningRequestRules())
-          .resetFields("", ResetFields.only("spec", "status"))
-          .resetFields("status", ResetFields.only("spec", "status.conditions"))
-          .resetFields("approval", ResetFields.only("spec", "status.certificate"))
-          .fieldLabels(FieldLabels.of("metadata.name", "spec.signerName"))
-          .table(CertificateSigningRequestKind.class, CertificateSigningRequestKind::cells)
-          .build();
-
   private CertificateSigningRequestKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped(
+            "certificates.k8s.io/v1", "CertificateSigningRequest", "certificatesigningrequests")
+        .shortNames("csr")
+        .subresource("approval", GET, PATCH, UPDATE)
+        .statusSubresource()
+        .traits(KindTraits.plain().withStatus())
+        .strategy(CertificateSigningRequestStrategy::new)
+        .nameRule(ObjectNameRule.BY_KIND_RULES)
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .metadataChecks("status", AS_NEW, AS_CHANGED)
+        .metadataChecks("approval", AS_NEW, AS_CHANGED)
+        .rules(new CertificateSigningRequestRules())
+        .resetFields("", ResetFields.only("spec", "status"))
+        .resetFields("status", ResetFields.only("spec", "status.conditions"))
+        .resetFields("approval", ResetFields.only("spec", "status.certificate"))
+        .fieldLabels(FieldLabels.of("metadata.name", "spec.signerName"))
+        .table(CertificateSigningRequestKind.class, CertificateSigningRequestKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     List<String> conditions =

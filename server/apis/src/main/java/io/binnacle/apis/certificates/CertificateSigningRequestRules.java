@@ -79,7 +79,7 @@ final class CertificateSigningRequestRules implements KindRules {
   private static void checkChanges(
       ValidatedField object, ObjectValue old, Subresource subresource) {
     CertificateSigningRequestStatusRules rules =
-        new CertificateSigningRequestStatusRules(ValidatedField.ignoringErrors(old));
+        new CertificateSigningRequestStatusRules(object.other(old));
     rules.check(object);
     rules.checkChanges(object, subresource);
   }

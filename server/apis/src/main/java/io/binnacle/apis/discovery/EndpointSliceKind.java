@@ -6,6 +6,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.AddressCells;
 import io.binnacle.apis.warning.AddressWarnings;
@@ -19,22 +20,22 @@ import java.util.List;
 public final class EndpointSliceKind {
   private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
 
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("discovery.k8s.io/v1", "EndpointSlice", "endpointslices")
-          .traits(
-              KindTraits.plain()
-                  .withGeneration("metadata.labels", "addressType", "endpoints", "ports"))
-          .strategy(EndpointSliceStrategy::new)
-          .defaults(
-              constant("discovery.v1.EndpointPort", "name", ""),
-              constant("discovery.v1.EndpointPort", "protocol", "TCP"))
-          .metadataChecks("", AS_NEW)
-          .rules(new EndpointSliceRules())
-          .warnings(new EndpointSliceWarnings())
-          .table(EndpointSliceKind.class, EndpointSliceKind::cells)
-          .build();
-
   private EndpointSliceKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("discovery.k8s.io/v1", "EndpointSlice", "endpointslices")
+        .traits(
+            KindTraits.plain()
+                .withGeneration("metadata.labels", "addressType", "endpoints", "ports"))
+        .strategy(EndpointSliceStrategy::new)
+        .defaults(
+            constant("discovery.v1.EndpointPort", "name", ""),
+            constant("discovery.v1.EndpointPort", "protocol", "TCP"))
+        .metadataChecks("", AS_NEW)
+        .rules(new EndpointSliceRules())
+        .warnings(new EndpointSliceWarnings())
+        .table(EndpointSliceKind.class, EndpointSliceKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     List<String> ports =

@@ -28,7 +28,7 @@ final class EndpointSliceRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = object.other(old);
     check(object, !object.field("endpoints").value().equals(before.field("endpoints").value()));
     object.field("addressType").requireUnchangedEnum(before.field("addressType"));
   }

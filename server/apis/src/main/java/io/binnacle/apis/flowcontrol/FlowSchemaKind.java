@@ -6,6 +6,7 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
@@ -15,20 +16,21 @@ import java.util.List;
 
 /// The kind FlowSchema of `flowcontrol.apiserver.k8s.io/v1`.
 public final class FlowSchemaKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("flowcontrol.apiserver.k8s.io/v1", "FlowSchema", "flowschemas")
-          .statusSubresource()
-          .traits(
-              KindTraits.plain()
-                  .withStatus(StatusRule.SEPARATE, StatusMetadata.NONE)
-                  .withGeneration("spec"))
-          .defaults(constant("flowcontrol.v1.FlowSchemaSpec", "matchingPrecedence", 1000))
-          .metadataChecks("", AS_NEW)
-          .rules(new FlowSchemaRules())
-          .table(FlowSchemaKind.class, FlowSchemaKind::cells)
-          .build();
-
   private FlowSchemaKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped(
+            "flowcontrol.apiserver.k8s.io/v1", "FlowSchema", "flowschemas")
+        .statusSubresource()
+        .traits(
+            KindTraits.plain()
+                .withStatus(StatusRule.SEPARATE, StatusMetadata.NONE)
+                .withGeneration("spec"))
+        .defaults(constant("flowcontrol.v1.FlowSchemaSpec", "matchingPrecedence", 1000))
+        .metadataChecks("", AS_NEW)
+        .rules(new FlowSchemaRules())
+        .table(FlowSchemaKind.class, FlowSchemaKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     return row(

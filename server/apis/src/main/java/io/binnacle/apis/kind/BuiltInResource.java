@@ -64,7 +64,8 @@ public final class BuiltInResource implements ServedResource {
         conversion
             .<StorageConversion>map(
                 known ->
-                    new BuiltInStorageConversion(known, schema, BuiltInSchemas.of(storageKind())))
+                    new BuiltInStorageConversion(
+                        known, schema, BuiltInSchemas.of(kind.features().version(), storageKind())))
             .orElse(kind.repair());
     this.fieldManagers =
         new Lazy<>(

@@ -1,6 +1,5 @@
 package io.binnacle.apis.kind;
 
-import io.binnacle.kernel.catalog.StorageConversion;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 import static io.binnacle.kernel.operation.Verb.DELETE;
 import static io.binnacle.kernel.operation.Verb.DELETE_COLLECTION;
@@ -23,6 +22,7 @@ import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.scale.WorkloadScale;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -38,6 +38,7 @@ import io.binnacle.kernel.strategy.PlainStrategy;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,6 +51,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Collects the parts of a [KindDefinition]. A kind sets only what differs from a plain stored
 /// resource. Confined to one thread.
@@ -60,7 +62,7 @@ public final class KindBuilder {
   private final List<SubresourceDefinition> subresources = new ArrayList<>();
   private final Map<Route, Function<ApiDependencies, Operation>> operations = new HashMap<>();
   private final List<TypeDefault> defaults = new ArrayList<>();
-  private final List<DisabledFeatureGate> disabledFeatures = new ArrayList<>();
+  private final List<GatedFields> gatedFields = new ArrayList<>();
   private final Map<String, List<Check>> metadataChecks = new HashMap<>();
   private final Map<String, ResetFields> resetFields = new HashMap<>();
 
@@ -114,6 +116,11 @@ public final class KindBuilder {
   public KindBuilder deprecated(String warning) {
     deprecation = Optional.of(warning);
     return this;
+  }
+
+  /// Adds what depends on a feature gate or on the version.
+  public KindBuilder when(boolean condition, UnaryOperator<KindBuilder> more) {
+    return condition ? more.apply(this) : this;
   }
 
   public KindBuilder statusSubresource() {
@@ -247,13 +254,13 @@ public final class KindBuilder {
     return this;
   }
 
-  public KindBuilder disabledFeatures(DisabledFeatureGate... more) {
-    return disabledFeatures(List.of(more));
+  public KindBuilder gatedFields(GatedFields... more) {
+    return gatedFields(List.of(more));
   }
 
-  /// Adds features whose fields writes drop.
-  public KindBuilder disabledFeatures(List<DisabledFeatureGate> more) {
-    disabledFeatures.addAll(more);
+  /// Adds fields that writes drop while their feature gate is disabled.
+  public KindBuilder gatedFields(List<GatedFields> more) {
+    gatedFields.addAll(more);
     return this;
   }
 
@@ -312,10 +319,16 @@ public final class KindBuilder {
     return this;
   }
 
-  public KindDefinition build() {
+  public GroupVersionResource address() {
+    return new GroupVersionResource(kind.group(), kind.version(), plural);
+  }
+
+  /// Returns the definition for control planes with these features, whose version has the kind.
+  public KindDefinition build(KubernetesFeatures features) {
     return new KindDefinition(
+        features,
         new ResourceDefinition(
-            new GroupVersionResource(kind.group(), kind.version(), plural),
+            address(),
             kind,
             new GroupVersionKind(kind.group(), kind.version(), kind.kind() + "List"),
             kind.kind().toLowerCase(Locale.ROOT),
@@ -324,7 +337,7 @@ public final class KindBuilder {
             shortNames,
             categories,
             subresources,
-            BuiltInSchemas.of(kind),
+            BuiltInSchemas.of(features.version(), kind),
             storagePath,
             storage),
         conversion,
@@ -332,7 +345,7 @@ public final class KindBuilder {
         deprecation,
         bind(strategy, traits),
         defaults,
-        disabledFeatures,
+        gatedFields.stream().filter(fields -> !features.isEnabled(fields.gate())).toList(),
         new MetadataRules(namespaced, nameRule, qualifiedFinalizers, metadataChecks),
         rules,
         warnings,

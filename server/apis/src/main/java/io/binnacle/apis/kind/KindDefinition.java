@@ -17,6 +17,7 @@ import io.binnacle.kernel.operation.ResourceHandlers.Route;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,19 +34,22 @@ import java.util.function.Supplier;
 /// KindDefinition.namespaced("coordination.k8s.io/v1", "Lease", "leases")
 ///     .traits(KindTraits.plain().withCreateOnUpdate())
 ///     .rules(new LeaseRules())
-///     .table(LeaseKind.class, LeaseKind::cells)
-///     .build();
+///     .table(LeaseKind.class, LeaseKind::cells);
 /// ```
 ///
 /// Immutable and thread-safe. [KindBuilder] describes the parts.
+///
+/// @param features those of the control planes that the definition was built for
+/// @param disabledFields the fields whose feature gates are disabled
 public record KindDefinition(
+    KubernetesFeatures features,
     ResourceDefinition resource,
     Optional<Conversion> conversion,
     StorageConversion repair,
     Optional<String> deprecation,
     Function<ClusterLookups, Strategy> strategy,
     List<TypeDefault> defaults,
-    List<DisabledFeatureGate> disabledFeatures,
+    List<GatedFields> disabledFields,
     MetadataRules metadata,
     KindRules rules,
     KindWarnings warnings,
@@ -57,7 +61,7 @@ public record KindDefinition(
     Map<Route, Function<ApiDependencies, Operation>> operations) {
   public KindDefinition {
     defaults = List.copyOf(defaults);
-    disabledFeatures = List.copyOf(disabledFeatures);
+    disabledFields = List.copyOf(disabledFields);
     operations = Map.copyOf(operations);
   }
 
@@ -82,8 +86,8 @@ public record KindDefinition(
   /// @param old the stored object; empty on creation
   public ObjectValue withoutDisabledFields(ObjectValue object, Optional<ObjectValue> old) {
     ObjectValue result = object;
-    for (DisabledFeatureGate feature : disabledFeatures) {
-      result = feature.drop(result, old);
+    for (GatedFields fields : disabledFields) {
+      result = fields.drop(result, old);
     }
     return result;
   }
@@ -93,7 +97,7 @@ public record KindDefinition(
   /// @param shown the object as error messages print it
   public List<FieldError> validateCreate(ObjectValue object, ObjectValue shown) {
     List<FieldError> errors = new ArrayList<>();
-    rules.validateCreate(ValidatedField.root(object, shown, errors));
+    rules.validateCreate(ValidatedField.root(object, shown, errors).in(features));
     return errors;
   }
 
@@ -104,7 +108,7 @@ public record KindDefinition(
   public List<FieldError> validateUpdate(
       String subresource, ObjectValue object, ObjectValue shown, ObjectValue old) {
     List<FieldError> errors = new ArrayList<>();
-    ValidatedField root = ValidatedField.root(object, shown, errors);
+    ValidatedField root = ValidatedField.root(object, shown, errors).in(features);
     if (subresource.isEmpty() || subresource.equals("scale")) {
       rules.validateUpdate(root, old);
     } else {
@@ -116,7 +120,7 @@ public record KindDefinition(
   /// Returns the warnings for a client that creates an object.
   public List<String> createWarnings(ObjectValue object) {
     List<String> found = new ArrayList<>();
-    warnings.onCreate(ValidatedField.ignoringErrors(object), found);
+    warnings.onCreate(ValidatedField.ignoringErrors(object).in(features), found);
     return found;
   }
 
@@ -125,9 +129,9 @@ public record KindDefinition(
   /// @param subresource the subresource that is updated; empty for the object itself
   public List<String> updateWarnings(String subresource, ObjectValue object, ObjectValue old) {
     List<String> found = new ArrayList<>();
-    ValidatedField updated = ValidatedField.ignoringErrors(object);
+    ValidatedField updated = ValidatedField.ignoringErrors(object).in(features);
     switch (subresource) {
-      case "", "scale" -> warnings.onUpdate(updated, ValidatedField.ignoringErrors(old), found);
+      case "", "scale" -> warnings.onUpdate(updated, updated.other(old), found);
       case "status" -> warnings.onStatusUpdate(updated, found);
       default -> {
         // The other subresources have no warnings.

@@ -7,6 +7,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.Value;
@@ -14,16 +15,16 @@ import java.util.List;
 
 /// The kind IngressClass of `networking.k8s.io/v1`.
 public final class IngressClassKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("networking.k8s.io/v1", "IngressClass", "ingressclasses")
-          .traits(KindTraits.plain().withGeneration("spec"))
-          .defaults(constant("networking.v1.IngressClassParametersReference", "scope", "Cluster"))
-          .metadataChecks("", AS_CHANGED, AS_NEW)
-          .rules(new IngressClassRules())
-          .table(IngressClassKind.class, IngressClassKind::cells)
-          .build();
-
   private IngressClassKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("networking.k8s.io/v1", "IngressClass", "ingressclasses")
+        .traits(KindTraits.plain().withGeneration("spec"))
+        .defaults(constant("networking.v1.IngressClassParametersReference", "scope", "Cluster"))
+        .metadataChecks("", AS_CHANGED, AS_NEW)
+        .rules(new IngressClassRules())
+        .table(IngressClassKind.class, IngressClassKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     boolean isDefault =

@@ -23,7 +23,7 @@ final class IngressClassRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     object
         .field("spec", "controller")
-        .requireUnchangedString(ValidatedField.ignoringErrors(old).field("spec", "controller"));
+        .requireUnchangedString(object.other(old).field("spec", "controller"));
     validateCreate(object);
   }
 }

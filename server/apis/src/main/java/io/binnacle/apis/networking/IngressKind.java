@@ -7,6 +7,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.AddressCells;
 import io.binnacle.apis.warning.AddressWarnings;
@@ -19,19 +20,19 @@ import java.util.List;
 
 /// The kind Ingress of `networking.k8s.io/v1`.
 public final class IngressKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("networking.k8s.io/v1", "Ingress", "ingresses")
-          .shortNames("ing")
-          .statusSubresource()
-          .storagePath("ingress")
-          .traits(KindTraits.plain().withStatus().withGeneration("spec"))
-          .metadataChecks("", AS_CHANGED, AS_NEW)
-          .rules(new IngressRules())
-          .warnings(new IngressWarnings())
-          .table(IngressKind.class, IngressKind::cells)
-          .build();
-
   private IngressKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("networking.k8s.io/v1", "Ingress", "ingresses")
+        .shortNames("ing")
+        .statusSubresource()
+        .storagePath("ingress")
+        .traits(KindTraits.plain().withStatus().withGeneration("spec"))
+        .metadataChecks("", AS_CHANGED, AS_NEW)
+        .rules(new IngressRules())
+        .warnings(new IngressWarnings())
+        .table(IngressKind.class, IngressKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     return row(

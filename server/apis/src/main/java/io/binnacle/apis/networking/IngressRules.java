@@ -52,7 +52,7 @@ final class IngressRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    ValidatedField before = object.other(old).field("spec");
     boolean allowInvalidSecretNames =
         before.field("tls").items().stream()
             .map(tls -> tls.field("secretName").text())

@@ -7,6 +7,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -14,16 +15,16 @@ import java.util.Locale;
 
 /// The kind IPAddress of `networking.k8s.io/v1`.
 public final class IpAddressKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("networking.k8s.io/v1", "IPAddress", "ipaddresses")
-          .shortNames("ip")
-          .nameRule(ObjectNameRule.BY_KIND_RULES)
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(IpAddressAndServiceCidrRules.ipAddressRules())
-          .table(IpAddressKind.class, IpAddressKind::cells)
-          .build();
-
   private IpAddressKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("networking.k8s.io/v1", "IPAddress", "ipaddresses")
+        .shortNames("ip")
+        .nameRule(ObjectNameRule.BY_KIND_RULES)
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(IpAddressAndServiceCidrRules.ipAddressRules())
+        .table(IpAddressKind.class, IpAddressKind::cells);
+  }
 
   /// Returns one cell more than there are columns, as upstream does.
   private static List<Value> cells(PrintedObject o) {

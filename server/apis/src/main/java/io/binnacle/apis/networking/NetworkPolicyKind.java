@@ -6,6 +6,7 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.KindWarnings;
@@ -17,21 +18,21 @@ import java.util.List;
 
 /// The kind NetworkPolicy of `networking.k8s.io/v1`.
 public final class NetworkPolicyKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("networking.k8s.io/v1", "NetworkPolicy", "networkpolicies")
-          .shortNames("netpol")
-          .traits(KindTraits.plain().withGeneration("spec").withEmptyDistinctFromAbsent())
-          .defaults(
-              constant("networking.v1.NetworkPolicyPort", "protocol", "TCP"),
-              computed("networking.v1.NetworkPolicySpec", NetworkPolicyKind::withPolicyTypes))
-          .rules(new NetworkPolicyRules())
-          .warnings(KindWarnings.onCreateAndUpdate(NetworkPolicyKind::checkNetworkPolicy))
-          .table(
-              NetworkPolicyKind.class,
-              o -> row(o.name(), o.selector("spec", "podSelector"), o.age()))
-          .build();
-
   private NetworkPolicyKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("networking.k8s.io/v1", "NetworkPolicy", "networkpolicies")
+        .shortNames("netpol")
+        .traits(KindTraits.plain().withGeneration("spec").withEmptyDistinctFromAbsent())
+        .defaults(
+            constant("networking.v1.NetworkPolicyPort", "protocol", "TCP"),
+            computed("networking.v1.NetworkPolicySpec", NetworkPolicyKind::withPolicyTypes))
+        .rules(new NetworkPolicyRules())
+        .warnings(KindWarnings.onCreateAndUpdate(NetworkPolicyKind::checkNetworkPolicy))
+        .table(
+            NetworkPolicyKind.class,
+            o -> row(o.name(), o.selector("spec", "podSelector"), o.age()));
+  }
 
   private static void checkNetworkPolicy(ValidatedField policy, List<String> warnings) {
     for (ValidatedField rule : policy.field("spec", "ingress").items()) {

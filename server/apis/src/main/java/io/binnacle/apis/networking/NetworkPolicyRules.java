@@ -23,7 +23,7 @@ final class NetworkPolicyRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    ValidatedField before = object.other(old).field("spec");
     boolean allowAnyLabelValue = !SelectorRules.isValid(before.field("podSelector"));
     checkSpec(object.field("spec"), cidrs(before), allowAnyLabelValue);
   }

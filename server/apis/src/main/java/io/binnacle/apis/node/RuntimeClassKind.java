@@ -5,6 +5,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.apis.warning.NodeLabelWarnings;
@@ -13,17 +14,17 @@ import java.util.List;
 
 /// The kind RuntimeClass of `node.k8s.io/v1`.
 public final class RuntimeClassKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("node.k8s.io/v1", "RuntimeClass", "runtimeclasses")
-          .traits(KindTraits.plain().withCreateOnUpdate().withResourceVersionRequired())
-          .allowUnqualifiedFinalizers()
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new RuntimeClassRules())
-          .warnings(KindWarnings.onCreateAndUpdate(RuntimeClassKind::checkRuntimeClass))
-          .table(RuntimeClassKind.class, o -> row(o.name(), o.text("handler"), o.age()))
-          .build();
-
   private RuntimeClassKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("node.k8s.io/v1", "RuntimeClass", "runtimeclasses")
+        .traits(KindTraits.plain().withCreateOnUpdate().withResourceVersionRequired())
+        .allowUnqualifiedFinalizers()
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new RuntimeClassRules())
+        .warnings(KindWarnings.onCreateAndUpdate(RuntimeClassKind::checkRuntimeClass))
+        .table(RuntimeClassKind.class, o -> row(o.name(), o.text("handler"), o.age()));
+  }
 
   private static void checkRuntimeClass(ValidatedField object, List<String> warnings) {
     ValidatedField selector = object.field("scheduling", "nodeSelector");

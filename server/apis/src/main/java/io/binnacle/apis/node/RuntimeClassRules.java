@@ -39,7 +39,7 @@ public final class RuntimeClassRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
-    object.field("handler").requireUnchanged(ValidatedField.ignoringErrors(old).field("handler"));
+    object.field("handler").requireUnchanged(object.other(old).field("handler"));
   }
 
   /// Validates `podFixed` as upstream does: as if it were the `limits` of a container.

@@ -22,7 +22,7 @@ public final class DisruptionBudgetRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec", "selector");
+    ValidatedField before = object.other(old).field("spec", "selector");
     boolean allowAnyLabelValue = before.isPresent() && !SelectorRules.isValid(before);
     check(object.field("spec"), allowAnyLabelValue);
   }

@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.Value;
@@ -11,21 +12,21 @@ import java.util.List;
 
 /// The kind PodDisruptionBudget of `policy/v1`.
 public final class PodDisruptionBudgetKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("policy/v1", "PodDisruptionBudget", "poddisruptionbudgets")
-          .shortNames("pdb")
-          .statusSubresource()
-          .traits(
-              KindTraits.plain().withStatus().withGeneration("spec").withResourceVersionRequired())
-          .nameRule(ObjectNameRule.CHECKED_LAST)
-          .allowUnqualifiedFinalizers()
-          .metadataChecks("")
-          .metadataChecks("status")
-          .rules(new DisruptionBudgetRules())
-          .table(PodDisruptionBudgetKind.class, PodDisruptionBudgetKind::cells)
-          .build();
-
   private PodDisruptionBudgetKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("policy/v1", "PodDisruptionBudget", "poddisruptionbudgets")
+        .shortNames("pdb")
+        .statusSubresource()
+        .traits(
+            KindTraits.plain().withStatus().withGeneration("spec").withResourceVersionRequired())
+        .nameRule(ObjectNameRule.CHECKED_LAST)
+        .allowUnqualifiedFinalizers()
+        .metadataChecks("")
+        .metadataChecks("status")
+        .rules(new DisruptionBudgetRules())
+        .table(PodDisruptionBudgetKind.class, PodDisruptionBudgetKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     return row(

@@ -7,6 +7,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.ObjectValue;
@@ -16,19 +17,19 @@ import io.binnacle.spi.value.Value;
 public final class RoleBindingKind {
   private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
 
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings")
-          .traits(KindTraits.plain().withCreateOnUpdate())
-          .defaults(
-              constant("rbac.v1.RoleRef", "apiGroup", "rbac.authorization.k8s.io"),
-              computed("rbac.v1.Subject", RoleBindingKind::withApiGroup))
-          .nameRule(ObjectNameRule.PATH_SEGMENT)
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new RoleBindingRules(/* namespaced= */ true))
-          .table(RoleBindingKind.class, RoleBindingCells::roleBinding)
-          .build();
-
   private RoleBindingKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings")
+        .traits(KindTraits.plain().withCreateOnUpdate())
+        .defaults(
+            constant("rbac.v1.RoleRef", "apiGroup", "rbac.authorization.k8s.io"),
+            computed("rbac.v1.Subject", RoleBindingKind::withApiGroup))
+        .nameRule(ObjectNameRule.PATH_SEGMENT)
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new RoleBindingRules(/* namespaced= */ true))
+        .table(RoleBindingKind.class, RoleBindingCells::roleBinding);
+  }
 
   private static ObjectValue withApiGroup(ObjectValue subject) {
     boolean userOrGroup =

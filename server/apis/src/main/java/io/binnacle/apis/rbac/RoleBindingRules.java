@@ -29,7 +29,7 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
     ValidatedField role = object.field("roleRef");
-    if (!role.object().equals(ValidatedField.ignoringErrors(old).field("roleRef").object())) {
+    if (!role.object().equals(object.other(old).field("roleRef").object())) {
       role.reportInvalid(
           "cannot change roleRef",
           JsonWriter.text(GoStruct.of(role.object(), "apiGroup=APIGroup,kind,name")));

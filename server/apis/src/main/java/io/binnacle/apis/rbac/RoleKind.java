@@ -4,18 +4,19 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 
 /// The kind Role of `rbac.authorization.k8s.io/v1`.
 public final class RoleKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("rbac.authorization.k8s.io/v1", "Role", "roles")
-          .traits(KindTraits.plain().withCreateOnUpdate())
-          .nameRule(ObjectNameRule.PATH_SEGMENT)
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new RoleRules(/* namespaced= */ true))
-          .build();
-
   private RoleKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("rbac.authorization.k8s.io/v1", "Role", "roles")
+        .traits(KindTraits.plain().withCreateOnUpdate())
+        .nameRule(ObjectNameRule.PATH_SEGMENT)
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new RoleRules(/* namespaced= */ true));
+  }
 }

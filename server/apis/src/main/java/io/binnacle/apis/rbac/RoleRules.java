@@ -18,10 +18,7 @@ record RoleRules(boolean namespaced) implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     boolean allowAnyLabelValue =
-        ValidatedField.ignoringErrors(old)
-            .field("aggregationRule", "clusterRoleSelectors")
-            .items()
-            .stream()
+        object.other(old).field("aggregationRule", "clusterRoleSelectors").items().stream()
             .anyMatch(selector -> !SelectorRules.isValid(selector));
     check(object, allowAnyLabelValue);
   }

@@ -5,19 +5,20 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 
 /// The kind DeviceClass of `resource.k8s.io/v1`.
 public final class DeviceClassKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("resource.k8s.io/v1", "DeviceClass", "deviceclasses")
-          .traits(KindTraits.plain().withGeneration("spec").withDeletedObjectReturned())
-          .nameRule(ObjectNameRule.DECLARED_SUBDOMAIN)
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new DeviceClassRules())
-          .table(DeviceClassKind.class, o -> row(o.name(), o.age()))
-          .build();
-
   private DeviceClassKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("resource.k8s.io/v1", "DeviceClass", "deviceclasses")
+        .traits(KindTraits.plain().withGeneration("spec").withDeletedObjectReturned())
+        .nameRule(ObjectNameRule.DECLARED_SUBDOMAIN)
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new DeviceClassRules())
+        .table(DeviceClassKind.class, o -> row(o.name(), o.age()));
+  }
 }

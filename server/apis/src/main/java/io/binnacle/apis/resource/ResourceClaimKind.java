@@ -8,6 +8,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
@@ -19,29 +20,28 @@ import java.util.List;
 
 /// The kind ResourceClaim of `resource.k8s.io/v1`.
 public final class ResourceClaimKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("resource.k8s.io/v1", "ResourceClaim", "resourceclaims")
-          .statusSubresource()
-          .traits(
-              KindTraits.plain()
-                  .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
-                  .withDeletedObjectReturned())
-          .strategyWithLookups(
-              (traits, cluster) ->
-                  new ResourceClaimStrategy(
-                      traits, cluster, List.of("spec", "devices", "requests")))
-          .defaults(
-              constant("resource.v1.DeviceToleration", "operator", "Equal"),
-              constant("resource.v1.ExactDeviceRequest", "allocationMode", "ExactCount"),
-              constant("resource.v1.DeviceSubRequest", "allocationMode", "ExactCount"),
-              computed("resource.v1.ExactDeviceRequest", ResourceClaimKind::withDeviceCount),
-              computed("resource.v1.DeviceSubRequest", ResourceClaimKind::withDeviceCount))
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new ResourceClaimRules())
-          .table(ResourceClaimKind.class, ResourceClaimKind::cells)
-          .build();
-
   private ResourceClaimKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("resource.k8s.io/v1", "ResourceClaim", "resourceclaims")
+        .statusSubresource()
+        .traits(
+            KindTraits.plain()
+                .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
+                .withDeletedObjectReturned())
+        .strategyWithLookups(
+            (traits, cluster) ->
+                new ResourceClaimStrategy(traits, cluster, List.of("spec", "devices", "requests")))
+        .defaults(
+            constant("resource.v1.DeviceToleration", "operator", "Equal"),
+            constant("resource.v1.ExactDeviceRequest", "allocationMode", "ExactCount"),
+            constant("resource.v1.DeviceSubRequest", "allocationMode", "ExactCount"),
+            computed("resource.v1.ExactDeviceRequest", ResourceClaimKind::withDeviceCount),
+            computed("resource.v1.DeviceSubRequest", ResourceClaimKind::withDeviceCount))
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new ResourceClaimRules())
+        .table(ResourceClaimKind.class, ResourceClaimKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     List<String> states = new ArrayList<>();

@@ -24,6 +24,6 @@ final class ResourceClaimRules implements KindRules {
 
   @Override
   public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
-    ResourceClaimStatusRules.check(object, ValidatedField.ignoringErrors(old).field("status"));
+    ResourceClaimStatusRules.check(object, object.other(old).field("status"));
   }
 }

@@ -4,24 +4,25 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import java.util.List;
 
 /// The kind ResourceClaimTemplate of `resource.k8s.io/v1`.
 public final class ResourceClaimTemplateKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced(
-              "resource.k8s.io/v1", "ResourceClaimTemplate", "resourceclaimtemplates")
-          .traits(KindTraits.plain().withDeletedObjectReturned())
-          .strategyWithLookups(
-              (traits, cluster) ->
-                  new ResourceClaimStrategy(
-                      traits, cluster, List.of("spec", "spec", "devices", "requests")))
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new ResourceClaimTemplateRules())
-          .table(ResourceClaimTemplateKind.class, o -> row(o.name(), o.age()))
-          .build();
-
   private ResourceClaimTemplateKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced(
+            "resource.k8s.io/v1", "ResourceClaimTemplate", "resourceclaimtemplates")
+        .traits(KindTraits.plain().withDeletedObjectReturned())
+        .strategyWithLookups(
+            (traits, cluster) ->
+                new ResourceClaimStrategy(
+                    traits, cluster, List.of("spec", "spec", "devices", "requests")))
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new ResourceClaimTemplateRules())
+        .table(ResourceClaimTemplateKind.class, o -> row(o.name(), o.age()));
+  }
 }

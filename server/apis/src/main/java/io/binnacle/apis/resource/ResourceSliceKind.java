@@ -6,8 +6,9 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.GatedFields;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.resource.StorageTraits;
@@ -21,33 +22,33 @@ import java.util.Optional;
 
 /// The kind ResourceSlice of `resource.k8s.io/v1`.
 public final class ResourceSliceKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("resource.k8s.io/v1", "ResourceSlice", "resourceslices")
-          .traits(KindTraits.plain().withGeneration("spec").withDeletedObjectReturned())
-          .strategy(ResourceSliceStrategy::new)
-          .defaults(computed("resource.v1.Device", ResourceSliceKind::withAllocationMultipliers))
-          .disabledFeatures(
-              DisabledFeatureGate.of(
-                  "DRANodeAllocatableResources", "spec.devices.*.nodeAllocatableResourceMappings"),
-              DisabledFeatureGate.of(
-                  "DRAListTypeAttributes",
-                  "spec.devices.*.attributes.*.bools",
-                  "spec.devices.*.attributes.*.ints",
-                  "spec.devices.*.attributes.*.strings",
-                  "spec.devices.*.attributes.*.versions"))
-          .rules(new ResourceSliceRules())
-          .warnings(KindWarnings.onCreateAndUpdate(ResourceSliceKind::checkResourceSlice))
-          .storage(StorageTraits.indexedBy("spec.nodeName"))
-          .fieldLabels(
-              FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver")
-                  .withError(
-                      label ->
-                          "field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: "
-                              + label))
-          .table(ResourceSliceKind.class, ResourceSliceKind::cells)
-          .build();
-
   private ResourceSliceKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("resource.k8s.io/v1", "ResourceSlice", "resourceslices")
+        .traits(KindTraits.plain().withGeneration("spec").withDeletedObjectReturned())
+        .strategy(ResourceSliceStrategy::new)
+        .defaults(computed("resource.v1.Device", ResourceSliceKind::withAllocationMultipliers))
+        .gatedFields(
+            GatedFields.of(
+                "DRANodeAllocatableResources", "spec.devices.*.nodeAllocatableResourceMappings"),
+            GatedFields.of(
+                "DRAListTypeAttributes",
+                "spec.devices.*.attributes.*.bools",
+                "spec.devices.*.attributes.*.ints",
+                "spec.devices.*.attributes.*.strings",
+                "spec.devices.*.attributes.*.versions"))
+        .rules(new ResourceSliceRules())
+        .warnings(KindWarnings.onCreateAndUpdate(ResourceSliceKind::checkResourceSlice))
+        .storage(StorageTraits.indexedBy("spec.nodeName"))
+        .fieldLabels(
+            FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver")
+                .withError(
+                    label ->
+                        "field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: "
+                            + label))
+        .table(ResourceSliceKind.class, ResourceSliceKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     return row(

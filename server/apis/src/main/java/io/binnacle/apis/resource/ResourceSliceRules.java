@@ -41,7 +41,7 @@ final class ResourceSliceRules implements KindRules {
     DeviceNameRules.checkPool(pool.field("name"));
     checkAtLeast(pool.field("resourceSliceCount"), 1, "must be greater than zero");
     checkAtLeast(pool.field("generation"), 0, "must be greater than or equal to zero");
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = spec.other(old);
     if (!old.isEmpty()) {
       pool.field("name").requireUnchanged(before.field("pool", "name"));
       spec.field("driver").requireUnchanged(before.field("driver"));

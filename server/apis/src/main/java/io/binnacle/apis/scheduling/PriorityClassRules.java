@@ -48,7 +48,7 @@ public final class PriorityClassRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = object.other(old);
     if (object.field("value").integer().orElse(0) != before.field("value").integer().orElse(0)) {
       object.field("value").reportForbidden("may not be changed in an update.");
     }

@@ -7,7 +7,8 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import io.binnacle.apis.kind.DisabledFeatureGate;
+import io.binnacle.apis.kind.GatedFields;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -18,33 +19,32 @@ import java.util.stream.Collectors;
 
 /// The kind CSIDriver of `storage.k8s.io/v1`.
 public final class CsiDriverKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("storage.k8s.io/v1", "CSIDriver", "csidrivers")
-          .traits(
-              KindTraits.plain()
-                  .withGeneration("spec")
-                  .withoutFirstGeneration()
-                  .withResourceVersionRequired()
-                  .withDeletedObjectReturned())
-          .defaults(
-              constant("storage.v1.CSIDriverSpec", "attachRequired", Value.of(true)),
-              constant("storage.v1.CSIDriverSpec", "podInfoOnMount", Value.of(false)),
-              constant("storage.v1.CSIDriverSpec", "storageCapacity", Value.of(false)),
-              constant("storage.v1.CSIDriverSpec", "fsGroupPolicy", "ReadWriteOnceWithFSType"),
-              constant(
-                  "storage.v1.CSIDriverSpec",
-                  "volumeLifecycleModes",
-                  ListValue.of(Value.of("Persistent"))),
-              constant("storage.v1.CSIDriverSpec", "requiresRepublish", Value.of(false)),
-              constant("storage.v1.CSIDriverSpec", "seLinuxMount", Value.of(false)))
-          .disabledFeatures(
-              DisabledFeatureGate.of("VolumeLimitScaling", "spec.preventPodSchedulingIfMissing"))
-          .rules(new CsiDriverRules())
-          .warnings(new CsiDriverWarnings())
-          .table(CsiDriverKind.class, CsiDriverKind::cells)
-          .build();
-
   private CsiDriverKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("storage.k8s.io/v1", "CSIDriver", "csidrivers")
+        .traits(
+            KindTraits.plain()
+                .withGeneration("spec")
+                .withoutFirstGeneration()
+                .withResourceVersionRequired()
+                .withDeletedObjectReturned())
+        .defaults(
+            constant("storage.v1.CSIDriverSpec", "attachRequired", Value.of(true)),
+            constant("storage.v1.CSIDriverSpec", "podInfoOnMount", Value.of(false)),
+            constant("storage.v1.CSIDriverSpec", "storageCapacity", Value.of(false)),
+            constant("storage.v1.CSIDriverSpec", "fsGroupPolicy", "ReadWriteOnceWithFSType"),
+            constant(
+                "storage.v1.CSIDriverSpec",
+                "volumeLifecycleModes",
+                ListValue.of(Value.of("Persistent"))),
+            constant("storage.v1.CSIDriverSpec", "requiresRepublish", Value.of(false)),
+            constant("storage.v1.CSIDriverSpec", "seLinuxMount", Value.of(false)))
+        .gatedFields(GatedFields.of("VolumeLimitScaling", "spec.preventPodSchedulingIfMissing"))
+        .rules(new CsiDriverRules())
+        .warnings(new CsiDriverWarnings())
+        .table(CsiDriverKind.class, CsiDriverKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     String modes = String.join(",", o.texts("spec", "volumeLifecycleModes"));

@@ -42,7 +42,7 @@ final class CsiDriverRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
     ValidatedField spec = object.field("spec");
-    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    ValidatedField before = object.other(old).field("spec");
     spec.field("attachRequired")
         .withPath("spec.attachedRequired")
         .requireUnchanged(before.field("attachRequired"));

@@ -25,8 +25,7 @@ final class CsiNodeRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
     ValidatedField drivers = object.field("spec", "drivers");
-    for (ValidatedField before :
-        ValidatedField.ignoringErrors(old).field("spec", "drivers").items()) {
+    for (ValidatedField before : object.other(old).field("spec", "drivers").items()) {
       for (ValidatedField driver : drivers.items()) {
         ObjectValue withoutAllocatable = driver.object().without("allocatable");
         if (driver.field("name").is(before.field("name").text())

@@ -5,6 +5,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.apis.warning.NodeLabelWarnings;
@@ -12,19 +13,20 @@ import io.binnacle.kernel.strategy.KindTraits;
 
 /// The kind CSIStorageCapacity of `storage.k8s.io/v1`.
 public final class CsiStorageCapacityKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("storage.k8s.io/v1", "CSIStorageCapacity", "csistoragecapacities")
-          .traits(KindTraits.plain().withResourceVersionRequired())
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new CsiStorageCapacityRules())
-          .warnings(
-              KindWarnings.onCreateAndUpdate(
-                  (object, warnings) ->
-                      NodeLabelWarnings.checkSelector(object.field("nodeTopology"), warnings)))
-          .table(
-              CsiStorageCapacityKind.class,
-              o -> row(o.name(), o.text("storageClassName"), o.scalarOr(UNSET, "capacity")))
-          .build();
-
   private CsiStorageCapacityKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced(
+            "storage.k8s.io/v1", "CSIStorageCapacity", "csistoragecapacities")
+        .traits(KindTraits.plain().withResourceVersionRequired())
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new CsiStorageCapacityRules())
+        .warnings(
+            KindWarnings.onCreateAndUpdate(
+                (object, warnings) ->
+                    NodeLabelWarnings.checkSelector(object.field("nodeTopology"), warnings)))
+        .table(
+            CsiStorageCapacityKind.class,
+            o -> row(o.name(), o.text("storageClassName"), o.scalarOr(UNSET, "capacity")));
+  }
 }

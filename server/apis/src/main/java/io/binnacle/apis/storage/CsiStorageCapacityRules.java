@@ -24,7 +24,7 @@ final class CsiStorageCapacityRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = object.other(old);
     ValidatedField topology = object.field("nodeTopology");
     // An empty selector selects everything and so differs from an absent one.
     if (!topology.value().equals(before.field("nodeTopology").value())) {

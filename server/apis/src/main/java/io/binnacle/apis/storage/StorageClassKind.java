@@ -7,6 +7,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.apis.warning.NodeLabelWarnings;
@@ -21,20 +22,20 @@ public final class StorageClassKind {
           "storageclass.kubernetes.io/is-default-class",
           "storageclass.beta.kubernetes.io/is-default-class");
 
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("storage.k8s.io/v1", "StorageClass", "storageclasses")
-          .shortNames("sc")
-          .traits(KindTraits.plain().withDeletedObjectReturned())
-          .defaults(
-              constant("storage.v1.StorageClass", "reclaimPolicy", "Delete"),
-              constant("storage.v1.StorageClass", "volumeBindingMode", "Immediate"))
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new StorageClassRules())
-          .warnings(KindWarnings.onCreateAndUpdate(StorageClassKind::checkStorageClass))
-          .table(StorageClassKind.class, StorageClassKind::cells)
-          .build();
-
   private StorageClassKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("storage.k8s.io/v1", "StorageClass", "storageclasses")
+        .shortNames("sc")
+        .traits(KindTraits.plain().withDeletedObjectReturned())
+        .defaults(
+            constant("storage.v1.StorageClass", "reclaimPolicy", "Delete"),
+            constant("storage.v1.StorageClass", "volumeBindingMode", "Immediate"))
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new StorageClassRules())
+        .warnings(KindWarnings.onCreateAndUpdate(StorageClassKind::checkStorageClass))
+        .table(StorageClassKind.class, StorageClassKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     boolean isDefault =

@@ -41,7 +41,7 @@ final class StorageClassRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = object.other(old);
     for (String member : List.of("parameters", "provisioner")) {
       object.field(member).requireUnchanged(before.field(member));
     }

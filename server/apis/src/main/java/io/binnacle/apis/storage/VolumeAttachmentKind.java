@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
@@ -13,21 +14,22 @@ import java.util.List;
 
 /// The kind VolumeAttachment of `storage.k8s.io/v1`.
 public final class VolumeAttachmentKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("storage.k8s.io/v1", "VolumeAttachment", "volumeattachments")
-          .statusSubresource()
-          .traits(
-              KindTraits.plain()
-                  .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
-                  .withResourceVersionRequired()
-                  .withDeletedObjectReturned())
-          .metadataChecks("", AS_NEW)
-          .metadataChecks("status", AS_NEW)
-          .rules(new VolumeAttachmentRules())
-          .table(VolumeAttachmentKind.class, VolumeAttachmentKind::cells)
-          .build();
-
   private VolumeAttachmentKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped(
+            "storage.k8s.io/v1", "VolumeAttachment", "volumeattachments")
+        .statusSubresource()
+        .traits(
+            KindTraits.plain()
+                .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
+                .withResourceVersionRequired()
+                .withDeletedObjectReturned())
+        .metadataChecks("", AS_NEW)
+        .metadataChecks("status", AS_NEW)
+        .rules(new VolumeAttachmentRules())
+        .table(VolumeAttachmentKind.class, VolumeAttachmentKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     return row(

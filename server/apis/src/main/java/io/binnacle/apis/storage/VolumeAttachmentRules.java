@@ -33,7 +33,7 @@ final class VolumeAttachmentRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
     ValidatedField spec = object.field("spec");
-    if (!spec.value().equals(ValidatedField.ignoringErrors(old).field("spec").value())) {
+    if (!spec.value().equals(object.other(old).field("spec").value())) {
       spec.withValue(goStruct(spec)).reportInvalid("field is immutable");
     }
   }

@@ -4,20 +4,21 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 
 /// The kind VolumeAttributesClass of `storage.k8s.io/v1`.
 public final class VolumeAttributesClassKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped(
-              "storage.k8s.io/v1", "VolumeAttributesClass", "volumeattributesclasses")
-          .shortNames("vac")
-          .traits(KindTraits.plain().withDeletedObjectReturned())
-          .metadataChecks("", AS_CHANGED, AS_NEW)
-          .rules(new VolumeAttributesClassRules())
-          .table(VolumeAttributesClassKind.class, o -> row(o.name(), o.text("driverName"), o.age()))
-          .build();
-
   private VolumeAttributesClassKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped(
+            "storage.k8s.io/v1", "VolumeAttributesClass", "volumeattributesclasses")
+        .shortNames("vac")
+        .traits(KindTraits.plain().withDeletedObjectReturned())
+        .metadataChecks("", AS_CHANGED, AS_NEW)
+        .rules(new VolumeAttributesClassRules())
+        .table(VolumeAttributesClassKind.class, o -> row(o.name(), o.text("driverName"), o.age()));
+  }
 }

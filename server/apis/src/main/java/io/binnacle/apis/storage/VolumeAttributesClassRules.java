@@ -16,7 +16,7 @@ final class VolumeAttributesClassRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = object.other(old);
     if (!object.field("driverName").is(before.field("driverName").text())) {
       object.field("driverName").reportForbidden("updates to driverName are forbidden.");
     }

@@ -3,9 +3,9 @@ package io.binnacle.apis.conversion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.Kinds;
 import io.binnacle.apis.autoscaling.HorizontalPodAutoscalerKind;
-import io.binnacle.apis.core.event.EventKind;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -18,9 +18,13 @@ class BuiltInConversionsTest {
       "'metrics':[{'type':'Resource','resource':{'name':'cpu',"
           + "'target':{'type':'Utilization','averageUtilization':80}}}]";
 
-  private static final Conversion EVENTS = EventKind.EVENTS_V1.conversion().orElseThrow();
+  private static final Conversion EVENTS =
+      Kinds.of("events.events.k8s.io").conversion().orElseThrow();
   private static final Conversion AUTOSCALERS =
-      HorizontalPodAutoscalerKind.V1.conversion().orElseThrow();
+      HorizontalPodAutoscalerKind.v1()
+          .build(KubernetesRelease.DEFAULT.defaults())
+          .conversion()
+          .orElseThrow();
   private static final String[] METRICS = {
     "metadata", "annotations", "autoscaling.alpha.kubernetes.io/metrics"
   };

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Fields that kube-apiserver fills when it converts between versions.
 class ConvertedFieldsTest {
-  private final Defaulter defaults = BuiltInApis.newest().defaulter();
+  private final Defaulter defaults = BuiltInApis.defaults().defaulter();
 
   private ObjectValue defaulted(String schema, String json) {
     StructSchema struct = BuiltInApis.catalog().schemas().get(schema);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What kube-apiserver answers to a dry-run creation, without what other stages add.
 class DefaulterTest {
   private static final ResourceCatalog CATALOG = BuiltInApis.catalog();
-  private static final Defaulter DEFAULTS = BuiltInApis.newest().defaulter();
+  private static final Defaulter DEFAULTS = BuiltInApis.defaults().defaulter();
 
   private static ObjectValue json(String text) {
     return JsonReader.readStored(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));

@@ -24,8 +24,6 @@ import org.junit.jupiter.api.TestFactory;
 class DefaultsTableTest {
   private static final String FIRST = "pods.yaml";
 
-  private final WrittenKinds kinds = new WrittenKinds();
-
   @TestFactory
   Stream<DynamicContainer> everyRowIsAFact() throws Exception {
     return FactTables.of(DefaultsTableTest.class, FIRST, this::rows);
@@ -33,18 +31,19 @@ class DefaultsTableTest {
 
   private List<DynamicTest> rows(ObjectValue table) {
     ObjectValue base = table.object("base").orElseThrow();
-    String place = table.text("source").orElseThrow();
     List<DynamicTest> rows = new ArrayList<>();
     for (String step : List.of("created", "updated")) {
       for (Value row : table.items(step)) {
-        rows.add(row(step, place, base, (ObjectValue) row));
+        rows.add(row(step, table, base, (ObjectValue) row));
       }
     }
     return rows;
   }
 
   /// An update begins at what was created of the row's `from`.
-  private DynamicTest row(String step, String place, ObjectValue base, ObjectValue row) {
+  private DynamicTest row(String step, ObjectValue table, ObjectValue base, ObjectValue row) {
+    WrittenKinds kinds = new WrittenKinds(FactTables.features(table, row));
+    String place = table.text("source").orElseThrow();
     ObjectValue sent = row.object("sent").orElse(ObjectValue.empty());
     ObjectValue comes = row.object("comes").orElseThrow();
     String source = row.text("source").orElseThrow();

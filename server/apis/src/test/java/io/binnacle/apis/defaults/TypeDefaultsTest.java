@@ -2,7 +2,7 @@ package io.binnacle.apis.defaults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apis.BuiltInApis;
 import java.util.Optional;
@@ -12,14 +12,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class TypeDefaultsTest {
   static Stream<TypeDefault> defaults() {
-    return BuiltInApis.newest().kinds().stream().flatMap(kind -> kind.defaults().stream());
+    return BuiltInApis.defaults().kinds().stream().flatMap(kind -> kind.defaults().stream());
   }
 
   /// A default of a misspelled type would never apply.
   @ParameterizedTest
   @MethodSource("defaults")
   void namesATypeAndAFieldOfTheSchemas(TypeDefault entry) {
-    Optional<StructSchema> type = BuiltInSchemas.all().find(Defaulter.schemaName(entry.type()));
+    Optional<StructSchema> type =
+        KubernetesRelease.DEFAULT.schemas().find(Defaulter.schemaName(entry.type()));
     assertThat(type).isPresent();
     if (entry instanceof TypeDefault.Constant constant) {
       assertThat(type.orElseThrow().field(constant.field())).isPresent();

@@ -10,6 +10,7 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -23,19 +24,27 @@ final class WrittenKinds {
   static final String UID = "5f3a0f0e-90d5-4b6d-8a3a-000000000000";
   private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
-  private final ResourceCatalog catalog = BuiltInApis.catalog();
-  private final Defaulter defaults = BuiltInApis.newest().defaulter();
+  private final KubernetesFeatures features;
+  private final ResourceCatalog catalog;
+  private final Defaulter defaults;
+
+  WrittenKinds(KubernetesFeatures features) {
+    this.features = features;
+    this.catalog = BuiltInApis.of(features).catalog();
+    this.defaults = BuiltInApis.of(features).defaulter();
+  }
 
   ObjectValue created(ObjectValue sent) throws IllTypedException {
     ObjectValue object =
         strategy(sent).normalize(complete(sent.withAt(Value.of(UID), "metadata", "uid")));
-    object = Kinds.of(resource(sent)).withoutDisabledFields(object, Optional.empty());
+    object = Kinds.of(features, resource(sent)).withoutDisabledFields(object, Optional.empty());
     return complete(strategy(sent).prepareForCreate(object, context(sent)));
   }
 
   ObjectValue updated(ObjectValue sent, ObjectValue old) throws IllTypedException {
     ObjectValue read = strategy(sent).normalize(complete(sent));
-    ObjectValue object = Kinds.of(resource(sent)).withoutDisabledFields(read, Optional.of(old));
+    ObjectValue object =
+        Kinds.of(features, resource(sent)).withoutDisabledFields(read, Optional.of(old));
     return complete(strategy(sent).prepareForUpdate(object, old, context(sent)));
   }
 
@@ -47,7 +56,7 @@ final class WrittenKinds {
   }
 
   private Strategy strategy(ObjectValue object) {
-    return Kinds.strategy(resource(object));
+    return Kinds.strategy(features, resource(object));
   }
 
   private String resource(ObjectValue object) {

@@ -1,6 +1,7 @@
 package io.binnacle.apis.engine;
 
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.KubernetesApi;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.apis.core.event.EventKind;
@@ -29,6 +30,7 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.write.AdmissionControl;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tck.storage.ReferenceStore;
 import io.binnacle.tls.TestBackendTls;
@@ -44,7 +46,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
   public static final ResourceCatalog CATALOG = BuiltInApis.catalog();
 
   /// The resources that this engine serves.
-  public final LiveCatalog catalog = new LiveCatalog(BuiltInApis.catalog());
+  public final LiveCatalog catalog;
 
   public final ObjectStore store;
   public volatile OperationDispatcher operations;
@@ -55,13 +57,22 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
     this(new OpenAdmission());
   }
 
+  public EngineFixture(KubernetesFeatures features) throws Exception {
+    this(BuiltInApis.of(features), new OpenAdmission());
+  }
+
   EngineFixture(AdmissionControl admission) throws Exception {
+    this(BuiltInApis.defaults(), admission);
+  }
+
+  private EngineFixture(KubernetesApi kubernetes, AdmissionControl admission) throws Exception {
+    catalog = new LiveCatalog(kubernetes.catalog());
     backend = new ReferenceStore(System::nanoTime, Duration.ofMinutes(5));
     backend.start();
     store =
         new ObjectStore(
             backend,
-            BuiltInApis.newest().storedResources(EventKind.DEFAULT_TTL),
+            kubernetes.storedResources(EventKind.DEFAULT_TTL),
             new StorageMetrics(new MetricRegistry()),
             ServerTime.system());
     store.start();
@@ -73,39 +84,32 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
               throw new AssertionError("the fixture issues no tokens");
             });
     operations =
-        BuiltInApis.newest()
-            .dispatcher(
-                new ApiDependencies(
-                    ResourceEngine.of(
-                        catalog,
-                        store,
-                        admission,
-                        _ -> {},
-                        (_, _) -> Optional.empty(),
-                        clock,
-                        random),
-                    List.of(IpFamily.IPV4),
-                    NodePortRange.DEFAULT,
-                    _ -> Optional.empty(),
-                    new AccessReviews(
-                        new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(), List.of()),
-                        new AuthorizationChain(List.of()),
-                        List.of(),
-                        clock),
-                    new TokenRequests(
-                        new TokenSettings(List.of("https://issuer"), List.of("api"), 0),
-                        signer,
-                        new CachedObjectReader(catalog, ServerTime.system()),
-                        clock,
-                        random),
-                    new ProxySettings(
-                        new Proxy(new OutboundClient(TestBackendTls.create())),
-                        ProxySettings.USUAL_ADDRESS_TYPES,
-                        _ -> Optional.empty(),
-                        (_, _) -> false),
-                    Optional::empty,
+        kubernetes.dispatcher(
+            new ApiDependencies(
+                ResourceEngine.of(
+                    catalog, store, admission, _ -> {}, (_, _) -> Optional.empty(), clock, random),
+                List.of(IpFamily.IPV4),
+                NodePortRange.DEFAULT,
+                _ -> Optional.empty(),
+                new AccessReviews(
+                    new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(), List.of()),
+                    new AuthorizationChain(List.of()),
+                    List.of(),
+                    clock),
+                new TokenRequests(
+                    new TokenSettings(List.of("https://issuer"), List.of("api"), 0),
+                    signer,
+                    new CachedObjectReader(catalog, ServerTime.system()),
                     clock,
-                    random));
+                    random),
+                new ProxySettings(
+                    new Proxy(new OutboundClient(TestBackendTls.create())),
+                    ProxySettings.USUAL_ADDRESS_TYPES,
+                    _ -> Optional.empty(),
+                    (_, _) -> false),
+                Optional::empty,
+                clock,
+                random));
     String usual = "{'metadata':{'name':'kubernetes'},'spec':{'cidrs':['10.96.0.0/16']}}";
     send("POST /apis/networking.k8s.io/v1/servicecidrs", usual.replace('\'', '"'));
   }

@@ -2,7 +2,7 @@ package io.binnacle.apis.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apis.core.pod.PodKind;
+import io.binnacle.apis.Kinds;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectFilter;
 import io.binnacle.kernel.registry.ObjectStore;
@@ -102,7 +102,7 @@ class PodsByNodeTest {
     engine
         .store
         .watch(
-            PodKind.DEFINITION.resource(),
+            Kinds.of("pods").resource(),
             ObjectStore.ALL_NAMESPACES,
             filter,
             new ObjectStore.WatchStart.Everything(new ListVersion.Latest()),

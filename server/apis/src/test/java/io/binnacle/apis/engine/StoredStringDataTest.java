@@ -3,7 +3,7 @@ package io.binnacle.apis.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apis.core.config.SecretKind;
+import io.binnacle.apis.Kinds;
 import io.binnacle.kernel.engine.EngineClient.Answer;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
@@ -35,7 +35,7 @@ class StoredStringDataTest {
             .formatted(immutable);
     var _ =
         engine.store.create(
-            SecretKind.DEFINITION.resource(),
+            Kinds.of("secrets").resource(),
             new ObjectKey("default", "s"),
             JsonReader.readStored(secret.getBytes(StandardCharsets.UTF_8)),
             Deadline.usual());

@@ -2,12 +2,18 @@ package io.binnacle.apis.golden;
 
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
@@ -45,5 +51,25 @@ public final class FactTables {
     } catch (IOException | MalformedException e) {
       throw new AssertionError(file + ": " + e, e);
     }
+  }
+
+  /// Returns the features under which a row holds. The row, or else its table, can have a version,
+  /// as in `kubernetes: "1.37"`, and gates, as in `gates: {HPAScaleToZero: false}`.
+  public static KubernetesFeatures features(ObjectValue table, ObjectValue row) {
+    KubernetesRelease release =
+        row.text("kubernetes")
+            .or(() -> table.text("kubernetes"))
+            .map(KubernetesRelease::of)
+            .orElse(KubernetesRelease.DEFAULT);
+    Optional<ObjectValue> gates = row.object("gates").or(() -> table.object("gates"));
+    if (gates.isEmpty()) {
+      return release.defaults();
+    }
+    Map<String, Boolean> set = new HashMap<>();
+    gates
+        .get()
+        .names()
+        .forEach(name -> set.put(name, gates.get().get(name).orElseThrow().equals(BoolValue.TRUE)));
+    return release.features(set);
   }
 }

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.TestFactory;
 /// nothing, as it went in: for every version of every kind.
 class RoundTripTest {
   private static final ResourceCatalog CATALOG = BuiltInApis.catalog();
-  private static final Defaulter DEFAULTS = BuiltInApis.newest().defaulter();
+  private static final Defaulter DEFAULTS = BuiltInApis.defaults().defaulter();
   private static final long SEED = TestRun.current().seed(RoundTripTest.class);
 
   @TestFactory

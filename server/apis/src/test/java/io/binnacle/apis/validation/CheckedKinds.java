@@ -12,6 +12,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -22,8 +23,15 @@ import java.util.List;
 
 /// Objects taken through the steps that come before their rules, and the rules.
 final class CheckedKinds {
-  private final ResourceCatalog catalog = BuiltInApis.catalog();
-  private final Defaulter defaults = BuiltInApis.newest().defaulter();
+  private final KubernetesFeatures features;
+  private final ResourceCatalog catalog;
+  private final Defaulter defaults;
+
+  CheckedKinds(KubernetesFeatures features) {
+    this.features = features;
+    this.catalog = BuiltInApis.of(features).catalog();
+    this.defaults = BuiltInApis.of(features).defaulter();
+  }
 
   /// What is wrong with an object, but for its metadata.
   ///
@@ -35,10 +43,10 @@ final class CheckedKinds {
     ObjectValue shown = OmittedEmptyFields.of(sent, definition.schema()).restoreForMessages(object);
     List<FieldError> errors = new ArrayList<>();
     if (step.equals("create")) {
-      errors.addAll(Kinds.of(resource).validateCreate(object, shown));
+      errors.addAll(Kinds.of(features, resource).validateCreate(object, shown));
     } else {
       String subresource = step.equals("update") ? "" : step;
-      errors.addAll(Kinds.of(resource).validateUpdate(subresource, object, shown, old));
+      errors.addAll(Kinds.of(features, resource).validateUpdate(subresource, object, shown, old));
     }
     return errors.stream().map(FieldError::toString).toList();
   }
@@ -54,7 +62,8 @@ final class CheckedKinds {
             true);
     ObjectValue born = complete(object.withAt(Value.of(uid), "metadata", "uid"));
     return complete(
-        Kinds.strategy(definition.address().qualifiedResource()).prepareForCreate(born, context));
+        Kinds.strategy(features, definition.address().qualifiedResource())
+            .prepareForCreate(born, context));
   }
 
   private ResourceDefinition definition(ObjectValue object) {

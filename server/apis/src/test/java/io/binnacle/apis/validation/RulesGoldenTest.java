@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.golden.RecordedAnswers;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -26,7 +27,7 @@ class RulesGoldenTest {
   /// What stands for the part of names that differed from run to run.
   private static final String UNIQUE = "u";
 
-  private final CheckedKinds kinds = new CheckedKinds();
+  private final CheckedKinds kinds = new CheckedKinds(KubernetesRelease.DEFAULT.defaults());
 
   @TestFactory
   Stream<DynamicTest> refusesWhatKubeApiserverRefuses() throws IOException {

@@ -20,8 +20,6 @@ import org.junit.jupiter.api.TestFactory;
 /// Checks objects of every kind against tables of what kube-apiserver says of them: one file a
 /// kind, each row a change of the kind's base object and the errors that it has then.
 class RulesTableTest {
-  private final CheckedKinds kinds = new CheckedKinds();
-
   @TestFactory
   Stream<DynamicContainer> everyRowIsAFact() throws Exception {
     return FactTables.of(RulesTableTest.class, "leases.yaml", this::rows);
@@ -33,14 +31,15 @@ class RulesTableTest {
     for (String step :
         List.of("create", "update", "status", "approval", "ephemeralcontainers", "resize")) {
       for (Value row : table.items(step)) {
-        rows.add(row(step, base, (ObjectValue) row));
+        rows.add(row(step, table, base, (ObjectValue) row));
       }
     }
     return rows;
   }
 
   /// A row may have a base of its own: what `from` makes of the table's.
-  private DynamicTest row(String step, ObjectValue base, ObjectValue row) {
+  private DynamicTest row(String step, ObjectValue table, ObjectValue base, ObjectValue row) {
+    CheckedKinds kinds = new CheckedKinds(FactTables.features(table, row));
     ObjectValue change = row.object("change").orElse(ObjectValue.empty());
     ObjectValue from = changed(base, row.object("from").orElse(ObjectValue.empty()));
     List<String> errors =

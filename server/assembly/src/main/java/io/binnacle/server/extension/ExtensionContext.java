@@ -31,6 +31,7 @@ import io.binnacle.spi.expression.DeviceSelector;
 import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.webhook.ClientTlsSettings;
@@ -71,6 +72,7 @@ record ExtensionContext(
     Meters meters,
     Meters kubernetesMeters,
     String serverId,
+    KubernetesFeatures kubernetesFeatures,
     ControllerClient client,
     Optional<AdmissionServices> admission,
     Optional<ControllerServices> controllers,

@@ -292,6 +292,7 @@ public final class Extensions implements AutoCloseable {
         runtime.metrics().meters(point.key() + "_" + choice.name()),
         runtime.metrics().kubernetesMeters(),
         serverId,
+        options.kubernetes().features(),
         controllers.flatMap(ControllerServices::client).orElse(client),
         admission,
         controllers,

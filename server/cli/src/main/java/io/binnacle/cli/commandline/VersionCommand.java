@@ -1,6 +1,6 @@
 package io.binnacle.cli.commandline;
 
-import io.binnacle.apis.KubernetesApi;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
@@ -18,7 +18,7 @@ final class VersionCommand {
             "binnacle "
                 + ThisRelease.version()
                 + " (Kubernetes "
-                + KubernetesApi.NEWEST_VERSION.majorMinor()
+                + KubernetesRelease.DEFAULT.version().majorMinor()
                 + ", SPI "
                 + SpiVersion.CURRENT
                 + ", Java "

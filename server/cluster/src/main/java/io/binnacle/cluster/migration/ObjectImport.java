@@ -7,7 +7,6 @@ import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.allocation.Allocation;
 import io.binnacle.apis.allocation.AllocationObjects;
 import io.binnacle.apis.allocation.ServiceAllocations;
-import io.binnacle.apis.core.service.ServiceKind;
 import io.binnacle.cluster.migration.UpstreamDecoder.BuiltInObject;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.encryption.ValueEncryption;
@@ -15,6 +14,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
@@ -89,7 +89,7 @@ public final class ObjectImport {
   private ObjectImport(ValueEncryption encryption, Clock clock, RandomGenerator random) {
     ResourceCatalog catalog = BuiltInApis.catalog();
     this.encryption = encryption;
-    this.validation = new ImportValidation(BuiltInApis.newest(), clock.instant(), random);
+    this.validation = new ImportValidation(BuiltInApis.defaults(), clock.instant(), random);
     this.allocationObjects = new AllocationObjects(catalog, clock, random);
     for (ServedResource resource : catalog.allServed()) {
       if (resource.definition().isStored()) {
@@ -189,7 +189,7 @@ public final class ObjectImport {
         new ObjectKey(
             object.text("metadata", "namespace").orElse(""),
             object.text("metadata", "name").orElse(""));
-    if (resource.definition().equals(ServiceKind.DEFINITION.resource())) {
+    if (resource.definition().address().equals(GroupVersionResource.core("services"))) {
       ServiceAllocations.of(object).forEach(item -> allocations.putIfAbsent(item, name));
     }
     if (key.startsWith(DEFINITIONS)) {

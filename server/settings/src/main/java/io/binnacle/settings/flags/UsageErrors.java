@@ -1,6 +1,6 @@
 package io.binnacle.settings.flags;
 
-import io.binnacle.apis.KubernetesApi;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.plugin.Suggestion;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Setting;
@@ -85,13 +85,13 @@ public final class UsageErrors {
     if (API_SELECTION_FLAGS.contains(flag)) {
       return flag
           + ": is not supported; Binnacle serves only Kubernetes "
-          + KubernetesApi.NEWEST_VERSION.majorMinor()
+          + KubernetesRelease.DEFAULT.version().majorMinor()
           + " with its default feature gates and API versions";
     }
     if (flag.equals("--image")) {
       return flag
           + ": is not supported; a cluster needs no node image, and serves Kubernetes "
-          + KubernetesApi.NEWEST_VERSION.majorMinor();
+          + KubernetesRelease.DEFAULT.version().majorMinor();
     }
     List<String> knownFlags = new ArrayList<>();
     // The settings come last, in the order of their declaration, which begins with the more common

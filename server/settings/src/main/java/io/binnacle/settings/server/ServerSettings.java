@@ -73,7 +73,7 @@ public final class ServerSettings {
         manifests,
         ResourceSettings.of(configuration),
         TlsSettings.of(configuration),
-        BuiltInApis.newest());
+        BuiltInApis.defaults());
   }
 
   /// Checks that the settings fit each other and this machine.
@@ -91,7 +91,7 @@ public final class ServerSettings {
     // Without manifests, startup need not wait here until another thread has loaded the kinds.
     return paths.isEmpty()
         ? StartupManifests.NONE
-        : StartupManifests.read(paths, BuiltInApis.newest());
+        : StartupManifests.read(paths, BuiltInApis.defaults());
   }
 
   public static AdvertisedAddress advertisedAddress(Configuration configuration) {

@@ -5,6 +5,7 @@ import static io.binnacle.kernel.operation.Verb.GET;
 import static io.binnacle.kernel.operation.Verb.LIST;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -12,25 +13,25 @@ import java.util.List;
 
 /// The kind ComponentStatus of `v1`.
 public final class ComponentStatusKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("v1", "ComponentStatus", "componentstatuses")
-          .shortNames("cs")
-          .verbs(GET, LIST)
-          .operation(
-              GET,
-              server ->
-                  new ComponentStatusOperation(
-                      server.engine().rendering(), server.storeProblem(), GET))
-          .operation(
-              LIST,
-              server ->
-                  new ComponentStatusOperation(
-                      server.engine().rendering(), server.storeProblem(), LIST))
-          .deprecated("v1 ComponentStatus is deprecated in v1.19+")
-          .table(ComponentStatusKind.class, ComponentStatusKind::cells)
-          .build();
-
   private ComponentStatusKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("v1", "ComponentStatus", "componentstatuses")
+        .shortNames("cs")
+        .verbs(GET, LIST)
+        .operation(
+            GET,
+            server ->
+                new ComponentStatusOperation(
+                    server.engine().rendering(), server.storeProblem(), GET))
+        .operation(
+            LIST,
+            server ->
+                new ComponentStatusOperation(
+                    server.engine().rendering(), server.storeProblem(), LIST))
+        .deprecated("v1 ComponentStatus is deprecated in v1.19+")
+        .table(ComponentStatusKind.class, ComponentStatusKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     for (ObjectValue condition : o.children("conditions")) {

@@ -54,7 +54,7 @@ final class ConfigMapRules implements KindRules {
 
   /// Reports changed fields of an immutable object.
   static void checkImmutable(ValidatedField object, ObjectValue old, List<String> members) {
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = object.other(old);
     if (!before.field("immutable").isTrue()) {
       return;
     }

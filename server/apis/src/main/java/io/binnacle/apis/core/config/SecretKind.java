@@ -6,22 +6,23 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.resource.StorageTraits;
 
 /// The kind Secret of `v1`.
 public final class SecretKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("v1", "Secret", "secrets")
-          .storage(StorageTraits.observableInPart())
-          .repair(new StringDataRepair())
-          .strategy(SecretStrategy::new)
-          .defaults(constant("core.v1.Secret", "type", "Opaque"))
-          .metadataChecks("", AS_CHANGED, AS_NEW)
-          .rules(new SecretRules())
-          .fieldLabels(FieldLabels.of("type", "metadata.namespace", "metadata.name"))
-          .table(SecretKind.class, o -> row(o.name(), o.text("type"), o.count("data"), o.age()))
-          .build();
-
   private SecretKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("v1", "Secret", "secrets")
+        .storage(StorageTraits.observableInPart())
+        .repair(new StringDataRepair())
+        .strategy(SecretStrategy::new)
+        .defaults(constant("core.v1.Secret", "type", "Opaque"))
+        .metadataChecks("", AS_CHANGED, AS_NEW)
+        .rules(new SecretRules())
+        .fieldLabels(FieldLabels.of("type", "metadata.namespace", "metadata.name"))
+        .table(SecretKind.class, o -> row(o.name(), o.text("type"), o.count("data"), o.age()));
+  }
 }

@@ -43,7 +43,7 @@ final class SecretRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    object.field("type").requireUnchangedEnum(ValidatedField.ignoringErrors(old).field("type"));
+    object.field("type").requireUnchangedEnum(object.other(old).field("type"));
     ConfigMapRules.checkImmutable(object, old, List.of("data"));
     validateCreate(object);
   }

@@ -5,6 +5,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.StorageTraits;
@@ -14,77 +15,75 @@ import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /// The kind Event of `v1` and `events.k8s.io/v1`.
 public final class EventKind {
   public static final Duration DEFAULT_TTL = Duration.ofHours(1);
 
-  public static final KindDefinition CORE_V1 =
-      KindDefinition.namespaced("v1", "Event", "events")
-          .shortNames("ev")
-          .storage(StorageTraits.shortLived())
-          .traits(
-              KindTraits.plain()
-                  .withCreateOnUpdate()
-                  .withDefaultPropagation(DefaultPropagation.UNSUPPORTED))
-          .strategy(EventStrategy::new)
-          .nameRule(ObjectNameRule.CHECKED_LAST)
-          .allowUnqualifiedFinalizers()
-          .metadataChecks("")
-          .rules(EventRules.OF_CORE_GROUP)
-          .fieldLabels(
-              FieldLabels.of(
-                  "involvedObject.kind",
-                  "involvedObject.namespace",
-                  "involvedObject.name",
-                  "involvedObject.uid",
-                  "involvedObject.apiVersion",
-                  "involvedObject.resourceVersion",
-                  "involvedObject.fieldPath",
-                  "reason",
-                  "reportingComponent",
-                  "source",
-                  "type",
-                  "metadata.namespace",
-                  "metadata.name"))
-          .table(EventKind.class, EventKind::event)
-          .build();
-
-  public static final KindDefinition EVENTS_V1 =
-      KindDefinition.namespaced("events.k8s.io/v1", "Event", "events")
-          .shortNames("ev")
-          .storage(StorageTraits.shortLived())
-          .conversion(new EventConversion())
-          .traits(
-              KindTraits.plain()
-                  .withCreateOnUpdate()
-                  .withDefaultPropagation(DefaultPropagation.UNSUPPORTED))
-          .strategy(EventStrategy::new)
-          .rules(EventRules.OF_EVENTS_GROUP)
-          .fieldLabels(
-              FieldLabels.of(
-                  "regarding.kind",
-                  "regarding.namespace",
-                  "regarding.name",
-                  "regarding.uid",
-                  "regarding.apiVersion",
-                  "regarding.resourceVersion",
-                  "regarding.fieldPath",
-                  "reason",
-                  "reportingController",
-                  "type",
-                  "metadata.namespace",
-                  "metadata.name"))
-          .table(EventKind.class, EventKind::eventOfEventsGroup)
-          .build();
-
   private EventKind() {}
+
+  public static KindBuilder coreV1() {
+    return KindDefinition.namespaced("v1", "Event", "events")
+        .shortNames("ev")
+        .storage(StorageTraits.shortLived())
+        .traits(
+            KindTraits.plain()
+                .withCreateOnUpdate()
+                .withDefaultPropagation(DefaultPropagation.UNSUPPORTED))
+        .strategy(EventStrategy::new)
+        .nameRule(ObjectNameRule.CHECKED_LAST)
+        .allowUnqualifiedFinalizers()
+        .metadataChecks("")
+        .rules(EventRules.OF_CORE_GROUP)
+        .fieldLabels(
+            FieldLabels.of(
+                "involvedObject.kind",
+                "involvedObject.namespace",
+                "involvedObject.name",
+                "involvedObject.uid",
+                "involvedObject.apiVersion",
+                "involvedObject.resourceVersion",
+                "involvedObject.fieldPath",
+                "reason",
+                "reportingComponent",
+                "source",
+                "type",
+                "metadata.namespace",
+                "metadata.name"))
+        .table(EventKind.class, EventKind::event);
+  }
+
+  public static KindBuilder eventsV1() {
+    return KindDefinition.namespaced("events.k8s.io/v1", "Event", "events")
+        .shortNames("ev")
+        .storage(StorageTraits.shortLived())
+        .conversion(new EventConversion())
+        .traits(
+            KindTraits.plain()
+                .withCreateOnUpdate()
+                .withDefaultPropagation(DefaultPropagation.UNSUPPORTED))
+        .strategy(EventStrategy::new)
+        .rules(EventRules.OF_EVENTS_GROUP)
+        .fieldLabels(
+            FieldLabels.of(
+                "regarding.kind",
+                "regarding.namespace",
+                "regarding.name",
+                "regarding.uid",
+                "regarding.apiVersion",
+                "regarding.resourceVersion",
+                "regarding.fieldPath",
+                "reason",
+                "reportingController",
+                "type",
+                "metadata.namespace",
+                "metadata.name"))
+        .table(EventKind.class, EventKind::eventOfEventsGroup);
+  }
 
   /// Whether the objects of a resource are Events, of either group.
   public static boolean isEvent(ResourceDefinition resource) {
-    return Stream.of(CORE_V1, EVENTS_V1)
-        .anyMatch(kind -> kind.resource().address().equals(resource.address()));
+    return resource.storagePath().equals("events") && resource.kind().kind().equals("Event");
   }
 
   private static List<Value> event(PrintedObject o) {

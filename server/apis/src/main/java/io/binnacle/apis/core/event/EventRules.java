@@ -63,7 +63,7 @@ record EventRules(boolean eventsGroup) implements KindRules {
     if (!eventsGroup) {
       return;
     }
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = object.other(old);
     if (!object.field("series").value().equals(before.field("series").value())) {
       checkSeries(object);
     }

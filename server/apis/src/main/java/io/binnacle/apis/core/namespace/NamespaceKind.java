@@ -15,6 +15,7 @@ import static io.binnacle.kernel.operation.Verb.WATCH;
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -22,24 +23,24 @@ import java.util.List;
 
 /// The kind Namespace of `v1`.
 public final class NamespaceKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("v1", "Namespace", "namespaces")
-          .shortNames("ns")
-          .verbs(CREATE, DELETE, GET, LIST, PATCH, UPDATE, WATCH)
-          .subresource("finalize", UPDATE)
-          .statusSubresource()
-          .deletion(new NamespaceDeletion())
-          .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
-          .strategy(NamespaceStrategy::new)
-          .defaults(constant("core.v1.NamespaceStatus", "phase", "Active"))
-          .nameRule(ObjectNameRule.DNS_LABEL)
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new NamespaceRules())
-          .resetFields("finalize", ResetFields.only("status"))
-          .storage(StorageTraits.selectedBy(List.of("status.phase")))
-          .fieldLabels(FieldLabels.of("status.phase", "metadata.name"))
-          .table(NamespaceKind.class, o -> row(o.name(), o.text("status", "phase"), o.age()))
-          .build();
-
   private NamespaceKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("v1", "Namespace", "namespaces")
+        .shortNames("ns")
+        .verbs(CREATE, DELETE, GET, LIST, PATCH, UPDATE, WATCH)
+        .subresource("finalize", UPDATE)
+        .statusSubresource()
+        .deletion(new NamespaceDeletion())
+        .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
+        .strategy(NamespaceStrategy::new)
+        .defaults(constant("core.v1.NamespaceStatus", "phase", "Active"))
+        .nameRule(ObjectNameRule.DNS_LABEL)
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new NamespaceRules())
+        .resetFields("finalize", ResetFields.only("status"))
+        .storage(StorageTraits.selectedBy(List.of("status.phase")))
+        .fieldLabels(FieldLabels.of("status.phase", "metadata.name"))
+        .table(NamespaceKind.class, o -> row(o.name(), o.text("status", "phase"), o.age()));
+  }
 }

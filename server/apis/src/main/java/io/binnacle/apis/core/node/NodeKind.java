@@ -15,8 +15,9 @@ import static io.binnacle.kernel.operation.Verb.UPDATE;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.GatedFields;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.proxy.ProxyOperation;
 import io.binnacle.apis.warning.AddressWarnings;
@@ -38,40 +39,39 @@ import java.util.TreeSet;
 public final class NodeKind {
   private static final String ROLE_PREFIX = "node-role.kubernetes.io/";
 
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("v1", "Node", "nodes")
-          .shortNames("no")
-          .subresource(
-              "proxy",
-              new GroupVersionKind("", "v1", "NodeProxyOptions"),
-              server ->
-                  new ProxyOperation(
-                      server.connectSteps(), server.proxy(), server.proxyBackends()::node),
-              CREATE,
-              DELETE,
-              GET,
-              OPTIONS,
-              PATCH,
-              UPDATE)
-          .statusSubresource()
-          .storagePath("minions")
-          .traits(
-              KindTraits.plain().withStatus(StatusRule.SEPARATE_AFTER_CREATE, StatusMetadata.ALL))
-          .strategy(NodeStrategy::new)
-          .defaults(
-              computed("core.v1.NodeSpec", NodeKind::withMatchingPodCidrs),
-              computed("core.v1.NodeStatus", NodeKind::withAllocatable))
-          .disabledFeatures(
-              DisabledFeatureGate.of("DynamicKubeletConfig", "spec.configSource"),
-              DisabledFeatureGate.of("DynamicKubeletConfig", "status.config"))
-          .metadataChecks("", AS_NEW, AS_CHANGED)
-          .rules(new NodeRules())
-          .warnings(KindWarnings.onCreateAndUpdate(NodeKind::checkNode))
-          .fieldLabels(FieldLabels.of("metadata.name", "spec.unschedulable"))
-          .table(NodeKind.class, NodeKind::cells)
-          .build();
-
   private NodeKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("v1", "Node", "nodes")
+        .shortNames("no")
+        .subresource(
+            "proxy",
+            new GroupVersionKind("", "v1", "NodeProxyOptions"),
+            server ->
+                new ProxyOperation(
+                    server.connectSteps(), server.proxy(), server.proxyBackends()::node),
+            CREATE,
+            DELETE,
+            GET,
+            OPTIONS,
+            PATCH,
+            UPDATE)
+        .statusSubresource()
+        .storagePath("minions")
+        .traits(KindTraits.plain().withStatus(StatusRule.SEPARATE_AFTER_CREATE, StatusMetadata.ALL))
+        .strategy(NodeStrategy::new)
+        .defaults(
+            computed("core.v1.NodeSpec", NodeKind::withMatchingPodCidrs),
+            computed("core.v1.NodeStatus", NodeKind::withAllocatable))
+        .gatedFields(
+            GatedFields.of("DynamicKubeletConfig", "spec.configSource"),
+            GatedFields.of("DynamicKubeletConfig", "status.config"))
+        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .rules(new NodeRules())
+        .warnings(KindWarnings.onCreateAndUpdate(NodeKind::checkNode))
+        .fieldLabels(FieldLabels.of("metadata.name", "spec.unschedulable"))
+        .table(NodeKind.class, NodeKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     String ready =

@@ -53,7 +53,7 @@ final class NodeRules implements KindRules {
   }
 
   private static void checkChange(ValidatedField object, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = object.other(old);
     checkResources(object);
     checkFeatures(object.field("status", "declaredFeatures"));
     Set<String> addresses = new HashSet<>();

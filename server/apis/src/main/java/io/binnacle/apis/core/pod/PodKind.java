@@ -10,11 +10,12 @@ import static io.binnacle.kernel.operation.Verb.PATCH;
 import static io.binnacle.kernel.operation.Verb.UPDATE;
 
 import io.binnacle.apimachinery.apply.ResetFields;
-import io.binnacle.apis.core.podspec.DisabledPodFeatures;
+import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.PodDefaults;
 import io.binnacle.apis.kind.ApiDependencies;
-import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.GatedFields;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.proxy.ProxyOperation;
 import io.binnacle.kernel.engine.ResourceEngine;
@@ -27,94 +28,90 @@ import io.binnacle.spi.model.GroupVersionKind;
 
 /// The kind Pod of `v1`.
 public final class PodKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("v1", "Pod", "pods")
-          .shortNames("po")
-          .categories("all")
-          .subresource(
-              "attach",
-              new GroupVersionKind("", "v1", "PodAttachOptions"),
-              server -> stream(server, "attach"),
-              CREATE,
-              GET)
-          .subresource(
-              "binding", new GroupVersionKind("", "v1", "Binding"), BindingKind::operation, CREATE)
-          .subresource("ephemeralcontainers", GET, PATCH, UPDATE)
-          .subresource(
-              "eviction",
-              new GroupVersionKind("policy", "v1", "Eviction"),
-              PodKind::eviction,
-              CREATE)
-          .subresource(
-              "exec",
-              new GroupVersionKind("", "v1", "PodExecOptions"),
-              server -> stream(server, "exec"),
-              CREATE,
-              GET)
-          .subresource(
-              "log",
-              new GroupVersionKind("", "v1", "Pod"),
-              server ->
-                  new PodLogOperation(server.connectSteps(), server.kubelets(), server.proxy()),
-              GET)
-          .subresource(
-              "portforward",
-              new GroupVersionKind("", "v1", "PodPortForwardOptions"),
-              server -> stream(server, "portForward"),
-              CREATE,
-              GET)
-          .subresource(
-              "proxy",
-              new GroupVersionKind("", "v1", "PodProxyOptions"),
-              server ->
-                  new ProxyOperation(
-                      server.connectSteps(), server.proxy(), server.proxyBackends()::pod),
-              CREATE,
-              DELETE,
-              GET,
-              OPTIONS,
-              PATCH,
-              UPDATE)
-          .subresource("resize", GET, PATCH, UPDATE)
-          .statusSubresource()
-          .traits(
-              KindTraits.plain()
-                  .withStatus(StatusRule.SEPARATE, StatusMetadata.ALL_BUT_OWNERS)
-                  .withGeneration("spec")
-                  .withDeletedObjectReturned())
-          .strategy(PodStrategy::new)
-          .defaults(PodDefaults.all())
-          .disabledFeatures(DisabledPodFeatures.at("spec"))
-          .disabledFeatures(
-              DisabledFeatureGate.of(
-                  "DRANodeAllocatableResources", "status.nodeAllocatableResourceClaimStatuses"))
-          .metadataChecks("", AS_CHANGED, AS_NEW)
-          .metadataChecks("ephemeralcontainers", AS_NEW)
-          .metadataChecks("resize", AS_NEW)
-          .rules(new PodRules())
-          .warnings(new PodKindWarnings())
-          .resetFields(
-              "status",
-              ResetFields.only("spec", "metadata.deletionTimestamp", "metadata.ownerReferences"))
-          .storage(StorageTraits.indexedBy("spec.nodeName", "status.phase"))
-          .fieldLabels(
-              FieldLabels.of(
-                      "metadata.name",
-                      "metadata.namespace",
-                      "spec.nodeName",
-                      "spec.restartPolicy",
-                      "spec.schedulerName",
-                      "spec.serviceAccountName",
-                      "spec.hostNetwork",
-                      "status.phase",
-                      "status.podIP",
-                      "status.podIPs",
-                      "status.nominatedNodeName")
-                  .withAlias("spec.host", "spec.nodeName"))
-          .table(PodKind.class, PodCells::cells)
-          .build();
-
   private PodKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("v1", "Pod", "pods")
+        .shortNames("po")
+        .categories("all")
+        .subresource(
+            "attach",
+            new GroupVersionKind("", "v1", "PodAttachOptions"),
+            server -> stream(server, "attach"),
+            CREATE,
+            GET)
+        .subresource(
+            "binding", new GroupVersionKind("", "v1", "Binding"), BindingKind::operation, CREATE)
+        .subresource("ephemeralcontainers", GET, PATCH, UPDATE)
+        .subresource(
+            "eviction", new GroupVersionKind("policy", "v1", "Eviction"), PodKind::eviction, CREATE)
+        .subresource(
+            "exec",
+            new GroupVersionKind("", "v1", "PodExecOptions"),
+            server -> stream(server, "exec"),
+            CREATE,
+            GET)
+        .subresource(
+            "log",
+            new GroupVersionKind("", "v1", "Pod"),
+            server -> new PodLogOperation(server.connectSteps(), server.kubelets(), server.proxy()),
+            GET)
+        .subresource(
+            "portforward",
+            new GroupVersionKind("", "v1", "PodPortForwardOptions"),
+            server -> stream(server, "portForward"),
+            CREATE,
+            GET)
+        .subresource(
+            "proxy",
+            new GroupVersionKind("", "v1", "PodProxyOptions"),
+            server ->
+                new ProxyOperation(
+                    server.connectSteps(), server.proxy(), server.proxyBackends()::pod),
+            CREATE,
+            DELETE,
+            GET,
+            OPTIONS,
+            PATCH,
+            UPDATE)
+        .subresource("resize", GET, PATCH, UPDATE)
+        .statusSubresource()
+        .traits(
+            KindTraits.plain()
+                .withStatus(StatusRule.SEPARATE, StatusMetadata.ALL_BUT_OWNERS)
+                .withGeneration("spec")
+                .withDeletedObjectReturned())
+        .strategy(PodStrategy::new)
+        .defaults(PodDefaults.all())
+        .gatedFields(GatedPodFields.at("spec"))
+        .gatedFields(
+            GatedFields.of(
+                "DRANodeAllocatableResources", "status.nodeAllocatableResourceClaimStatuses"))
+        .metadataChecks("", AS_CHANGED, AS_NEW)
+        .metadataChecks("ephemeralcontainers", AS_NEW)
+        .metadataChecks("resize", AS_NEW)
+        .rules(new PodRules())
+        .warnings(new PodKindWarnings())
+        .resetFields(
+            "status",
+            ResetFields.only("spec", "metadata.deletionTimestamp", "metadata.ownerReferences"))
+        .storage(StorageTraits.indexedBy("spec.nodeName", "status.phase"))
+        .fieldLabels(
+            FieldLabels.of(
+                    "metadata.name",
+                    "metadata.namespace",
+                    "spec.nodeName",
+                    "spec.restartPolicy",
+                    "spec.schedulerName",
+                    "spec.serviceAccountName",
+                    "spec.hostNetwork",
+                    "status.phase",
+                    "status.podIP",
+                    "status.podIPs",
+                    "status.nominatedNodeName")
+                .withAlias("spec.host", "spec.nodeName"))
+        .table(PodKind.class, PodCells::cells);
+  }
 
   private static Operation stream(ApiDependencies server, String kubeletPath) {
     return new PodStreamOperation(

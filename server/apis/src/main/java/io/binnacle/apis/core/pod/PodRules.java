@@ -52,7 +52,7 @@ final class PodRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField pod, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = pod.other(old);
     PodValidationOptions options = PodValidationOptions.forPodUpdate(before);
     checkMetadataAndSpec(pod, options);
     checkAnnotationUpdate(pod, before, options);
@@ -70,7 +70,7 @@ final class PodRules implements KindRules {
 
   @Override
   public void validateSubresourceUpdate(String subresource, ValidatedField pod, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old);
+    ValidatedField before = pod.other(old);
     PodValidationOptions options = PodValidationOptions.forPodUpdate(before);
     switch (subresource) {
       case "ephemeralcontainers" -> {

@@ -45,7 +45,7 @@ public final class PodTemplateRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    check(object.field("template"), ValidatedField.ignoringErrors(old).field("template"));
+    check(object.field("template"), object.other(old).field("template"));
   }
 
   /// Checks that a template has the restart policy `Always` and no `activeDeadlineSeconds`.

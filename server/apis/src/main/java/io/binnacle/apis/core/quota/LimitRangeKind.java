@@ -4,6 +4,7 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apis.defaults.MissingFields;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.ObjectValue;
@@ -11,17 +12,17 @@ import java.util.Optional;
 
 /// The kind LimitRange of `v1`.
 public final class LimitRangeKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("v1", "LimitRange", "limitranges")
-          .shortNames("limits")
-          .traits(KindTraits.plain().withCreateOnUpdate())
-          .strategy(LimitRangeStrategy::new)
-          .defaults(computed("core.v1.LimitRangeItem", LimitRangeKind::withContainerLimits))
-          .metadataChecks("", AS_NEW)
-          .rules(new LimitRangeRules())
-          .build();
-
   private LimitRangeKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("v1", "LimitRange", "limitranges")
+        .shortNames("limits")
+        .traits(KindTraits.plain().withCreateOnUpdate())
+        .strategy(LimitRangeStrategy::new)
+        .defaults(computed("core.v1.LimitRangeItem", LimitRangeKind::withContainerLimits))
+        .metadataChecks("", AS_NEW)
+        .rules(new LimitRangeRules());
+  }
 
   /// Completes the default limits and requests of containers from `max` and `min`.
   private static ObjectValue withContainerLimits(ObjectValue item) {

@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.model.Quantity;
@@ -14,17 +15,17 @@ import java.util.Optional;
 
 /// The kind ResourceQuota of `v1`.
 public final class ResourceQuotaKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("v1", "ResourceQuota", "resourcequotas")
-          .shortNames("quota")
-          .statusSubresource()
-          .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
-          .rules(new ResourceQuotaRules())
-          .warnings(ResourceQuotaKind::checkQuota)
-          .table(ResourceQuotaKind.class, ResourceQuotaKind::cells)
-          .build();
-
   private ResourceQuotaKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("v1", "ResourceQuota", "resourcequotas")
+        .shortNames("quota")
+        .statusSubresource()
+        .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
+        .rules(new ResourceQuotaRules())
+        .warnings(ResourceQuotaKind::checkQuota)
+        .table(ResourceQuotaKind.class, ResourceQuotaKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     List<String> requests = new ArrayList<>();

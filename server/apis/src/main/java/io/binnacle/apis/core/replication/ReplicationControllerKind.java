@@ -4,9 +4,10 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
-import io.binnacle.apis.core.podspec.DisabledPodFeatures;
+import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.WorkloadCells;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -17,34 +18,34 @@ import java.util.Optional;
 
 /// The kind ReplicationController of `v1`.
 public final class ReplicationControllerKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("v1", "ReplicationController", "replicationcontrollers")
-          .shortNames("rc")
-          .categories("all")
-          .scaleSubresource()
-          .statusSubresource()
-          .traits(
-              KindTraits.plain()
-                  .withStatus()
-                  .withGeneration("spec")
-                  .withDefaultPropagation(DefaultPropagation.ORPHAN))
-          .defaults(
-              constant("core.v1.ReplicationControllerSpec", "replicas", 1),
-              computed(
-                  "core.v1.ReplicationController", ReplicationControllerKind::withTemplateLabels))
-          .disabledFeatures(DisabledPodFeatures.at("spec.template.spec"))
-          .nameRule(ObjectNameRule.DECLARED_SUBDOMAIN)
-          .rules(new ReplicationControllerRules())
-          .warnings(
-              new WorkloadWarnings(
-                  /* namesPods= */ true, /* checksOldTemplate= */ true, List.of("spec")))
-          .fieldLabels(FieldLabels.of("metadata.name", "metadata.namespace", "status.replicas"))
-          .table(
-              ReplicationControllerKind.class,
-              o -> WorkloadCells.replicaSet(o, o.labels("spec", "selector")))
-          .build();
-
   private ReplicationControllerKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("v1", "ReplicationController", "replicationcontrollers")
+        .shortNames("rc")
+        .categories("all")
+        .scaleSubresource()
+        .statusSubresource()
+        .traits(
+            KindTraits.plain()
+                .withStatus()
+                .withGeneration("spec")
+                .withDefaultPropagation(DefaultPropagation.ORPHAN))
+        .defaults(
+            constant("core.v1.ReplicationControllerSpec", "replicas", 1),
+            computed(
+                "core.v1.ReplicationController", ReplicationControllerKind::withTemplateLabels))
+        .gatedFields(GatedPodFields.at("spec.template.spec"))
+        .nameRule(ObjectNameRule.DECLARED_SUBDOMAIN)
+        .rules(new ReplicationControllerRules())
+        .warnings(
+            new WorkloadWarnings(
+                /* namesPods= */ true, /* checksOldTemplate= */ true, List.of("spec")))
+        .fieldLabels(FieldLabels.of("metadata.name", "metadata.namespace", "status.replicas"))
+        .table(
+            ReplicationControllerKind.class,
+            o -> WorkloadCells.replicaSet(o, o.labels("spec", "selector")));
+  }
 
   /// Sets a missing selector and missing labels to the labels of the pod template.
   private static ObjectValue withTemplateLabels(ObjectValue controller) {

@@ -19,7 +19,7 @@ final class ReplicationControllerRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec", "template");
+    ValidatedField before = object.other(old).field("spec", "template");
     checkSpec(
         object.field("spec"),
         object.field("spec", "template"),

@@ -8,6 +8,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.AddressCells;
 import io.binnacle.apis.warning.AddressWarnings;
@@ -19,20 +20,20 @@ import java.util.List;
 
 /// The kind Endpoints of `v1`.
 public final class EndpointsKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("v1", "Endpoints", "endpoints")
-          .shortNames("ep")
-          .storagePath("services/endpoints")
-          .deprecated("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice")
-          .traits(KindTraits.plain().withCreateOnUpdate())
-          .defaults(constant("core.v1.EndpointPort", "protocol", "TCP"))
-          .metadataChecks("", AS_CHANGED, AS_NEW)
-          .rules(new EndpointsRules())
-          .warnings(KindWarnings.onCreateAndUpdate(EndpointsKind::checkEndpoints))
-          .table(EndpointsKind.class, o -> row(o.name(), endpoints(o), o.age()))
-          .build();
-
   private EndpointsKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("v1", "Endpoints", "endpoints")
+        .shortNames("ep")
+        .storagePath("services/endpoints")
+        .deprecated("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice")
+        .traits(KindTraits.plain().withCreateOnUpdate())
+        .defaults(constant("core.v1.EndpointPort", "protocol", "TCP"))
+        .metadataChecks("", AS_CHANGED, AS_NEW)
+        .rules(new EndpointsRules())
+        .warnings(KindWarnings.onCreateAndUpdate(EndpointsKind::checkEndpoints))
+        .table(EndpointsKind.class, o -> row(o.name(), endpoints(o), o.age()));
+  }
 
   private static String endpoints(PrintedObject o) {
     List<String> all = new ArrayList<>();

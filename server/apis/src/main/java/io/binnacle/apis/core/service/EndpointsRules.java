@@ -20,10 +20,7 @@ final class EndpointsRules implements KindRules {
   /// are accepted.
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    if (!object
-        .field("subsets")
-        .value()
-        .equals(ValidatedField.ignoringErrors(old).field("subsets").value())) {
+    if (!object.field("subsets").value().equals(object.other(old).field("subsets").value())) {
       validateCreate(object);
     }
   }

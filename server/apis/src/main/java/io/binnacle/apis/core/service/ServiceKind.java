@@ -18,6 +18,7 @@ import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.ApiDependencies;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.AddressCells;
 import io.binnacle.apis.proxy.ProxyOperation;
@@ -35,43 +36,43 @@ import java.util.stream.Stream;
 public final class ServiceKind {
   private static final long CLIENT_IP_TIMEOUT_SECONDS = 10_800;
 
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("v1", "Service", "services")
-          .shortNames("svc")
-          .categories("all")
-          .subresource(
-              "proxy",
-              new GroupVersionKind("", "v1", "ServiceProxyOptions"),
-              server ->
-                  new ProxyOperation(
-                      server.connectSteps(), server.proxy(), server.proxyBackends()::service),
-              CREATE,
-              DELETE,
-              GET,
-              OPTIONS,
-              PATCH,
-              UPDATE)
-          .statusSubresource()
-          .storagePath("services/specs")
-          .relatedWrites(ApiDependencies::allocations)
-          .traits(KindTraits.plain().withStatus().withCreateOnUpdate().withDeletedObjectReturned())
-          .strategyWithLookups(ServiceStrategy::new)
-          .defaults(
-              constant("core.v1.ServiceSpec", "sessionAffinity", "None"),
-              constant("core.v1.ServiceSpec", "type", "ClusterIP"),
-              constant("core.v1.ServicePort", "protocol", "TCP"),
-              computed("core.v1.Service", ServiceKind::withIpModes),
-              computed("core.v1.ServiceSpec", ServiceKind::withServiceSpecDefaults),
-              computed("core.v1.ServicePort", ServiceKind::withTargetPort))
-          .nameRule(ObjectNameRule.DNS_LABEL)
-          .rules(new ServiceRules())
-          .warnings(new ServiceWarnings())
-          .fieldLabels(
-              FieldLabels.of("metadata.namespace", "metadata.name", "spec.clusterIP", "spec.type"))
-          .table(ServiceKind.class, ServiceKind::cells)
-          .build();
-
   private ServiceKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("v1", "Service", "services")
+        .shortNames("svc")
+        .categories("all")
+        .subresource(
+            "proxy",
+            new GroupVersionKind("", "v1", "ServiceProxyOptions"),
+            server ->
+                new ProxyOperation(
+                    server.connectSteps(), server.proxy(), server.proxyBackends()::service),
+            CREATE,
+            DELETE,
+            GET,
+            OPTIONS,
+            PATCH,
+            UPDATE)
+        .statusSubresource()
+        .storagePath("services/specs")
+        .relatedWrites(ApiDependencies::allocations)
+        .traits(KindTraits.plain().withStatus().withCreateOnUpdate().withDeletedObjectReturned())
+        .strategyWithLookups(ServiceStrategy::new)
+        .defaults(
+            constant("core.v1.ServiceSpec", "sessionAffinity", "None"),
+            constant("core.v1.ServiceSpec", "type", "ClusterIP"),
+            constant("core.v1.ServicePort", "protocol", "TCP"),
+            computed("core.v1.Service", ServiceKind::withIpModes),
+            computed("core.v1.ServiceSpec", ServiceKind::withServiceSpecDefaults),
+            computed("core.v1.ServicePort", ServiceKind::withTargetPort))
+        .nameRule(ObjectNameRule.DNS_LABEL)
+        .rules(new ServiceRules())
+        .warnings(new ServiceWarnings())
+        .fieldLabels(
+            FieldLabels.of("metadata.namespace", "metadata.name", "spec.clusterIP", "spec.type"))
+        .table(ServiceKind.class, ServiceKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     String ports =

@@ -12,7 +12,7 @@ final class ServiceUpdateRules {
   private ServiceUpdateRules() {}
 
   static void check(ValidatedField spec, ObjectValue stored) {
-    ValidatedField old = ValidatedField.ignoringErrors(stored).field("spec");
+    ValidatedField old = spec.other(stored).field("spec");
     if (!spec.field("type").is("ExternalName") && !old.field("type").is("ExternalName")) {
       boolean headless = ServiceRules.isHeadless(spec);
       boolean wasHeadless = ServiceRules.isHeadless(old);

@@ -7,6 +7,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.token.TokenRequests;
 import io.binnacle.apis.warning.AnnotationWarnings;
@@ -25,27 +26,27 @@ import java.util.function.Consumer;
 public final class ServiceAccountKind {
   private static final String ENFORCE_MOUNTABLE_SECRETS = "kubernetes.io/enforce-mountable-secrets";
 
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("v1", "ServiceAccount", "serviceaccounts")
-          .shortNames("sa")
-          .subresource(
-              "token",
-              new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest"),
-              server -> server.engine().review(new TokenIssuer(server.tokens())),
-              CREATE)
-          .traits(KindTraits.plain().withDeletedObjectReturned())
-          .strategy(ServiceAccountStrategy::new)
-          .defaults(
-              constant(
-                  "authentication.v1.TokenRequestSpec",
-                  "expirationSeconds",
-                  TokenRequests.DEFAULT_SECONDS))
-          .metadataChecks("", AS_CHANGED, AS_NEW)
-          .warnings(new ServiceAccountWarnings())
-          .table(ServiceAccountKind.class, o -> row(o.name(), o.age()))
-          .build();
-
   private ServiceAccountKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("v1", "ServiceAccount", "serviceaccounts")
+        .shortNames("sa")
+        .subresource(
+            "token",
+            new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest"),
+            server -> server.engine().review(new TokenIssuer(server.tokens())),
+            CREATE)
+        .traits(KindTraits.plain().withDeletedObjectReturned())
+        .strategy(ServiceAccountStrategy::new)
+        .defaults(
+            constant(
+                "authentication.v1.TokenRequestSpec",
+                "expirationSeconds",
+                TokenRequests.DEFAULT_SECONDS))
+        .metadataChecks("", AS_CHANGED, AS_NEW)
+        .warnings(new ServiceAccountWarnings())
+        .table(ServiceAccountKind.class, o -> row(o.name(), o.age()));
+  }
 
   private static final class ServiceAccountWarnings implements KindWarnings {
     @Override

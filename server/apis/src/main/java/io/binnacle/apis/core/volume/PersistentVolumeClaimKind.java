@@ -8,6 +8,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.AnnotationWarnings;
 import io.binnacle.apis.warning.FractionalByteWarnings;
@@ -18,22 +19,22 @@ import java.util.List;
 
 /// The kind PersistentVolumeClaim of `v1`.
 public final class PersistentVolumeClaimKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.namespaced("v1", "PersistentVolumeClaim", "persistentvolumeclaims")
-          .shortNames("pvc")
-          .statusSubresource()
-          .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
-          .strategy(PersistentVolumeClaimStrategy::new)
-          .defaults(
-              constant("core.v1.PersistentVolumeClaimSpec", "volumeMode", "Filesystem"),
-              constant("core.v1.PersistentVolumeClaimStatus", "phase", "Pending"))
-          .metadataChecks("", AS_CHANGED, AS_NEW)
-          .rules(new PersistentVolumeClaimRules())
-          .warnings(KindWarnings.onCreateAndUpdate(PersistentVolumeClaimKind::checkClaim))
-          .table(PersistentVolumeClaimKind.class, PersistentVolumeClaimKind::cells)
-          .build();
-
   private PersistentVolumeClaimKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.namespaced("v1", "PersistentVolumeClaim", "persistentvolumeclaims")
+        .shortNames("pvc")
+        .statusSubresource()
+        .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
+        .strategy(PersistentVolumeClaimStrategy::new)
+        .defaults(
+            constant("core.v1.PersistentVolumeClaimSpec", "volumeMode", "Filesystem"),
+            constant("core.v1.PersistentVolumeClaimStatus", "phase", "Pending"))
+        .metadataChecks("", AS_CHANGED, AS_NEW)
+        .rules(new PersistentVolumeClaimRules())
+        .warnings(KindWarnings.onCreateAndUpdate(PersistentVolumeClaimKind::checkClaim))
+        .table(PersistentVolumeClaimKind.class, PersistentVolumeClaimKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     boolean bound = !o.text("spec", "volumeName").isEmpty();

@@ -23,7 +23,7 @@ public final class PersistentVolumeClaimRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    ValidatedField before = object.other(old).field("spec");
     boolean allowAnyApiGroup =
         before.field("dataSource", "apiGroup").isPresent()
             || before.field("dataSourceRef", "apiGroup").isPresent();

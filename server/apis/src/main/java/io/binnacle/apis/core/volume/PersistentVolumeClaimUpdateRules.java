@@ -19,7 +19,7 @@ final class PersistentVolumeClaimUpdateRules {
   private PersistentVolumeClaimUpdateRules() {}
 
   static void check(ValidatedField object, ObjectValue stored) {
-    ValidatedField old = ValidatedField.ignoringErrors(stored);
+    ValidatedField old = object.other(stored);
     ObjectValue after = object.field("spec").object();
     ObjectValue shown = object.field("spec").shownObject();
     ObjectValue before = old.field("spec").object();

@@ -9,6 +9,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.AnnotationWarnings;
 import io.binnacle.apis.warning.KindWarnings;
@@ -20,29 +21,29 @@ import java.util.List;
 
 /// The kind PersistentVolume of `v1`.
 public final class PersistentVolumeKind {
-  public static final KindDefinition DEFINITION =
-      KindDefinition.clusterScoped("v1", "PersistentVolume", "persistentvolumes")
-          .shortNames("pv")
-          .statusSubresource()
-          .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
-          .strategy(PersistentVolumeStrategy::new)
-          .defaults(
-              constant("core.v1.ISCSIPersistentVolumeSource", "iscsiInterface", "default"),
-              constant("core.v1.RBDPersistentVolumeSource", "pool", "rbd"),
-              constant("core.v1.RBDPersistentVolumeSource", "user", "admin"),
-              constant("core.v1.RBDPersistentVolumeSource", "keyring", "/etc/ceph/keyring"),
-              constant("core.v1.ScaleIOPersistentVolumeSource", "storageMode", "ThinProvisioned"),
-              constant("core.v1.ScaleIOPersistentVolumeSource", "fsType", "xfs"),
-              constant("core.v1.PersistentVolumeStatus", "phase", "Pending"),
-              computed(
-                  "core.v1.PersistentVolume", PersistentVolumeKind::withPersistentVolumeDefaults))
-          .metadataChecks("", AS_NEW, AS_NEW)
-          .rules(new PersistentVolumeRules())
-          .warnings(KindWarnings.onCreateAndUpdate(PersistentVolumeKind::checkPersistentVolume))
-          .table(PersistentVolumeKind.class, PersistentVolumeKind::cells)
-          .build();
-
   private PersistentVolumeKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("v1", "PersistentVolume", "persistentvolumes")
+        .shortNames("pv")
+        .statusSubresource()
+        .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
+        .strategy(PersistentVolumeStrategy::new)
+        .defaults(
+            constant("core.v1.ISCSIPersistentVolumeSource", "iscsiInterface", "default"),
+            constant("core.v1.RBDPersistentVolumeSource", "pool", "rbd"),
+            constant("core.v1.RBDPersistentVolumeSource", "user", "admin"),
+            constant("core.v1.RBDPersistentVolumeSource", "keyring", "/etc/ceph/keyring"),
+            constant("core.v1.ScaleIOPersistentVolumeSource", "storageMode", "ThinProvisioned"),
+            constant("core.v1.ScaleIOPersistentVolumeSource", "fsType", "xfs"),
+            constant("core.v1.PersistentVolumeStatus", "phase", "Pending"),
+            computed(
+                "core.v1.PersistentVolume", PersistentVolumeKind::withPersistentVolumeDefaults))
+        .metadataChecks("", AS_NEW, AS_NEW)
+        .rules(new PersistentVolumeRules())
+        .warnings(KindWarnings.onCreateAndUpdate(PersistentVolumeKind::checkPersistentVolume))
+        .table(PersistentVolumeKind.class, PersistentVolumeKind::cells);
+  }
 
   private static List<Value> cells(PrintedObject o) {
     String claim =

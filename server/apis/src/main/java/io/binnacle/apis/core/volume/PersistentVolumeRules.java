@@ -27,7 +27,7 @@ public final class PersistentVolumeRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    ValidatedField before = object.other(old).field("spec");
     ValidatedField spec = object.field("spec");
     boolean allowAnyLabelValue =
         NodeSelectorRules.hasInvalidLabelValues(before.field("nodeAffinity", "required"));

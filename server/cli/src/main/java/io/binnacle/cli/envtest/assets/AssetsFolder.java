@@ -1,7 +1,7 @@
 package io.binnacle.cli.envtest.assets;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.jar.JarResource;
-import io.binnacle.apis.KubernetesApi;
 import io.binnacle.cli.command.ShellWords;
 import io.binnacle.embeddedserver.envtest.flags.KnownFlags;
 import io.binnacle.launcher.AotCache;
@@ -101,7 +101,7 @@ public final class AssetsFolder {
         JarResource.text(AssetsFolder.class, "program.sh")
                 .replace("@PROGRAM@", name)
                 .replace("@HELP@", String.join("\n", help))
-                .replace("@VERSION@", KubernetesApi.NEWEST_VERSION.gitVersion())
+                .replace("@VERSION@", KubernetesRelease.DEFAULT.version().gitVersion())
             + body.apply(name);
     // Replaces the file at once, since a test may be starting the old one.
     Path draft = Files.createTempFile(folder, name, ".new");

@@ -2,7 +2,6 @@ package main
 
 import (
 	"go/ast"
-	"maps"
 	"reflect"
 	"slices"
 	"strconv"
@@ -33,23 +32,36 @@ var specialTypes = map[typeName]string{
 	{extensions, "JSONSchemaPropsOrStringArray"}: "*",
 }
 
+// The types that the server reads or writes although swagger.json does not define them.
+var unpublished = []string{
+	"io.k8s.api.apidiscovery.v2.APIGroupDiscoveryList",
+	"io.k8s.api.core.v1.NodeProxyOptions",
+	"io.k8s.api.core.v1.PodAttachOptions",
+	"io.k8s.api.core.v1.PodExecOptions",
+	"io.k8s.api.core.v1.PodLogOptions",
+	"io.k8s.api.core.v1.PodPortForwardOptions",
+	"io.k8s.api.core.v1.PodProxyOptions",
+	"io.k8s.api.core.v1.ServiceProxyOptions",
+	"io.k8s.apimachinery.pkg.apis.meta.v1.CreateOptions",
+	"io.k8s.apimachinery.pkg.apis.meta.v1.ListOptions",
+	"io.k8s.apimachinery.pkg.apis.meta.v1.PatchOptions",
+}
+
 // table collects the lines of structs, by their names in OpenAPI.
 type table struct {
 	sources *sources
 	api     swagger
-	structs map[string][]string
+	structs blocks
 }
 
-func newTable(sources *sources, api swagger) *table {
-	return &table{sources, api, map[string][]string{}}
-}
-
-func (t *table) String() string {
-	var lines []string
-	for _, name := range slices.Sorted(maps.Keys(t.structs)) {
-		lines = append(lines, t.structs[name]...)
+// schemaTable lists the structs of the stable APIs with their fields.
+func schemaTable(r *release) blocks {
+	t := table{sources: newSources(r), structs: blocks{}}
+	readJSON(r.path("k8s.io/kubernetes/api/openapi-spec/swagger.json"), &t.api)
+	for _, name := range append(t.api.stableTypes(), unpublished...) {
+		t.add(parseTypeName(name))
 	}
-	return strings.Join(lines, "\n") + "\n"
+	return t.structs
 }
 
 // add adds a struct and all structs that its fields refer to.

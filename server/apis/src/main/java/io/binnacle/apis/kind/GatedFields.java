@@ -10,22 +10,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A feature whose gate is disabled in Kubernetes 1.36. Writes drop its fields, as upstream's
-/// `dropDisabledFields` does. Pure.
+/// The fields of a feature. While its gate is disabled, writes drop them, as upstream's
+/// `dropDisabledFields` does. A gate that the version does not have counts as disabled. Pure.
 ///
 /// @param gate the name of the feature gate
 /// @param paths the steps to each of its fields
-public record DisabledFeatureGate(String gate, List<List<String>> paths) {
+public record GatedFields(String gate, List<List<String>> paths) {
   /// @param paths steps joined by dots. The step `*` is every item or member. A field whose step
   ///   ends in `?` is dropped too if nothing is left in it.
-  public static DisabledFeatureGate of(String gate, String... paths) {
-    return new DisabledFeatureGate(
-        gate, Arrays.stream(paths).map(DisabledFeatureGate::steps).toList());
+  public static GatedFields of(String gate, String... paths) {
+    return new GatedFields(gate, Arrays.stream(paths).map(GatedFields::steps).toList());
   }
 
   /// Returns the same feature for an object that has its fields below a path.
-  public DisabledFeatureGate below(String root) {
-    return new DisabledFeatureGate(
+  public GatedFields below(String root) {
+    return new GatedFields(
         gate,
         paths.stream()
             .map(path -> Stream.concat(steps(root).stream(), path.stream()).toList())

@@ -1,0 +1,186 @@
+package io.binnacle.apimachinery.features;
+
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.apimachinery.schema.SchemaSet;
+import io.binnacle.apimachinery.schema.VersionRange;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.model.KubernetesVersion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// A Kubernetes release that Binnacle serves, with the facts that the generated tables have about
+/// it. There is one instance for each line of `versions.txt`. Immutable and thread-safe.
+public final class KubernetesRelease {
+  /// The oldest first.
+  public static final List<KubernetesRelease> ALL = readAll();
+
+  /// The version of a cluster that has specified none. It never follows [#LATEST], so that a new
+  /// jar changes nobody's tests.
+  public static final KubernetesRelease DEFAULT = of("1.36");
+
+  public static final KubernetesRelease LATEST = ALL.getLast();
+
+  private final KubernetesVersion version;
+  private final Lazy<Map<String, GateDefinition>> gates = new Lazy<>(this::readGates);
+  private final Lazy<List<GroupVersionResource>> resources = new Lazy<>(this::readResources);
+  private final Lazy<KubernetesFeatures> defaults = new Lazy<>(() -> features(Map.of()));
+
+  private KubernetesRelease(KubernetesVersion version) {
+    this.version = version;
+  }
+
+  /// Finds the release of a minor version, such as `1.37`.
+  public static Optional<KubernetesRelease> find(String majorMinor) {
+    for (KubernetesRelease release : ALL) {
+      if (release.version.majorMinor().equals(majorMinor)) {
+        return Optional.of(release);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// @throws IllegalArgumentException if the minor version is not served
+  public static KubernetesRelease of(String majorMinor) {
+    return find(majorMinor)
+        .orElseThrow(
+            () -> new IllegalArgumentException("Kubernetes " + majorMinor + " is not served"));
+  }
+
+  /// Returns the release that a control plane serves.
+  public static KubernetesRelease of(KubernetesFeatures features) {
+    return of(features.version().majorMinor());
+  }
+
+  public KubernetesVersion version() {
+    return version;
+  }
+
+  /// Returns the feature gates that kube-apiserver accepts, sorted by name.
+  public Map<String, GateDefinition> gates() {
+    return gates.get();
+  }
+
+  /// Returns all resources that kube-apiserver can serve, also those of alpha and beta versions.
+  public List<GroupVersionResource> resources() {
+    return resources.get();
+  }
+
+  /// Returns the schemas of the stable kinds, and of the types in them.
+  public SchemaSet schemas() {
+    return BuiltInSchemas.of(version);
+  }
+
+  /// Returns the features of a control plane without `--feature-gates` and `--runtime-config`.
+  public KubernetesFeatures defaults() {
+    return defaults.get();
+  }
+
+  /// Returns the features of a control plane on which some gates are set.
+  ///
+  /// @param set values by the names of gates, which the caller has checked
+  public KubernetesFeatures features(Map<String, Boolean> set) {
+    Set<String> enabled = new HashSet<>();
+    for (GateDefinition gate : gates().values()) {
+      if (set.getOrDefault(gate.name(), gate.isEnabledByDefault())) {
+        enabled.add(gate.name());
+      }
+    }
+    Set<GroupVersionResource> served = new HashSet<>();
+    for (GroupVersionResource resource : resources()) {
+      if (isStable(resource.version()) && !isBehindDisabledGate(resource, enabled)) {
+        served.add(resource);
+      }
+    }
+    return KubernetesFeatures.of(version, enabled, served);
+  }
+
+  /// Returns the default features with one gate set.
+  public KubernetesFeatures with(FeatureGate gate, boolean isEnabled) {
+    return features(Map.of(gate.gateName(), isEnabled));
+  }
+
+  @Override
+  public String toString() {
+    return version.majorMinor();
+  }
+
+  private static boolean isStable(String apiVersion) {
+    return !apiVersion.contains("alpha") && !apiVersion.contains("beta");
+  }
+
+  /// A gate that the release no longer has guards nothing.
+  private boolean isBehindDisabledGate(GroupVersionResource resource, Set<String> enabled) {
+    String name = resource.qualifiedResource();
+    for (FeatureGate gate : FeatureGate.values()) {
+      if (gate.guards(name)) {
+        return gates().containsKey(gate.gateName()) && !enabled.contains(gate.gateName());
+      }
+    }
+    return false;
+  }
+
+  private static List<KubernetesRelease> readAll() {
+    List<KubernetesRelease> releases = new ArrayList<>();
+    for (String line : lines("versions.txt")) {
+      String[] numbers = line.split("\\.", -1);
+      releases.add(
+          new KubernetesRelease(
+              new KubernetesVersion(
+                  Integer.parseInt(numbers[0]),
+                  Integer.parseInt(numbers[1]),
+                  Integer.parseInt(numbers[2]))));
+    }
+    return List.copyOf(releases);
+  }
+
+  private Map<String, GateDefinition> readGates() {
+    Map<String, GateDefinition> byName = new LinkedHashMap<>();
+    for (List<String> row : rows("feature-gates.txt")) {
+      byName.put(row.getFirst(), GateDefinition.parse(row));
+    }
+    return Collections.unmodifiableMap(byName);
+  }
+
+  private List<GroupVersionResource> readResources() {
+    List<GroupVersionResource> found = new ArrayList<>();
+    for (List<String> row : rows("resources.txt")) {
+      boolean isSubresource = row.get(1).contains("/");
+      if (!isSubresource) {
+        GroupVersionKind api = GroupVersionKind.of(row.getFirst(), "");
+        found.add(new GroupVersionResource(api.group(), api.version(), row.get(1)));
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  /// Returns the words of each line of a table that applies to this release.
+  private List<List<String>> rows(String table) {
+    List<List<String>> rows = new ArrayList<>();
+    for (String line : lines(table)) {
+      if (VersionRange.includes(line, version)) {
+        rows.add(List.of(line.split("\t", -1)));
+      }
+    }
+    return rows;
+  }
+
+  private static List<String> lines(String file) {
+    List<String> lines = new ArrayList<>();
+    for (String line : JarResource.text(KubernetesRelease.class, file).lines().toList()) {
+      if (!line.isEmpty() && !line.startsWith("#")) {
+        lines.add(line);
+      }
+    }
+    return lines;
+  }
+}
