@@ -3,6 +3,7 @@ package io.binnacle.distribution.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.testing.Checkout;
+import io.binnacle.testing.TestRun;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -109,7 +110,16 @@ public final class JarServer implements Served {
             .redirectError(err.toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("BINNACLE_"));
     builder.environment().putAll(WITHOUT_CONTROLLERS);
+    builder.environment().putAll(versionUnderTest());
     return builder.start();
+  }
+
+  /// The environment that selects the Kubernetes version of `-Dkubernetes`. Flags take precedence.
+  public static Map<String, String> versionUnderTest() {
+    return TestRun.current()
+        .kubernetes()
+        .map(version -> Map.of("BINNACLE_KUBERNETES_VERSION", version))
+        .orElse(Map.of());
   }
 
   /// The jar under test: `-Dbinnacle.jar`, or else the one that the build made.

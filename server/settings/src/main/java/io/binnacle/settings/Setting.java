@@ -87,6 +87,9 @@ public final class Setting<T> implements Comparable<Setting<?>> {
           .help(
               "Store, such as raft-mapdb, h2, etcd or memory. If unset, a data directory keeps its"
                   + " existing store, and --ephemeral uses memory.");
+  public static final Setting<String> KUBERNETES_VERSION =
+      flag(Topic.GENERAL, "kubernetes-version", text("VERSION"))
+          .help("Kubernetes version of a new cluster: 1.36 or 1.37.");
   public static final Setting<String> ADVERTISE_ADDRESS =
       common(Topic.NETWORKING, "advertise-address", ADDRESS)
           .help(

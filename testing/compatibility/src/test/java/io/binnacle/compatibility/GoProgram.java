@@ -3,6 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.testing.ProcessResult;
+import io.binnacle.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -140,6 +143,9 @@ public final class GoProgram {
 
   private static final String NO_LIBRARY = "";
 
+  /// The modules whose programs are built from the Kubernetes release of `-Dkubernetes`.
+  private static final Set<String> VERSIONED_MODULES = Set.of("controlplane", "e2e", "kubectl");
+
   private static final Tool GO = new Tool("go", "clients that are built with it");
 
   private static final Duration BUILT_WITHIN = Duration.ofMinutes(15);
@@ -250,7 +256,9 @@ public final class GoProgram {
 
   private Path listed(String template) throws Exception {
     GO.require();
-    List<String> command = List.of("go", "list", "-f", template, sources);
+    List<String> command = new ArrayList<>(List.of("go", "list"));
+    command.addAll(releaseFlags());
+    command.addAll(List.of("-f", template, sources));
     ProcessResult ended = ProcessResult.of(command, moduleFolder(), Map.of(), "", BUILT_WITHIN);
     assertThat(ended.status()).as("%s: %s", command, ended.err()).isZero();
     return Path.of(ended.out().strip());
@@ -258,7 +266,7 @@ public final class GoProgram {
 
   /// The Kubernetes release whose client this is, such as `v1.36.3`: libraries count from 0.
   String release() throws IOException {
-    String modules = Files.readString(moduleFolder().resolve("go.mod"));
+    String modules = Files.readString(moduleFile());
     Matcher required =
         Pattern.compile(Pattern.quote(library) + " v0\\.(\\d+\\.\\d+)").matcher(modules);
     assertThat(required.find()).as("%s in go.mod of %s", library, module).isTrue();
@@ -270,11 +278,29 @@ public final class GoProgram {
   }
 
   private Path target() {
-    return ModulePaths.GO_PROGRAMS.resolve(name);
+    return ModulePaths.GO_PROGRAMS.resolve(otherRelease().orElse("")).resolve(name);
+  }
+
+  /// The minor version of Kubernetes that replaces the one in the module's own `go.mod`.
+  private Optional<String> otherRelease() {
+    return TestRun.current().kubernetes().filter(_ -> VERSIONED_MODULES.contains(module));
+  }
+
+  private Path moduleFile() {
+    return otherRelease()
+        .map(version -> ModulePaths.GO_SOURCES.resolve("versions").resolve(version + ".mod"))
+        .orElse(moduleFolder().resolve("go.mod"));
+  }
+
+  private List<String> releaseFlags() {
+    return otherRelease()
+        .map(version -> List.of("-modfile=" + moduleFile(), "-tags=kubernetes" + version))
+        .orElse(List.of());
   }
 
   private void build(Path target) throws Exception {
     List<String> command = new ArrayList<>(building);
+    command.addAll(releaseFlags());
     command.addAll(
         List.of("-trimpath", "-ldflags", versionFlags(), "-o", target.toString(), sources));
     ProcessResult ended =

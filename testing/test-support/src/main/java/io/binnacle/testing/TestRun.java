@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntPredicate;
 
 /**
- * The options of a test run: {@code -Dsuite}, {@code -Dseed}, {@code -Dduration} and {@code
- * -Donly}. Tests define no system properties of their own.
+ * The options of a test run: {@code -Dsuite}, {@code -Dseed}, {@code -Dduration}, {@code -Donly}
+ * and {@code -Dkubernetes}. Tests define no system properties of their own.
  */
 public final class TestRun {
   private final Properties options;
@@ -35,6 +35,11 @@ public final class TestRun {
   /** Returns {@code -Donly}: a regular expression for the names of the cases to run. */
   public String only() {
     return option("only").orElse(".*");
+  }
+
+  /** Returns {@code -Dkubernetes}: the minor version to test, if it is not Binnacle's default. */
+  public Optional<String> kubernetes() {
+    return option("kubernetes");
   }
 
   public boolean includes(String name) {

@@ -1,6 +1,8 @@
 package io.binnacle.settings.server;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.KubernetesApi;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.StartupManifests;
@@ -73,7 +75,13 @@ public final class ServerSettings {
         manifests,
         ResourceSettings.of(configuration),
         TlsSettings.of(configuration),
-        BuiltInApis.defaults());
+        kubernetes(configuration));
+  }
+
+  private static KubernetesApi kubernetes(Configuration configuration) throws SpiException {
+    String version = configuration.text(Setting.KUBERNETES_VERSION);
+    return BuiltInApis.of(
+        (version.isEmpty() ? KubernetesRelease.DEFAULT : KubernetesRelease.of(version)).defaults());
   }
 
   /// Checks that the settings fit each other and this machine.
@@ -91,7 +99,7 @@ public final class ServerSettings {
     // Without manifests, startup need not wait here until another thread has loaded the kinds.
     return paths.isEmpty()
         ? StartupManifests.NONE
-        : StartupManifests.read(paths, BuiltInApis.defaults());
+        : StartupManifests.read(paths, kubernetes(configuration));
   }
 
   public static AdvertisedAddress advertisedAddress(Configuration configuration) {
