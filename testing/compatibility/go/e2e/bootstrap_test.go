@@ -2,5 +2,5 @@
 
 package e2e
 
-// Later releases have these specs in the package auth.
+// Later releases do not have these specs.
 import _ "k8s.io/kubernetes/test/e2e/lifecycle/bootstrap"
