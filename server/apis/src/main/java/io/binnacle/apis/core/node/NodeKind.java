@@ -65,7 +65,9 @@ public final class NodeKind {
             computed("core.v1.NodeStatus", NodeKind::withAllocatable))
         .gatedFields(
             GatedFields.of("DynamicKubeletConfig", "spec.configSource"),
-            GatedFields.of("DynamicKubeletConfig", "status.config"))
+            GatedFields.of("DynamicKubeletConfig", "status.config"),
+            GatedFields.of(
+                "InPlacePodVerticalScalingSchedulerPreemption", "spec.podPreemptionPolicy"))
         .metadataChecks("", AS_NEW, AS_CHANGED)
         .rules(new NodeRules())
         .warnings(KindWarnings.onCreateAndUpdate(NodeKind::checkNode))

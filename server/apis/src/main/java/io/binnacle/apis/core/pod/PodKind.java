@@ -86,7 +86,8 @@ public final class PodKind {
         .gatedFields(GatedPodFields.at("spec"))
         .gatedFields(
             GatedFields.of(
-                "DRANodeAllocatableResources", "status.nodeAllocatableResourceClaimStatuses"))
+                "DRANodeAllocatableResources", "status.nodeAllocatableResourceClaimStatuses"),
+            GatedFields.of("CSIVolumeHealth", "status.volumeHealth"))
         .metadataChecks("", AS_CHANGED, AS_NEW)
         .metadataChecks("ephemeralcontainers", AS_NEW)
         .metadataChecks("resize", AS_NEW)

@@ -2,25 +2,56 @@ package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apis.kind.GatedFields;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The fields of a pod specification that have feature gates.
 public final class GatedPodFields {
   private static final List<GatedFields> ALL =
       List.of(
-          GatedFields.of(
-              "ContainerStopSignals",
-              "containers.*.lifecycle?.stopSignal",
-              "initContainers.*.lifecycle?.stopSignal",
-              "ephemeralContainers.*.lifecycle?.stopSignal"),
+          inContainers("ContainerStopSignals", "lifecycle?.stopSignal"),
           GatedFields.of(
               "ClusterTrustBundleProjection", "volumes.*.projected.sources.*.clusterTrustBundle"),
           GatedFields.of("PodCertificateRequest", "volumes.*.projected.sources.*.podCertificate"),
-          GatedFields.of("GenericWorkload", "schedulingGroup"));
+          GatedFields.of("GenericWorkload", "schedulingGroup"),
+          GatedFields.of("EvictionRequestAPI", "evictionResponders"),
+          GatedFields.of("EmptyDirVolumeMode", "volumes.*.emptyDir.mode"),
+          GatedFields.of(
+                  "AtomicWriteVolumeUserFields",
+                  "configMap.defaultUser",
+                  "configMap.items.*.user",
+                  "downwardAPI.defaultUser",
+                  "downwardAPI.items.*.user",
+                  "secret.defaultUser",
+                  "secret.items.*.user",
+                  "projected.defaultUser",
+                  "projected.sources.*.*.user",
+                  "projected.sources.*.*.items.*.user")
+              .below("volumes.*"),
+          inContainers("VolumeBindMountOptions", "volumeMounts.*.bindMountOptions"),
+          inContainers(
+              "GRPCContainerProbeTLS",
+              "livenessProbe.grpc.mode",
+              "readinessProbe.grpc.mode",
+              "startupProbe.grpc.mode"),
+          inContainers(
+              "H2CContainerProbe",
+              "livenessProbe.httpGet.protocol",
+              "readinessProbe.httpGet.protocol",
+              "startupProbe.httpGet.protocol",
+              "lifecycle.*.httpGet.protocol"));
 
   private GatedPodFields() {}
 
   /// Returns the features for a kind that has its pod specification at a path.
   public static List<GatedFields> at(String podSpec) {
     return ALL.stream().map(feature -> feature.below(podSpec)).toList();
+  }
+
+  private static GatedFields inContainers(String gate, String... paths) {
+    return GatedFields.of(
+        gate,
+        Stream.of("containers", "initContainers", "ephemeralContainers")
+            .flatMap(list -> Stream.of(paths).map(path -> list + ".*." + path))
+            .toArray(String[]::new));
   }
 }

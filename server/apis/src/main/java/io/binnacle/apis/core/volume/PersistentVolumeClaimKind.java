@@ -8,6 +8,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.AnnotationWarnings;
@@ -30,6 +31,7 @@ public final class PersistentVolumeClaimKind {
         .defaults(
             constant("core.v1.PersistentVolumeClaimSpec", "volumeMode", "Filesystem"),
             constant("core.v1.PersistentVolumeClaimStatus", "phase", "Pending"))
+        .gatedFields(GatedFields.of("CSIVolumeHealth", "status.healthStatus"))
         .metadataChecks("", AS_CHANGED, AS_NEW)
         .rules(new PersistentVolumeClaimRules())
         .warnings(KindWarnings.onCreateAndUpdate(PersistentVolumeClaimKind::checkClaim))
