@@ -3,6 +3,7 @@ package io.binnacle.spi.controller;
 import io.binnacle.spi.ExtensionFactory;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 
@@ -31,6 +32,22 @@ public interface ControllerFactory<C extends Record> extends ExtensionFactory<C,
   ///
   /// @since 1.2
   default boolean isOnByDefault() {
+    return true;
+  }
+
+  /// Whether the controller has work in a control plane with this Kubernetes version, these feature
+  /// gates and these resources. If not, the server does not create it or its service account, and
+  /// accepts its name in `--controllers` without effect. Must always return the same for equal
+  /// features.
+  ///
+  /// ```java
+  /// public boolean appliesTo(KubernetesFeatures features) {
+  ///   return features.serves(new GroupVersionResource("batch", "v1", "jobs"));
+  /// }
+  /// ```
+  ///
+  /// @since 1.4
+  default boolean appliesTo(KubernetesFeatures features) {
     return true;
   }
 

@@ -4,9 +4,12 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerFactory;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.views.ResourceType;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The factory of a built-in controller.
 ///
@@ -14,6 +17,7 @@ import java.util.Optional;
 /// @param program the Kubernetes program that has this controller. Its name is that of the Lease,
 ///   so that the real program can take over, and that of the field manager
 /// @param serviceAccount the account in `kube-system` as which the controller acts
+/// @param requirement whether a control plane has what the controller needs
 public record BuiltInController<C extends Record>(
     String name,
     Class<C> configType,
@@ -22,7 +26,8 @@ public record BuiltInController<C extends Record>(
     Optional<String> program,
     String serviceAccount,
     String eventComponent,
-    boolean isOnByDefault)
+    boolean isOnByDefault,
+    Predicate<KubernetesFeatures> requirement)
     implements ControllerFactory<C> {
   public static final String KUBE_CONTROLLER_MANAGER = "kube-controller-manager";
 
@@ -46,7 +51,15 @@ public record BuiltInController<C extends Record>(
   public static <C extends Record> BuiltInController<C> of(
       String name, Class<C> settings, Creator<C> creator) {
     return new BuiltInController<>(
-        name, settings, creator, List.of(), Optional.of(KUBE_CONTROLLER_MANAGER), name, name, true);
+        name,
+        settings,
+        creator,
+        List.of(),
+        Optional.of(KUBE_CONTROLLER_MANAGER),
+        name,
+        name,
+        true,
+        _ -> true);
   }
 
   public static BuiltInController<NoSettings> of(String name, PlainCreator creator) {
@@ -57,7 +70,7 @@ public record BuiltInController<C extends Record>(
   public static <C extends Record> BuiltInController<C> optional(
       String name, Class<C> settings, Creator<C> creator) {
     return new BuiltInController<>(
-        name, settings, creator, List.of(), Optional.empty(), name, name, false);
+        name, settings, creator, List.of(), Optional.empty(), name, name, false, _ -> true);
   }
 
   public static BuiltInController<NoSettings> optional(String name, PlainCreator creator) {
@@ -73,7 +86,8 @@ public record BuiltInController<C extends Record>(
         program,
         serviceAccount,
         eventComponent,
-        isOnByDefault);
+        isOnByDefault,
+        requirement);
   }
 
   public BuiltInController<C> withProgram(String other) {
@@ -85,22 +99,71 @@ public record BuiltInController<C extends Record>(
         Optional.of(other),
         serviceAccount,
         eventComponent,
-        isOnByDefault);
+        isOnByDefault,
+        requirement);
   }
 
   public BuiltInController<C> withAccount(String account) {
     return new BuiltInController<>(
-        name, configType, creator, aliases, program, account, eventComponent, isOnByDefault);
+        name,
+        configType,
+        creator,
+        aliases,
+        program,
+        account,
+        eventComponent,
+        isOnByDefault,
+        requirement);
   }
 
   public BuiltInController<C> withEventComponent(String component) {
     return new BuiltInController<>(
-        name, configType, creator, aliases, program, serviceAccount, component, isOnByDefault);
+        name,
+        configType,
+        creator,
+        aliases,
+        program,
+        serviceAccount,
+        component,
+        isOnByDefault,
+        requirement);
   }
 
   public BuiltInController<C> disabledByDefault() {
     return new BuiltInController<>(
-        name, configType, creator, aliases, program, serviceAccount, eventComponent, false);
+        name,
+        configType,
+        creator,
+        aliases,
+        program,
+        serviceAccount,
+        eventComponent,
+        false,
+        requirement);
+  }
+
+  /// Returns a controller that runs only where a feature gate is enabled or a resource is served.
+  public BuiltInController<C> onlyIf(Predicate<KubernetesFeatures> condition) {
+    return new BuiltInController<>(
+        name,
+        configType,
+        creator,
+        aliases,
+        program,
+        serviceAccount,
+        eventComponent,
+        isOnByDefault,
+        requirement.and(condition));
+  }
+
+  /// Returns a controller that runs only where a built-in resource is served.
+  public BuiltInController<C> onlyIfServed(ResourceType<?> type) {
+    return onlyIf(features -> features.serves(type.resource()));
+  }
+
+  @Override
+  public boolean appliesTo(KubernetesFeatures features) {
+    return requirement.test(features);
   }
 
   @Override

@@ -58,11 +58,12 @@ final class ControllerManagerFactory {
               "the data was written by a release without controllers, so controllers are disabled;"
                   + " enable them with --controllers, --scheduler and --nodes");
     }
-    return choices.isEmpty()
+    List<EnabledController> controllers = enabledControllers(choices, dependencies.clients());
+    return controllers.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new ControllerManager(
-                enabledControllers(choices, dependencies.clients()),
+                controllers,
                 dependencies,
                 storage.leadership(),
                 storage.leadership().candidate(),
@@ -74,7 +75,8 @@ final class ControllerManagerFactory {
     List<EnabledController> controllers = new ArrayList<>();
     for (ExtensionChoice choice : choices) {
       if (plugins.factory(ExtensionPoint.CONTROLLERS, choice)
-          instanceof ControllerFactory<?> factory) {
+              instanceof ControllerFactory<?> factory
+          && factory.appliesTo(catalog.get().features())) {
         controllers.add(
             new EnabledController(
                 choice.name(),
