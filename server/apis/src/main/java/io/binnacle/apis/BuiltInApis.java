@@ -69,6 +69,7 @@ import io.binnacle.apis.storage.CsiStorageCapacityKind;
 import io.binnacle.apis.storage.StorageClassKind;
 import io.binnacle.apis.storage.VolumeAttachmentKind;
 import io.binnacle.apis.storage.VolumeAttributesClassKind;
+import io.binnacle.apis.storagemigration.StorageVersionMigrationKind;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.spi.model.KubernetesFeatures;
 import java.util.Collections;
@@ -203,6 +204,8 @@ public final class BuiltInApis {
         ResourceSliceKind.definition(),
         // flowcontrol.apiserver.k8s.io/v1
         FlowSchemaKind.definition(),
-        PriorityLevelConfigurationKind.definition());
+        PriorityLevelConfigurationKind.definition(),
+        // storagemigration.k8s.io/v1
+        StorageVersionMigrationKind.definition());
   }
 }

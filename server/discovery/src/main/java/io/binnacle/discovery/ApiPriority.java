@@ -35,7 +35,8 @@ public record ApiPriority(int group, int version) {
           Map.entry("node.k8s.io/v1", new ApiPriority(16300, 15)),
           Map.entry("discovery.k8s.io/v1", new ApiPriority(16200, 15)),
           Map.entry("resource.k8s.io/v1", new ApiPriority(16200, 21)),
-          Map.entry("flowcontrol.apiserver.k8s.io/v1", new ApiPriority(16100, 21)));
+          Map.entry("flowcontrol.apiserver.k8s.io/v1", new ApiPriority(16100, 21)),
+          Map.entry("storagemigration.k8s.io/v1", new ApiPriority(15800, 15)));
 
   /// Returns the priority of an API version that this server serves.
   public static ApiPriority ofLocal(String group, String version) {

@@ -27,18 +27,18 @@ class TableRowsTest {
   }
 
   private List<DynamicTest> rows(ObjectValue table) {
-    String resource = table.text("resource").orElseThrow();
-    TablePrinter printer =
-        (resource.equals("scale") ? WorkloadScale.PRINTER : Kinds.of(resource).printer()).get();
     return table.objects("rows").stream()
         .map(
-            row ->
-                DynamicTest.dynamicTest(
-                    row.text("name").orElseThrow(), () -> check(printer, table, row)))
+            row -> DynamicTest.dynamicTest(row.text("name").orElseThrow(), () -> check(table, row)))
         .toList();
   }
 
-  private static void check(TablePrinter printer, ObjectValue table, ObjectValue row) {
+  private static void check(ObjectValue table, ObjectValue row) {
+    String resource = table.text("resource").orElseThrow();
+    TablePrinter printer =
+        resource.equals("scale")
+            ? WorkloadScale.PRINTER.get()
+            : Kinds.of(FactTables.features(table, row), resource).printer().get();
     ObjectValue object = row.object("object").orElseThrow();
     ObjectValue metadata =
         ObjectValue.builder()
