@@ -1,6 +1,5 @@
 package io.binnacle.compatibility;
 
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Served;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
@@ -78,16 +78,21 @@ public final class CaseProgram {
   }
 
   void passes(Cases cases, List<String> arguments) throws Exception {
-    passes(cases, arguments, Map.of());
+    passes(cases, List.of(), arguments, Map.of());
   }
 
+  /// @param wrapper what the program's command starts with, if anything
   /// @param variables added to the program's environment
-  void passes(Cases cases, List<String> arguments, Map<String, String> variables) throws Exception {
+  void passes(
+      Cases cases, List<String> wrapper, List<String> arguments, Map<String, String> variables)
+      throws Exception {
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("PYTHONDONTWRITEBYTECODE", "1");
     tools.forEach(Tool::require);
     cases.pass(
-        Stream.concat(command().stream(), arguments.stream()).toList(), target(), environment);
+        Stream.of(wrapper, command(), arguments).flatMap(List::stream).toList(),
+        target(),
+        environment);
   }
 
   /// The command that runs another script beside the main one, with the same interpreter and

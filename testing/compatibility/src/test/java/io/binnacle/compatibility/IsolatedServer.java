@@ -56,16 +56,24 @@ final class IsolatedServer implements AutoCloseable {
     }
   }
 
+  /// Returns the start of a command that runs in the server's network.
+  List<String> inNetwork() {
+    String target = "--target=" + server.process().pid();
+    return List.of("nsenter", target, "--user", "--net", "--preserve-credentials");
+  }
+
+  Path kubeconfig() {
+    return folder.resolve("data/admin.kubeconfig");
+  }
+
   /// Runs a client in the server's network, as the administrator.
   ProcessResult run(GoProgram client, String input, String... arguments) throws Exception {
-    String target = "--target=" + server.process().pid();
-    List<String> command =
-        new ArrayList<>(List.of("nsenter", target, "--user", "--net", "--preserve-credentials"));
+    List<String> command = new ArrayList<>(inNetwork());
     command.add(client.path().toString());
     command.addAll(List.of(arguments));
     Map<String, String> environment =
         Map.of(
-            "KUBECONFIG", folder.resolve("data/admin.kubeconfig").toString(),
+            "KUBECONFIG", kubeconfig().toString(),
             "HOME", folder.toString());
     return ProcessResult.of(command, folder, environment, input, ENDS_WITHIN);
   }

@@ -1,6 +1,5 @@
 package io.binnacle.compatibility;
 
-import java.util.Map;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.distribution.server.Served;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,27 +28,34 @@ class PageIT {
 
   @TempDir private Path directory;
 
+  /// Chromium aborts its requests, even those to loopback, whenever a network interface gets or
+  /// loses an address. The fault tests cause that at any time, so this one has its own network.
   @Test
   @Tag(Tier.FULL)
   void theMainCasesPassOnOneServer() throws Exception {
-    run(Arrangement.alone("memory"), MAIN_CASES.size(), String.join("|", MAIN_CASES));
+    try (IsolatedServer server = IsolatedServer.start(directory, "--store=memory", "--nodes=2")) {
+      run(server.inNetwork(), server.kubeconfig(), MAIN_CASES.size(), String.join("|", MAIN_CASES));
+    }
   }
 
   @Test
   @Tag(Tier.LONG)
   @Tag(Suite.CLIENTS)
   void everyCasePassesOnAFollowerOfThree() throws Exception {
-    run(Arrangement.follower(), 19, "");
+    try (Served cluster =
+        Arrangement.follower().start(directory, "--nodes=2", "--controllers=*", "--scheduler")) {
+      run(List.of(), cluster.kubeconfig(), 19, "");
+    }
   }
 
   /// @param only a regular expression that selects cases by name
-  private void run(Arrangement servers, int fewest, String only) throws Exception {
+  private void run(List<String> wrapper, Path kubeconfig, int fewest, String only)
+      throws Exception {
     Map<String, String> variables =
         Map.of("KUBECTL", GoProgram.KUBECTL.path().toString(), "ONLY", only);
-    try (Served cluster = servers.start(directory, "--nodes=2", "--controllers=*", "--scheduler")) {
-      List<String> arguments = new ArrayList<>(List.of(cluster.kubeconfig().toString()));
-      arguments.addAll(JarServer.command());
-      CaseProgram.PAGE.passes(new Cases(fewest, Duration.ofMinutes(15)), arguments, variables);
-    }
+    List<String> arguments = new ArrayList<>(List.of(kubeconfig.toString()));
+    arguments.addAll(JarServer.command());
+    CaseProgram.PAGE.passes(
+        new Cases(fewest, Duration.ofMinutes(15)), wrapper, arguments, variables);
   }
 }
