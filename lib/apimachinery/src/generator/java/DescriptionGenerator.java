@@ -73,8 +73,9 @@ class DescriptionGenerator {
 
   private void describeStruct(List<String> lines) {
     String type = lines.getFirst().split(" ", -1)[1];
-    Optional<ApiModel> model = ApiModel.find(TypeName.parse(type));
-    describe(type, model.map(ApiModel::description).orElse(""), comments.ofType(type));
+    String source = lines.getFirst().contains(" since=") ? inClient(type) : type;
+    Optional<ApiModel> model = ApiModel.find(TypeName.parse(source));
+    describe(type, model.map(ApiModel::description).orElse(""), comments.ofType(source));
     for (String line : lines.subList(1, lines.size())) {
       String[] words = line.split("\t", -1);
       String field = words[0];
@@ -83,8 +84,17 @@ class DescriptionGenerator {
           TYPES_WITH_OWN_TEXT.contains(words[1])
               ? ""
               : model.map(found -> found.description(field)).orElse(""),
-          comments.ofField(declaringType(type, words), field));
+          comments.ofField(declaringType(source, words), field));
     }
+  }
+
+  /// A type that became stable after the client's release has the texts of its last beta version.
+  private static String inClient(String type) {
+    return Stream.of(".v1.", ".v1beta2.", ".v1beta1.")
+        .map(version -> type.replace(".v1.", version))
+        .filter(name -> ApiModel.find(TypeName.parse(name)).isPresent())
+        .findFirst()
+        .orElse(type);
   }
 
   /// The comment of a field stands in the innermost embedded struct, which is in the same package.
