@@ -230,16 +230,25 @@ def read_cases(file: Path) -> list[JsonObject]:
         return [json.loads(line) for line in lines if line.strip()]
 
 
-def record(server: Connection, file: Path) -> None:
+def cases_of_version(file: Path, version: str) -> list[JsonObject]:
+    """Returns a file's cases, with those of the same name in a version's directory in their place."""
+    changed = file.parent / version / file.name
+    cases = read_cases(file) + (read_cases(changed) if version and changed.exists() else [])
+    return list({case["name"]: case for case in cases}.values())
+
+
+def record(server: Connection, file: Path, only_changed: bool) -> None:
     for case in read_cases(file):
-        print(json.dumps(run_case(server, case), separators=(",", ":")), flush=True)
+        recorded = run_case(server, case)
+        if not only_changed or recorded != case:
+            print(json.dumps(recorded, separators=(",", ":")), flush=True)
 
 
-def replay(server: Connection, files: list[Path], only: str, ignored: set[str], verbose: bool) -> bool:
+def replay(server: Connection, files: dict[Path, list[JsonObject]], only: str, ignored: set[str], verbose: bool) -> bool:
     """Returns whether every selected case passed."""
     passed = failed = 0
-    for file in files:
-        for case in read_cases(file):
+    for file, cases in files.items():
+        for case in cases:
             if not re.search(only, case["name"]):
                 continue
             found = check_case(server, case, ignored)
@@ -261,16 +270,19 @@ def main() -> int:
     parser.add_argument("--ignore", default="", metavar="KEY,...", help="do not compare these keys, at any depth")
     parser.add_argument("--verbose", action="store_true", help="print every difference of a failing case")
     parser.add_argument("--record", type=Path, metavar="FILE", help="print FILE's cases with this server's responses")
+    parser.add_argument("--changed", action="store_true", help="with --record, omit cases whose responses are as in FILE")
+    parser.add_argument("--kubernetes", default="", metavar="VERSION", help="expect the responses of this later version")
     parser.add_argument("files", nargs="*", type=Path, help="case files (default: all in this script's directory)")
     options = parser.parse_args()
 
     server = Connection(options.kubeconfig)
     if options.record:
-        record(server, options.record)
+        record(server, options.record, options.changed)
         return 0
     files = options.files or sorted(Path(__file__).resolve().parent.glob("*.jsonl"))
     ignored = set(options.ignore.split(",")) - {""}
-    return 0 if replay(server, files, options.only, ignored, options.verbose) else 1
+    cases = {file: cases_of_version(file, options.kubernetes) for file in files}
+    return 0 if replay(server, cases, options.only, ignored, options.verbose) else 1
 
 
 if __name__ == "__main__":

@@ -12,7 +12,6 @@ here=$(dirname "$(readlink -f "$0")")
 cache=$(realpath --canonicalize-missing "$1") group=$2
 
 LIBRARIES=usr/lib/x86_64-linux-gnu
-TEST_IMAGES=registry.k8s.io/e2e-test-images
 
 # unpack PACKAGE...: also unpacks the dependencies that this machine lacks.
 unpack() {
@@ -65,6 +64,13 @@ kubeadm_image() {
   kubeadm config images list --kubernetes-version "$(kubeadm version --output short)" | grep "/$1:"
 }
 
+# spec_image KEY: prints the name under which the specs in $sources expect an image.
+spec_image() {
+  sed --quiet --regexp-extended 's|PromoterE2eRegistry, "|&e2e-test-images/|
+    s|^\tconfigs\['"$1"'\] = Config\{list\.\w+, "(.+)", "(.+)"\}$|registry.k8s.io/\1:\2|p' \
+    "$sources/test/utils/image/manifest.go" | grep .
+}
+
 prepare_cluster() {
   local root=$out/root busybox=$out/busybox applet program
   unpack containerd runc containernetworking-plugins busybox-static iptables conntrack haproxy
@@ -111,7 +117,7 @@ prepare_specs() {
   add /bin/bash
   rm bin/sh
   gcc -static -Os -o bin/sh "$here/sh.c"
-  image $TEST_IMAGES/busybox:1.37.0-1 '"Cmd": ["sh"]'
+  image "$(spec_image BusyBox)" '"Cmd": ["sh"]'
 
   from "$busybox" tools
   add /bin/bash
@@ -125,7 +131,7 @@ prepare_specs() {
   # The shell of Debian's busybox prefers its own applets to the PATH, and its nc lacks options.
   ln -sf /usr/local/bin/dash bin/sh
   echo 'hosts: files dns' > etc/nsswitch.conf
-  image $TEST_IMAGES/glibc-dns-testing:2.0.0 '"Cmd": ["sh"]'
+  image "$(spec_image GlibcDnsTesting)" '"Cmd": ["sh"]'
 
   from "$out/files/tools" agnhost
   add agnhost
@@ -134,10 +140,10 @@ prepare_specs() {
   cp -L "$(command -v coredns)" .
   mkdir uploads
   install -m 644 "$sources"/test/images/{agnhost/porter/localhost.{crt,key},nautilus/html/data.json} .
-  image $TEST_IMAGES/agnhost:2.63.0 '"Entrypoint": ["/agnhost"], "Cmd": ["pause"]'
+  image "$(spec_image Agnhost)" '"Entrypoint": ["/agnhost"], "Cmd": ["pause"]'
   # The label gives the image another ID.
-  image $TEST_IMAGES/agnhost:2.55 '"Entrypoint": ["/agnhost"], "Cmd": ["pause"], "Labels": {"older": "true"}'
-  image $TEST_IMAGES/nautilus:1.8 '"Entrypoint": ["/agnhost"], "Cmd": ["test-webserver"]'
+  image "$(spec_image AgnhostPrev)" '"Entrypoint": ["/agnhost"], "Cmd": ["pause"], "Labels": {"older": "true"}'
+  image "$(spec_image Nautilus)" '"Entrypoint": ["/agnhost"], "Cmd": ["test-webserver"]'
 
   from "$busybox" nginx
   add "$root/usr/sbin/nginx"
@@ -145,20 +151,20 @@ prepare_specs() {
   echo 'Welcome to nginx!' > usr/share/nginx/html/index.html
   echo 'root:x:0:' > etc/group
   echo 'daemon off; user root; events {} http { server { listen 80; root /usr/share/nginx/html; } }' > etc/nginx/nginx.conf
-  image $TEST_IMAGES/nginx:1.15-4 '"Cmd": ["nginx"]'
+  image "$(spec_image Nginx)" '"Cmd": ["nginx"]'
 
   from "$busybox" etcd
   add etcd
-  image registry.k8s.io/etcd:3.6.8-0 '"Cmd": ["etcd"]'
+  image "$(spec_image Etcd)" '"Cmd": ["etcd"]'
 
   from "$busybox" sample-apiserver
   add sample-apiserver
-  image $TEST_IMAGES/sample-apiserver:1.29.2 '"Entrypoint": ["sample-apiserver"]'
+  image "$(spec_image APIServer)" '"Entrypoint": ["sample-apiserver"]'
 
   from "$busybox" nonewprivs
   add nonewprivs nnp
   chmod +s usr/local/bin/nnp
-  image $TEST_IMAGES/nonewprivs:1.4 '"Cmd": ["nnp"]'
+  image "$(spec_image Nonewprivs)" '"Cmd": ["nnp"]'
 }
 
 prepare_operators() {

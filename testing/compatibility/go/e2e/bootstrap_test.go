@@ -1,4 +1,4 @@
-//go:build !kubernetes1.37
+//go:build !otherrelease
 
 package e2e
 

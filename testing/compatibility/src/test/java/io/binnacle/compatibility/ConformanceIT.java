@@ -24,9 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Tier.LONG)
 @Tag(Suite.CONFORMANCE)
 class ConformanceIT {
-  /// The number of entries in Kubernetes' `test/conformance/testdata/conformance.yaml`.
-  private static final int CONFORMANCE_SPECS = 446;
-
   private static final Pattern LISTED_SPEC =
       Pattern.compile("(?m)^ +\\S+:\\d+: (.*\\[Conformance].*)$");
 
@@ -94,7 +91,18 @@ class ConformanceIT {
         Files.readAllLines(RealNodes.SCRIPTS.resolve("cannot-run.txt")).stream()
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))
             .toList();
-    assertThat(all).as(listed.err()).hasSize(CONFORMANCE_SPECS).containsAll(cannotRun);
-    return all.stream().filter(name -> !cannotRun.contains(name)).toList();
+    List<String> runnable =
+        all.stream().filter(name -> cannotRun.stream().noneMatch(name::startsWith)).toList();
+    assertThat(all).as(listed.err()).hasSize(publishedSpecs());
+    assertThat(runnable).as("specs without %s", cannotRun).hasSize(all.size() - cannotRun.size());
+    return runnable;
+  }
+
+  /// Counts the entries in Kubernetes' own list of the Conformance specs.
+  private static int publishedSpecs() throws Exception {
+    Path list =
+        GoProgram.AGNHOST.sourceRoot().resolve("test/conformance/testdata/conformance.yaml");
+    return (int)
+        Files.readAllLines(list).stream().filter(line -> line.startsWith("- testname:")).count();
   }
 }

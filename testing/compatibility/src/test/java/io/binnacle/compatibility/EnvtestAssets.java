@@ -49,6 +49,7 @@ record EnvtestAssets(String name, Path folder) {
   ProcessResult run(Path directory, List<String> command, Map<String, String> variables)
       throws Exception {
     Map<String, String> environment = new HashMap<>(variables);
+    environment.putAll(JarServer.versionUnderTest());
     environment.put("KUBEBUILDER_ASSETS", folder.toString());
     environment.put("KUBEBUILDER_CONTROLPLANE_START_TIMEOUT", STARTS_WITHIN);
     return ProcessResult.of(command, directory, environment, "", ENDS_WITHIN);

@@ -294,7 +294,7 @@ public final class GoProgram {
 
   private List<String> releaseFlags() {
     return otherRelease()
-        .map(version -> List.of("-modfile=" + moduleFile(), "-tags=kubernetes" + version))
+        .map(_ -> List.of("-modfile=" + moduleFile(), "-tags=otherrelease"))
         .orElse(List.of());
   }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 /// A script of Bash with a network and processes of its own: the ports that it names are free,
 /// other hosts are out of reach, and no process outlives it.
 ///
-/// @param environment all the variables that it gets
+/// @param environment all the variables that it gets, apart from the Kubernetes version
 record IsolatedScript(Path file, Map<String, String> environment) {
   private static final List<String> IN_OWN_NAMESPACES =
       List.of("unshare", "--net", "--pid", "--mount-proc", "--kill-child");
@@ -33,6 +33,7 @@ record IsolatedScript(Path file, Map<String, String> environment) {
       command.add("--map-root-user");
     }
     command.addAll(List.of("env", "--ignore-environment"));
+    JarServer.versionUnderTest().forEach((name, value) -> command.add(name + "=" + value));
     environment.forEach((name, value) -> command.add(name + "=" + value));
     command.addAll(List.of("bash", file.toString()));
     command.addAll(arguments);

@@ -1,5 +1,6 @@
 package io.binnacle.compatibility;
 
+import io.binnacle.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,9 @@ record SpecResults(Path directory) {
 
   /// Returns the results with this name, which outlast a run of the tests.
   static SpecResults named(String name) {
-    return new SpecResults(ModulePaths.GO_PROGRAMS.resolveSibling("specs").resolve(name));
+    String version = TestRun.current().kubernetes().orElse("");
+    return new SpecResults(
+        ModulePaths.GO_PROGRAMS.resolveSibling("specs").resolve(version).resolve(name));
   }
 
   /// Returns the state of each spec that has finished, by the spec's name.
