@@ -108,7 +108,8 @@ public final class ListRendering {
     if (page.objects().isEmpty()) {
       return rendering.value(format, 200, empty);
     }
-    UnaryOperator<ObjectValue> printer = tables.rowPrinter(target, format);
+    UnaryOperator<ObjectValue> printer =
+        tables.rowPrinter(target, format, page.objects().stream().map(ObjectVersion::value));
     boolean includesMetadata = TableRendering.includesMetadata(target);
     Function<ObjectVersion, List<byte[]>> jsonRow =
         object -> {

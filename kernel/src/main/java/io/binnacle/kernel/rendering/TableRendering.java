@@ -17,6 +17,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Makes `meta.k8s.io Table` objects. Rows are not cached, since they contain the ages of the
 /// objects. Thread-safe.
@@ -40,10 +41,11 @@ public final class TableRendering {
     return table(target, format, metadata, /* columns= */ true, List.of(), includeObject(target));
   }
 
-  /// Returns a function from an object to its row. Ages count until now, so an object always gets
-  /// the same row.
-  UnaryOperator<ObjectValue> rowPrinter(RequestTarget target, OutputFormat format) {
-    TablePrinter printer = printerOf(target);
+  /// Returns a function from an item of a list to its row. Ages count until now, so an object
+  /// always gets the same row.
+  UnaryOperator<ObjectValue> rowPrinter(
+      RequestTarget target, OutputFormat format, Stream<ObjectValue> items) {
+    TablePrinter printer = printerOf(target).inList(items);
     IncludeObject include = includeObject(target);
     Instant now = clock.instant();
     return object -> row(printer, format, shown(target, include, object), include, now);

@@ -2,6 +2,7 @@ package io.binnacle.kernel.strategy;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ObjectValue;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,6 +21,11 @@ public interface Strategy {
   /// Returns why upstream could not convert the object to its internal version; empty if it could.
   default Optional<String> conversionError(ObjectValue object) {
     return Optional.empty();
+  }
+
+  /// Sets the defaults that depend on the time of the request, alongside the other defaults.
+  default ObjectValue withTimeDefaults(ObjectValue object, Instant now) {
+    return object;
   }
 
   /// Normalizes a submitted object whose defaults are set, as upstream's conversion to the internal

@@ -360,7 +360,9 @@ public final class WriteSteps {
     admission.validate(request, target.request());
   }
 
-  private static ObjectValue applyDefaults(WriteRequest write, ObjectValue object) {
+  private static ObjectValue applyDefaults(WriteRequest write, ObjectValue submitted) {
+    ObjectValue object =
+        write.target().strategy().withTimeDefaults(submitted, write.context().now());
     ServedResource resource = write.resource();
     OmittedEmptyFields emptyFields = write.submitted().emptyFields();
     if (emptyFields.isEmpty()) {

@@ -59,6 +59,7 @@ import io.binnacle.apis.rbac.ClusterRoleKind;
 import io.binnacle.apis.rbac.RoleBindingKind;
 import io.binnacle.apis.rbac.RoleKind;
 import io.binnacle.apis.resource.DeviceClassKind;
+import io.binnacle.apis.resource.DeviceTaintRuleKind;
 import io.binnacle.apis.resource.ResourceClaimKind;
 import io.binnacle.apis.resource.ResourceClaimTemplateKind;
 import io.binnacle.apis.resource.ResourceSliceKind;
@@ -174,10 +175,10 @@ public final class BuiltInApis {
         RoleBindingKind.definition(),
         RoleKind.definition(),
         // storage.k8s.io/v1
-        CsiDriverKind.definition(),
+        CsiDriverKind.definition(features),
         CsiNodeKind.definition(features),
         CsiStorageCapacityKind.definition(),
-        StorageClassKind.definition(),
+        StorageClassKind.definition(features),
         VolumeAttachmentKind.definition(),
         VolumeAttributesClassKind.definition(),
         // admissionregistration.k8s.io/v1
@@ -199,9 +200,10 @@ public final class BuiltInApis {
         EndpointSliceKind.definition(),
         // resource.k8s.io/v1
         DeviceClassKind.definition(),
+        DeviceTaintRuleKind.definition(),
         ResourceClaimKind.definition(),
         ResourceClaimTemplateKind.definition(),
-        ResourceSliceKind.definition(),
+        ResourceSliceKind.definition(features),
         // flowcontrol.apiserver.k8s.io/v1
         FlowSchemaKind.definition(),
         PriorityLevelConfigurationKind.definition(),

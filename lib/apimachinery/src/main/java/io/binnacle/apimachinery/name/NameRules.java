@@ -38,6 +38,8 @@ public final class NameRules {
   private static final Pattern SUBDOMAIN_PATTERN =
       Pattern.compile(DNS_LABEL + "(\\." + DNS_LABEL + ")*+");
 
+  private static final Pattern CASELESS_SUBDOMAIN_PATTERN =
+      Pattern.compile(SUBDOMAIN_PATTERN.pattern(), Pattern.CASE_INSENSITIVE);
   private static final Pattern DNS_1035_PATTERN = Pattern.compile(DNS_1035);
   private static final Pattern NAME_PART_PATTERN = Pattern.compile(NAME_PART);
 
@@ -49,8 +51,17 @@ public final class NameRules {
 
   /// Validates a DNS label (RFC 1123).
   public static List<String> dnsLabel(String name) {
+    return label(name, CHARACTERS);
+  }
+
+  /// Does the same as [#dnsLabel], but gives the length in bytes, as declarative validation does.
+  public static List<String> declaredLabel(String name) {
+    return label(name, BYTES);
+  }
+
+  private static List<String> label(String name, String unit) {
     List<String> errors = new ArrayList<>();
-    checkLength(name, LONGEST_DNS_LABEL, "", CHARACTERS, errors);
+    checkLength(name, LONGEST_DNS_LABEL, "", unit, errors);
     if (!DNS_LABEL_PATTERN.matcher(name).matches()) {
       errors.add(
           SUBDOMAIN_PATTERN.matcher(name).matches()
@@ -73,6 +84,21 @@ public final class NameRules {
   /// Validates a DNS subdomain with the message of declarative validation (`+k8s:format`).
   public static List<String> declaredSubdomain(String name) {
     return subdomain(name, BYTES);
+  }
+
+  /// Does the same as [#declaredSubdomain], but allows uppercase letters.
+  public static List<String> declaredCaselessSubdomain(String name) {
+    List<String> errors = new ArrayList<>();
+    checkLength(name, LONGEST_SUBDOMAIN, "", BYTES, errors);
+    if (!CASELESS_SUBDOMAIN_PATTERN.matcher(name).matches()) {
+      errors.add(
+          ruleMessage(
+              "an RFC 1123 subdomain must consist of alphanumeric characters, '-' or '.', and must"
+                  + " start and end with an alphanumeric character",
+              SUBDOMAIN,
+              "Example.com"));
+    }
+    return errors;
   }
 
   private static List<String> subdomain(String name, String unit) {

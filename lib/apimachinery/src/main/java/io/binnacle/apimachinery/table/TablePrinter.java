@@ -6,6 +6,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Prints objects of one kind as rows of a Table.
 ///
@@ -14,6 +15,11 @@ import java.util.List;
 public record TablePrinter(List<Column> columns, CellPrinter cellPrinter) {
   public TablePrinter {
     columns = List.copyOf(columns);
+  }
+
+  /// Returns the printer for the items of one list.
+  public TablePrinter inList(Stream<ObjectValue> items) {
+    return new TablePrinter(columns, cellPrinter.inList(items));
   }
 
   /// Makes a Table of one object.

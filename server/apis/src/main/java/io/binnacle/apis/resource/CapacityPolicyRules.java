@@ -5,6 +5,8 @@ import static io.binnacle.apis.resource.DeviceRules.quantity;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.model.Quantity;
+import io.binnacle.spi.value.Value;
+import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
@@ -80,27 +82,65 @@ final class CapacityPolicyRules {
       return;
     }
     checkAtMost(minField, min.get(), capacity, "min is larger than capacity value: ");
+    boolean since137 = range.features().version().isAtLeast(1, 37);
+    ValidatedField defaultField = range.field("default");
     if (defaultValue.compareTo(min.get()) < 0) {
-      minField.reportInvalid(
-          "default is less than min: " + min.get(), FieldError.quote(defaultValue.toString()));
+      (since137 ? defaultField : minField)
+          .reportInvalid(
+              "default is less than min: " + min.get(), FieldError.quote(defaultValue.toString()));
     }
     ValidatedField maxField = range.field("max");
     Optional<Quantity> max = quantity(maxField);
     if (max.isPresent()) {
       checkAtMost(maxField, min.get(), max.get(), "min is larger than max: ");
       checkAtMost(maxField, max.get(), capacity, "max is larger than capacity value: ");
-      checkAtMost(maxField, defaultValue, max.get(), "default is more than max: ");
+      checkAtMost(
+          since137 ? defaultField : maxField,
+          defaultValue,
+          max.get(),
+          "default is more than max: ");
     }
+    if (range.field("step").isPresent()) {
+      checkStep(range, defaultValue, min.get(), capacity);
+    }
+  }
+
+  private static void checkStep(
+      ValidatedField range, Quantity defaultValue, Quantity min, Quantity capacity) {
+    boolean since137 = range.features().version().isAtLeast(1, 37);
     ValidatedField step = range.field("step");
-    Optional<Quantity> stepSize = quantity(step);
-    if (stepSize.isPresent()) {
-      Quantity next = min.get().plus(stepSize.get());
-      if (next.compareTo(capacity) > 0) {
-        step.reportInvalid("one step " + next + " is larger than capacity value: " + capacity);
-      }
-      checkMultiple(step, defaultValue, min.get(), stepSize.get());
-      max.ifPresent(quantity -> checkMultiple(step, quantity, min.get(), stepSize.get()));
+    Quantity size = quantityOrZero(step);
+    if (since137 && size.compareTo(Quantity.ZERO) <= 0) {
+      step.reportInvalid("must be greater than zero", FieldError.quote(size.toString()));
+      return;
     }
+    Quantity next = min.plus(size);
+    if (next.compareTo(capacity) > 0) {
+      step.reportInvalid("one step " + next + " is larger than capacity value: " + capacity);
+    }
+    if (since137
+        && !requireIntegerRange(range.withField("default", Value.of(defaultValue.toString())))) {
+      return;
+    }
+    checkMultiple(step, defaultValue, min, size);
+    quantity(range.field("max")).ifPresent(max -> checkMultiple(step, max, min, size));
+  }
+
+  /// Checks that the quantities of a range are from 0 to the largest `long`, and returns whether
+  /// they are.
+  private static boolean requireIntegerRange(ValidatedField range) {
+    boolean valid = true;
+    for (String member : List.of("default", "min", "max", "step")) {
+      BigDecimal amount = quantityOrZero(range.field(member)).amount();
+      if (amount.signum() < 0) {
+        range.field(member).reportInvalid("must be greater than or equal to 0");
+        valid = false;
+      } else if (amount.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+        range.field(member).reportInvalid("must not be larger than " + Long.MAX_VALUE);
+        valid = false;
+      }
+    }
+    return valid;
   }
 
   private static void checkAtMost(

@@ -11,7 +11,9 @@ import java.util.regex.Pattern;
 
 /// Validates the names of pools, devices and attributes, and the IDs of device shares.
 final class DeviceNameRules {
-  private static final int MAX_POOL_LENGTH = 253;
+  static final int MAX_POOL_LENGTH = 253;
+  static final String NOT_FULLY_QUALIFIED =
+      "a fully qualified name must be a domain and a name separated by a slash";
   private static final int MAX_IDENTIFIER_LENGTH = 32;
   private static final String IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]*";
   private static final Pattern IDENTIFIER_PATTERN = Pattern.compile(IDENTIFIER);
@@ -66,13 +68,11 @@ final class DeviceNameRules {
   static void checkFullyQualified(ValidatedField name) {
     checkQualified(name.text(), name);
     if (!name.text().contains("/")) {
-      name.reportInvalid(
-          "a fully qualified name must be a domain and a name separated by a slash",
-          name.jsonText());
+      name.reportInvalid(NOT_FULLY_QUALIFIED, name.jsonText());
     }
   }
 
-  private static void checkIdentifier(String name, ValidatedField reported) {
+  static void checkIdentifier(String name, ValidatedField reported) {
     if (NameRules.bytes(name) > MAX_IDENTIFIER_LENGTH) {
       reported.reportTooLong(MAX_IDENTIFIER_LENGTH);
     }

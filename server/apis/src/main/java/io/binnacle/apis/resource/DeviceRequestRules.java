@@ -18,9 +18,9 @@ import java.util.Set;
 final class DeviceRequestRules {
   static final int MAX_REQUESTS = 32;
   static final int MAX_CONFIGURATIONS = 32;
-  private static final int MAX_CONSTRAINTS = 32;
-  private static final int MAX_ALTERNATIVES = 8;
-  private static final int MAX_SELECTORS = 32;
+  static final int MAX_CONSTRAINTS = 32;
+  static final int MAX_ALTERNATIVES = 8;
+  static final int MAX_SELECTORS = 32;
   private static final int MAX_EXPRESSION_BYTES = 10 * 1024;
   private static final long MAX_SELECTOR_COST = 1_000_000;
   private static final Set<String> RESULT_TYPES = Set.of("bool", "google.protobuf.Any");
@@ -142,7 +142,7 @@ final class DeviceRequestRules {
     }
   }
 
-  private static void checkToleration(ValidatedField toleration) {
+  static void checkToleration(ValidatedField toleration) {
     if (!toleration.field("key").isEmpty()) {
       DeviceNameRules.checkKey(toleration.field("key"));
     }

@@ -22,7 +22,7 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
   private static final int MAX_ATTRIBUTES = 32;
   private static final int MAX_VALUES = 48;
   private static final int MAX_TAINTS = 16;
-  private static final int MAX_CONSUMPTIONS = 2;
+  static final int MAX_CONSUMPTIONS = 2;
   private static final int MAX_SHOWN_KEY_LENGTH = 96;
   private static final int MAX_VALUE_BYTES = 64;
   private static final String ONE_NODE_SELECTION =
@@ -70,12 +70,16 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
       DeviceNameRules.checkQualified(name, attributes);
       checkAttribute(entry(attributes, name));
     }
-    boolean shared = device.field("allowMultipleAllocations").isTrue();
-    for (String name : new TreeSet<>(capacity.keys())) {
-      DeviceNameRules.checkQualified(name, capacity);
-      checkCapacity(entry(capacity, name), shared);
+    if (!device.features().version().isAtLeast(1, 37) || !isUnchanged(device, "capacity")) {
+      boolean shared = device.field("allowMultipleAllocations").isTrue();
+      for (String name : new TreeSet<>(capacity.keys())) {
+        DeviceNameRules.checkQualified(name, capacity);
+        checkCapacity(entry(capacity, name), shared);
+      }
     }
-    checkTaints(device);
+    if (!isUnchanged(device, "taints")) {
+      LimitedListRules.checkItems(device.field("taints"), MAX_TAINTS, DeviceRules::checkTaint);
+    }
     LimitedListRules.checkUniqueItems(
         device.field("consumesCounters"),
         MAX_CONSUMPTIONS,
@@ -167,26 +171,24 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
     return part.isPresent() ? Quantity.parse(part.text()) : Optional.empty();
   }
 
-  /// Validates the taints of a device, unless they are those of the stored one.
-  private void checkTaints(ValidatedField device) {
-    ValidatedField taints = device.field("taints");
-    Optional<ValidatedField> before =
-        old.items().stream()
-            .filter(d -> d.field("name").is(device.field("name").text()))
-            .findFirst();
-    if (before.isPresent() && before.get().field("taints").value().equals(taints.value())) {
-      return;
-    }
-    LimitedListRules.checkItems(
-        taints,
-        MAX_TAINTS,
-        taint -> {
-          DeviceNameRules.checkKey(taint.field("key"));
-          if (!taint.field("value").isEmpty()) {
-            DeviceNameRules.checkValue(taint.field("value"));
-          }
-          taint.field("effect").checkRequiredEnum(ResourceSliceRules.EFFECTS);
-        });
+  /// Returns whether a field of a device is that of the stored device with the same name.
+  private boolean isUnchanged(ValidatedField device, String member) {
+    return old.items().stream()
+        .filter(stored -> stored.field("name").is(device.field("name").text()))
+        .findFirst()
+        .filter(stored -> stored.field(member).value().equals(device.field(member).value()))
+        .isPresent();
+  }
+
+  private static void checkTaint(ValidatedField taint) {
+    checkTaintLabel(taint);
+    taint.field("effect").checkRequiredEnum(ResourceSliceRules.EFFECTS);
+  }
+
+  /// Validates the key and the value of a taint.
+  static void checkTaintLabel(ValidatedField taint) {
+    DeviceNameRules.checkKey(taint.field("key"));
+    taint.field("value").checkIfNotEmpty(NameRules::labelValue);
   }
 
   private void checkNodeSelection(ValidatedField device) {

@@ -1,5 +1,6 @@
 package io.binnacle.apis.resource;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.GoNodeSelector;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.spi.value.ObjectValue;
@@ -16,11 +17,13 @@ final class GoResourceClaim {
   private GoResourceClaim() {}
 
   /// Converts the specification of a claim.
-  static ObjectValue claimSpec(ObjectValue spec) {
+  static ObjectValue claimSpec(ValidatedField field) {
+    ObjectValue spec = field.shownObject();
+    String newFields = field.features().version().isAtLeast(1, 37) ? ",derivedAttributes?" : "";
     ObjectValue devices =
         GoStruct.of(
             spec.object("devices").orElse(ObjectValue.empty()), "requests?,constraints?,config?");
-    devices = GoStruct.convertItems(devices, "Requests", GoResourceClaim::request);
+    devices = GoStruct.convertItems(devices, "Requests", r -> request(r, newFields));
     devices =
         GoStruct.convertItems(
             devices,
@@ -31,10 +34,12 @@ final class GoResourceClaim {
     return ObjectValue.of("Devices", devices);
   }
 
-  private static ObjectValue request(ObjectValue request) {
+  private static ObjectValue request(ObjectValue request, String newFields) {
     ObjectValue struct = GoStruct.of(request, "name,exactly?,firstAvailable?");
-    struct = GoStruct.convertMember(struct, "Exactly", r -> deviceRequest(r, EXACT_REQUEST));
-    return GoStruct.convertItems(struct, "FirstAvailable", r -> deviceRequest(r, SUBREQUEST));
+    struct =
+        GoStruct.convertMember(struct, "Exactly", r -> deviceRequest(r, EXACT_REQUEST + newFields));
+    return GoStruct.convertItems(
+        struct, "FirstAvailable", r -> deviceRequest(r, SUBREQUEST + newFields));
   }
 
   private static ObjectValue deviceRequest(ObjectValue deviceRequest, String fields) {

@@ -8,8 +8,10 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
@@ -20,6 +22,13 @@ import java.util.List;
 
 /// The kind ResourceClaim of `resource.k8s.io/v1`.
 public final class ResourceClaimKind {
+  /// The paths begin in the specification of a claim.
+  static final GatedFields DERIVED_ATTRIBUTES =
+      GatedFields.of(
+          "DRADerivedAttributes",
+          "devices.requests.*.exactly.derivedAttributes",
+          "devices.requests.*.firstAvailable.*.derivedAttributes");
+
   private ResourceClaimKind() {}
 
   public static KindBuilder definition() {
@@ -39,7 +48,12 @@ public final class ResourceClaimKind {
             computed("resource.v1.ExactDeviceRequest", ResourceClaimKind::withDeviceCount),
             computed("resource.v1.DeviceSubRequest", ResourceClaimKind::withDeviceCount))
         .metadataChecks("", AS_NEW, AS_CHANGED)
-        .rules(new ResourceClaimRules())
+        .gatedFields(
+            DERIVED_ATTRIBUTES.below("spec"),
+            GatedFields.of(
+                "DRAOptionalNodeOperations",
+                "status.allocation.devices.results.*.skipNodeOperations"))
+        .rules(new TaggedRules(new ResourceClaimRules(), DeviceTags::checkClaim))
         .table(ResourceClaimKind.class, ResourceClaimKind::cells);
   }
 

@@ -17,8 +17,7 @@ final class ResourceClaimRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField spec = object.field("spec");
     if (!spec.object().equals(old.object("spec").orElse(ObjectValue.empty()))) {
-      spec.withValue(GoResourceClaim.claimSpec(spec.shownObject()))
-          .reportInvalid("field is immutable");
+      spec.withValue(GoResourceClaim.claimSpec(spec)).reportInvalid("field is immutable");
     }
   }
 

@@ -18,11 +18,11 @@ import java.util.Set;
 /// Validates the status of a ResourceClaim: its allocation, its consumers, and the status of its
 /// devices.
 final class ResourceClaimStatusRules {
-  private static final int MAX_CONSUMERS = 256;
-  private static final int MAX_RESULTS = 32;
+  static final int MAX_CONSUMERS = 256;
+  static final int MAX_RESULTS = 32;
   private static final int MAX_CONDITIONS = 8;
-  private static final int MAX_ADDRESSES = 16;
-  private static final int MAX_BINDING_CONDITIONS = 4;
+  static final int MAX_ADDRESSES = 16;
+  static final int MAX_BINDING_CONDITIONS = 4;
   private static final int MAX_DATA_BYTES = 10 * 1024;
   private static final int MAX_INTERFACE_NAME_BYTES = 256;
   private static final int MAX_HARDWARE_ADDRESS_BYTES = 128;
@@ -109,9 +109,13 @@ final class ResourceClaimStatusRules {
     checkNetwork(device.field("networkData"));
   }
 
-  private static void checkNetwork(ValidatedField network) {
+  static void checkNetworkNames(ValidatedField network) {
     checkLength(network.field("interfaceName"), MAX_INTERFACE_NAME_BYTES);
     checkLength(network.field("hardwareAddress"), MAX_HARDWARE_ADDRESS_BYTES);
+  }
+
+  private static void checkNetwork(ValidatedField network) {
+    checkNetworkNames(network);
     LimitedListRules.checkUniqueItems(
         network.field("ips"),
         MAX_ADDRESSES,
@@ -161,6 +165,9 @@ final class ResourceClaimStatusRules {
     DeviceNameRules.checkPool(result.field("pool"));
     DeviceNameRules.checkLabel(result.field("device"));
     checkBindingConditions(result);
+    if (result.features().version().isAtLeast(1, 37)) {
+      result.field("tolerations").items().forEach(DeviceRequestRules::checkToleration);
+    }
     DeviceNameRules.checkShareId(result.field("shareID"));
   }
 

@@ -6,6 +6,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.kernel.strategy.KindTraits;
 import java.util.List;
 
@@ -22,7 +23,8 @@ public final class ResourceClaimTemplateKind {
                 new ResourceClaimStrategy(
                     traits, cluster, List.of("spec", "spec", "devices", "requests")))
         .metadataChecks("", AS_NEW, AS_CHANGED)
-        .rules(new ResourceClaimTemplateRules())
+        .gatedFields(ResourceClaimKind.DERIVED_ATTRIBUTES.below("spec.spec"))
+        .rules(new TaggedRules(new ResourceClaimTemplateRules(), DeviceTags::checkTemplate))
         .table(ResourceClaimTemplateKind.class, o -> row(o.name(), o.age()));
   }
 }

@@ -22,7 +22,7 @@ final class ResourceClaimTemplateRules implements KindRules {
       ObjectValue.Builder shown = ObjectValue.builder(); // Go inlines the metadata.
       ObjectValue metadata = spec.field("metadata").object();
       metadata.names().forEach(name -> shown.put(name, metadata.get(name).orElseThrow()));
-      Value claim = GoResourceClaim.claimSpec(spec.field("spec").shownObject());
+      Value claim = GoResourceClaim.claimSpec(spec.field("spec"));
       spec.withValue(shown.put("Spec", claim).build()).reportInvalid("field is immutable");
     }
   }

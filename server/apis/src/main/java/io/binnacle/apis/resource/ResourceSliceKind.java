@@ -10,9 +10,11 @@ import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -24,30 +26,43 @@ import java.util.Optional;
 public final class ResourceSliceKind {
   private ResourceSliceKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped("resource.k8s.io/v1", "ResourceSlice", "resourceslices")
         .traits(KindTraits.plain().withGeneration("spec").withDeletedObjectReturned())
         .strategy(ResourceSliceStrategy::new)
         .defaults(computed("resource.v1.Device", ResourceSliceKind::withAllocationMultipliers))
         .gatedFields(
             GatedFields.of(
-                "DRANodeAllocatableResources", "spec.devices.*.nodeAllocatableResourceMappings"),
+                "DRANodeAllocatableResources",
+                "spec.devices.*.nodeAllocatableResourceMappings",
+                "spec.devices.*.nodeAllocatableResources"),
+            GatedFields.of(
+                "DRADeviceCompatibilityGroups",
+                "spec.devices.*.consumesCounters.*.compatibilityGroups"),
+            GatedFields.of("DRAOptionalNodeOperations", "spec.skipNodeOperations"),
+            GatedFields.of("DRAPartitionableDevicesType", "spec.partitionTypeAttribute"),
             GatedFields.of(
                 "DRAListTypeAttributes",
                 "spec.devices.*.attributes.*.bools",
                 "spec.devices.*.attributes.*.ints",
                 "spec.devices.*.attributes.*.strings",
                 "spec.devices.*.attributes.*.versions"))
-        .rules(new ResourceSliceRules())
+        .rules(new TaggedRules(new ResourceSliceRules(), DeviceTags::checkSlice))
         .warnings(KindWarnings.onCreateAndUpdate(ResourceSliceKind::checkResourceSlice))
         .storage(StorageTraits.indexedBy("spec.nodeName"))
         .fieldLabels(
-            FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver")
+            fieldLabels(features)
                 .withError(
                     label ->
                         "field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: "
                             + label))
         .table(ResourceSliceKind.class, ResourceSliceKind::cells);
+  }
+
+  private static FieldLabels fieldLabels(KubernetesFeatures features) {
+    return features.version().isAtLeast(1, 37)
+        ? FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver", "spec.pool.name")
+        : FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver");
   }
 
   private static List<Value> cells(PrintedObject o) {

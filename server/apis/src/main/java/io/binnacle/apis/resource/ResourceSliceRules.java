@@ -19,7 +19,7 @@ final class ResourceSliceRules implements KindRules {
   static final List<String> EFFECTS = List.of("NoExecute", "NoSchedule", "None");
   private static final int MAX_DEVICES = 128;
   private static final int MAX_DEVICES_WITH_ADVANCED_FEATURES = 64;
-  private static final int MAX_COUNTER_SETS = 8;
+  static final int MAX_COUNTER_SETS = 8;
   private static final int MAX_COUNTERS = 32;
   private static final List<String> LIST_FIELDS = List.of("bools", "ints", "strings", "versions");
   private static final String ONE_NODE_SELECTION =

@@ -5,6 +5,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.UNSET;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.GatedFields;
@@ -12,6 +13,7 @@ import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.stream.Collectors;
 public final class CsiDriverKind {
   private CsiDriverKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped("storage.k8s.io/v1", "CSIDriver", "csidrivers")
         .traits(
             KindTraits.plain()
@@ -40,6 +42,14 @@ public final class CsiDriverKind {
                 ListValue.of(Value.of("Persistent"))),
             constant("storage.v1.CSIDriverSpec", "requiresRepublish", Value.of(false)),
             constant("storage.v1.CSIDriverSpec", "seLinuxMount", Value.of(false)))
+        .when(
+            FeatureGate.VOLUME_LIMIT_SCALING.isEnabledIn(features),
+            kind ->
+                kind.defaults(
+                    constant(
+                        "storage.v1.CSIDriverSpec",
+                        "preventPodSchedulingIfMissing",
+                        Value.of(false))))
         .gatedFields(GatedFields.of("VolumeLimitScaling", "spec.preventPodSchedulingIfMissing"))
         .rules(new CsiDriverRules())
         .warnings(new CsiDriverWarnings())

@@ -1,30 +1,24 @@
 package io.binnacle.apis.storage;
 
-import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
-import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.apis.warning.NodeLabelWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
-import io.binnacle.spi.value.Value;
+import io.binnacle.spi.model.KubernetesFeatures;
 import java.util.List;
 
 /// The kind StorageClass of `storage.k8s.io/v1`.
 public final class StorageClassKind {
-  private static final List<String> DEFAULT_CLASS_ANNOTATIONS =
-      List.of(
-          "storageclass.kubernetes.io/is-default-class",
-          "storageclass.beta.kubernetes.io/is-default-class");
-
   private StorageClassKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped("storage.k8s.io/v1", "StorageClass", "storageclasses")
         .shortNames("sc")
         .traits(KindTraits.plain().withDeletedObjectReturned())
@@ -32,27 +26,9 @@ public final class StorageClassKind {
             constant("storage.v1.StorageClass", "reclaimPolicy", "Delete"),
             constant("storage.v1.StorageClass", "volumeBindingMode", "Immediate"))
         .metadataChecks("", AS_NEW, AS_CHANGED)
-        .rules(new StorageClassRules())
+        .rules(new TaggedRules(new StorageClassRules(), StorageClassRules::checkTags))
         .warnings(KindWarnings.onCreateAndUpdate(StorageClassKind::checkStorageClass))
-        .table(StorageClassKind.class, StorageClassKind::cells);
-  }
-
-  private static List<Value> cells(PrintedObject o) {
-    boolean isDefault =
-        DEFAULT_CLASS_ANNOTATIONS.stream()
-            .anyMatch(
-                annotation ->
-                    o.child("metadata", "annotations")
-                        .text(annotation)
-                        .filter("true"::equals)
-                        .isPresent());
-    return row(
-        o.name() + (isDefault ? " (default)" : ""),
-        o.text("provisioner"),
-        o.textOr("Delete", "reclaimPolicy"),
-        o.textOr("Immediate", "volumeBindingMode"),
-        o.flag("allowVolumeExpansion"),
-        o.age());
+        .table(StorageClassKind.class, new StorageClassCells(features.version().isAtLeast(1, 37)));
   }
 
   private static void checkStorageClass(ValidatedField object, List<String> warnings) {

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.TagRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -47,6 +49,14 @@ final class StorageClassRules implements KindRules {
     }
     for (String member : List.of("reclaimPolicy", "volumeBindingMode")) {
       object.field(member).requireUnchangedEnum(before.field(member));
+    }
+  }
+
+  static void checkTags(ValidatedField object, Optional<ValidatedField> old) {
+    object.field("provisioner").requireNonEmpty();
+    for (String member :
+        List.of("provisioner", "parameters", "reclaimPolicy", "volumeBindingMode")) {
+      TagRules.checkImmutable(object, old, member);
     }
   }
 

@@ -8,7 +8,9 @@ import io.binnacle.apis.core.volume.GoPersistentVolumeSpec;
 import io.binnacle.apis.core.volume.PersistentVolumeRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.TagRules;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// Validates VolumeAttachments, as `ValidateVolumeAttachment` of Kubernetes 1.36 does.
 final class VolumeAttachmentRules implements KindRules {
@@ -41,6 +43,13 @@ final class VolumeAttachmentRules implements KindRules {
   @Override
   public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
     validateUpdate(object, old);
+  }
+
+  static void checkTags(ValidatedField object, Optional<ValidatedField> old) {
+    if (old.isEmpty()) {
+      TagRules.checkDriverName(object.field("spec", "attacher"));
+    }
+    TagRules.checkImmutable(object, old, "spec");
   }
 
   private static ObjectValue goStruct(ValidatedField spec) {
@@ -76,8 +85,9 @@ final class VolumeAttachmentRules implements KindRules {
   private static void checkError(ValidatedField error) {
     ValidatedField message = error.field("message");
     if (message.text().length() > MAX_MESSAGE_LENGTH) {
-      // Upstream's message names the limit for metadata here.
-      message.reportTooLong(MAX_METADATA_BYTES);
+      // Until 1.36, upstream's message names the limit for metadata here.
+      message.reportTooLong(
+          error.features().version().isAtLeast(1, 37) ? MAX_MESSAGE_LENGTH : MAX_METADATA_BYTES);
     }
     if (error.field("errorCode").integer().orElse(0) < 0) {
       error.field("errorCode").reportInvalid("must be between 0 and 2147483647, inclusive");

@@ -50,7 +50,10 @@ final class WrittenKinds {
 
   private ObjectValue complete(ObjectValue object) throws IllTypedException {
     ResourceDefinition definition = definition(object);
-    ObjectValue conformed = ObjectNormalizer.normalize(object, definition.schema()).object();
+    ObjectValue conformed =
+        ObjectNormalizer.normalize(
+                strategy(object).withTimeDefaults(object, NOW), definition.schema())
+            .object();
     ObjectValue read = strategy(object).normalize(defaults.apply(definition.schema(), conformed));
     return ObjectNormalizer.normalize(read, definition.schema()).object();
   }

@@ -24,7 +24,9 @@ final class ExcludedSteps {
           // Only kube-apiserver's validation tells an empty list from none.
           ".*/resourceslices.*\"(devices|sharedCounters)\":\\[].*",
           // kube-apiserver raises the generation for fields of disabled features.
-          ".*/resourceslices.*\\b(nodeAllocatableResourceMappings|bools|ints|strings|versions)\\b.*");
+          ".*/resourceslices.*\\b(nodeAllocatableResourceMappings|bools|ints|strings|versions)\\b.*",
+          ".*/resourceslices.*\\b(nodeAllocatableResources|compatibilityGroups)\\b.*",
+          ".*/resourceslices.*\\b(partitionTypeAttribute|skipNodeOperations)\\b.*");
 
   private static final String ONLY_CPU_UTILIZATION =
       """

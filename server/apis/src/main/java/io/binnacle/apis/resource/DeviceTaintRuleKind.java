@@ -1,0 +1,42 @@
+package io.binnacle.apis.resource;
+
+import static io.binnacle.apimachinery.table.PrintedObject.row;
+
+import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindBuilder;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.validation.TaggedRules;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
+import io.binnacle.kernel.strategy.KindTraits.StatusRule;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// The kind DeviceTaintRule of `resource.k8s.io/v1`.
+public final class DeviceTaintRuleKind {
+
+  private DeviceTaintRuleKind() {}
+
+  public static KindBuilder definition() {
+    return KindDefinition.clusterScoped("resource.k8s.io/v1", "DeviceTaintRule", "devicetaintrules")
+        .statusSubresource()
+        .traits(
+            KindTraits.plain()
+                .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
+                .withGeneration("spec")
+                .withResourceVersionRequired())
+        .strategy(DeviceTaintRuleStrategy::new)
+        .rules(new TaggedRules(new DeviceTaintRuleRules(), DeviceTags::checkTaintRule))
+        .table(DeviceTaintRuleKind.class, DeviceTaintRuleKind::cells);
+  }
+
+  private static List<Value> cells(PrintedObject o) {
+    return row(
+        o.name(),
+        o.text("spec", "taint", "key"),
+        o.text("spec", "taint", "value"),
+        o.text("spec", "taint", "effect"),
+        o.has("spec", "taint", "timeAdded") ? o.since("spec", "taint", "timeAdded") : "",
+        o.age());
+  }
+}

@@ -1,0 +1,35 @@
+package io.binnacle.apis.resource;
+
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.core.volume.CsiDriverNameRules;
+import io.binnacle.apis.validation.ConditionRules;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.spi.value.ObjectValue;
+
+/// Validates DeviceTaintRules, as upstream's `ValidateDeviceTaintRule` does. [DeviceTags] validates
+/// the effect.
+final class DeviceTaintRuleRules implements KindRules {
+
+  private static final int MAX_CONDITIONS = 8;
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField selector = object.field("spec", "deviceSelector");
+    if (selector.field("driver").isPresent()) {
+      CsiDriverNameRules.check(selector.field("driver"));
+    }
+    if (selector.field("pool").isPresent()) {
+      DeviceNameRules.checkPool(selector.field("pool"));
+    }
+    selector.field("device").checkIfPresent(NameRules::dnsLabel);
+    DeviceRules.checkTaintLabel(object.field("spec", "taint"));
+  }
+
+  @Override
+  public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField conditions = object.field("status", "conditions");
+    ConditionRules.check(conditions);
+    conditions.requireMaxSize(MAX_CONDITIONS);
+  }
+}
