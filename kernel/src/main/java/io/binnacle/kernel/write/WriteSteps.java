@@ -5,8 +5,6 @@ import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.memory.ObjectMemory;
-import io.binnacle.apimachinery.metadata.ObjectMetaRules;
-import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.kernel.catalog.ObjectUpdate;
@@ -241,10 +239,6 @@ public final class WriteSteps {
         .isEmpty()) {
       return;
     }
-    throwIfAny(
-        target,
-        ObjectMetaRules.errorsOnCreate(
-            ObjectNameRule.PATH_SEGMENT, target.definition().namespaced(), object));
     ObjectValue stored = object.withAt(Value.of("1"), "metadata", "resourceVersion");
     throwIfAny(
         target,

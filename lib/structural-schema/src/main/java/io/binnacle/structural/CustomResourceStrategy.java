@@ -83,7 +83,8 @@ public record CustomResourceStrategy(
     List<FieldError> errors = TypeMetaErrors.mismatches(object, kind);
     if (errors.isEmpty()) {
       errors.addAll(
-          ObjectMetaRules.errorsOnCreate(ObjectNameRule.DNS_SUBDOMAIN, namespaced, object));
+          ObjectMetaRules.errorsOnCreate(
+              schema.version(), ObjectNameRule.DNS_SUBDOMAIN, namespaced, object));
       errors.addAll(schema.valueErrors(object));
       scale.ifPresent(s -> errors.addAll(s.specErrors(object)));
       scale.ifPresent(s -> errors.addAll(s.statusErrors(object)));
@@ -123,8 +124,9 @@ public record CustomResourceStrategy(
     return errors;
   }
 
-  private static List<FieldError> metadataErrors(ObjectValue object, ObjectValue old) {
-    return ObjectMetaRules.errorsOnUpdate(object, old, ObjectMetaRules.CommonErrors.of(object));
+  private List<FieldError> metadataErrors(ObjectValue object, ObjectValue old) {
+    return ObjectMetaRules.errorsOnUpdate(
+        object, old, ObjectMetaRules.CommonErrors.of(schema.version(), object));
   }
 
   /// Returns warnings about the names of new finalizers.

@@ -2,6 +2,7 @@ package io.binnacle.structural;
 
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class DefaultsValidator {
   private static final String EMBEDDED = "x-kubernetes-embedded-resource";
 
+  private final KubernetesVersion version;
   private final boolean reportsUnknown;
   private final SchemaCompiler compiler = new SchemaCompiler(Purpose.DEFAULTS);
   private final List<FieldError> errors = new ArrayList<>();
@@ -80,7 +82,8 @@ public final class DefaultsValidator {
     }
   }
 
-  private DefaultsValidator(boolean reportsUnknown) {
+  private DefaultsValidator(KubernetesVersion version, boolean reportsUnknown) {
+    this.version = version;
     this.reportsUnknown = reportsUnknown;
   }
 
@@ -88,8 +91,9 @@ public final class DefaultsValidator {
   ///
   /// @param path the path of the schema in the CustomResourceDefinition
   /// @param reportsUnknown whether defaults with unknown fields are errors
-  public static List<FieldError> errors(String path, ObjectValue schema, boolean reportsUnknown) {
-    DefaultsValidator validator = new DefaultsValidator(reportsUnknown);
+  public static List<FieldError> errors(
+      KubernetesVersion version, String path, ObjectValue schema, boolean reportsUnknown) {
+    DefaultsValidator validator = new DefaultsValidator(version, reportsUnknown);
     Optional<List<LocatedSchema>> outsideMetadata = OutermostDefaults.outsideMetadata(schema);
     if (outsideMetadata.isPresent()) {
       outsideMetadata
@@ -157,7 +161,7 @@ public final class DefaultsValidator {
           FieldError.invalid(defaultPath, GoValues.errorText(value), prefix + malformed.error()));
       return;
     }
-    List<FieldError> found = EmbeddedResources.errors(object, place.schema());
+    List<FieldError> found = EmbeddedResources.errors(version, object, place.schema());
     if (found.isEmpty()) {
       checkValue(subSchema, value);
       return;
@@ -193,7 +197,7 @@ public final class DefaultsValidator {
       errors.add(withPathPrefix(defaultPath, malformed.error()));
       return;
     }
-    List<FieldError> found = EmbeddedResources.errors(value, node);
+    List<FieldError> found = EmbeddedResources.errors(version, value, node);
     if (found.isEmpty()) {
       checkValue(subSchema, value);
     } else {

@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -24,19 +25,21 @@ final class EmbeddedResources {
   /// Stands in for a missing name: embedded objects need none, but `ObjectMetaRules` requires one.
   private static final String PLACEHOLDER_NAME = "fakename";
 
+  private final KubernetesVersion version;
   private final ValuePath path = new ValuePath();
   private final FieldErrorList errors;
 
-  private EmbeddedResources(List<FieldError> errors) {
+  private EmbeddedResources(KubernetesVersion version, List<FieldError> errors) {
+    this.version = version;
     this.errors = new FieldErrorList(errors);
   }
 
-  static List<FieldError> errors(Value value, SchemaNode schema) {
+  static List<FieldError> errors(KubernetesVersion version, Value value, SchemaNode schema) {
     if (!schema.has(SchemaNode.HAS_EMBEDDED_RESOURCES)) {
       return List.of();
     }
     List<FieldError> errors = new ArrayList<>();
-    new EmbeddedResources(errors).check(value, schema);
+    new EmbeddedResources(version, errors).check(value, schema);
     return errors;
   }
 
@@ -96,10 +99,10 @@ final class EmbeddedResources {
     error.ifPresent(f -> errors.add(FieldError.invalid(at(name), GoValues.errorText(value), f)));
   }
 
-  private Optional<String> versionError(String version) {
-    return version.indexOf('/') == version.lastIndexOf('/')
+  private Optional<String> versionError(String apiVersion) {
+    return apiVersion.indexOf('/') == apiVersion.lastIndexOf('/')
         ? Optional.empty()
-        : Optional.of("unexpected GroupVersion string: " + version);
+        : Optional.of("unexpected GroupVersion string: " + apiVersion);
   }
 
   private Optional<String> kindError(String kind) {
@@ -126,7 +129,10 @@ final class EmbeddedResources {
     }
     for (FieldError error :
         ObjectMetaRules.errorsOnCreate(
-            ObjectNameRule.PATH_SEGMENT, namespaced, ObjectValue.of("metadata", metadata))) {
+            version,
+            ObjectNameRule.PATH_SEGMENT,
+            namespaced,
+            ObjectValue.of("metadata", metadata))) {
       errors.add(new FieldError(error.type(), at(error.path()), error.body()));
     }
   }

@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// Making an instance compiles the schema, which takes long: make it on first use and keep it.
 /// Immutable and thread-safe.
 public final class StructuralSchema {
+  private final KubernetesVersion version;
   private final SchemaNode root;
 
   /// The steps of decoding, except for the one that decodes metadata.
@@ -40,7 +42,9 @@ public final class StructuralSchema {
 
   private final Optional<ValidationRules> rules;
 
-  private StructuralSchema(SchemaNode root, Set<Step> steps, ObjectValue openApiSchema) {
+  private StructuralSchema(
+      KubernetesVersion version, SchemaNode root, Set<Step> steps, ObjectValue openApiSchema) {
+    this.version = version;
     this.root = root;
     this.steps = steps;
     rules =
@@ -51,24 +55,32 @@ public final class StructuralSchema {
 
   /// Compiles a schema.
   ///
+  /// @param version the Kubernetes version, which decides how objects are validated
   /// @param openApiSchema `openAPIV3Schema` of the version, which must be structural; empty if the
   ///   version has none
   /// @param preserveUnknownFields `spec.preserveUnknownFields` of the definition
-  public static StructuralSchema of(ObjectValue openApiSchema, boolean preserveUnknownFields) {
+  public static StructuralSchema of(
+      KubernetesVersion version, ObjectValue openApiSchema, boolean preserveUnknownFields) {
     // Schemas may be nested as deeply as request bodies, which is too deep for the caller's stack.
-    return LargeStackThread.run(() -> compile(openApiSchema, preserveUnknownFields));
+    return LargeStackThread.run(() -> compile(version, openApiSchema, preserveUnknownFields));
   }
 
-  private static StructuralSchema compile(ObjectValue openApiSchema, boolean preserves) {
+  private static StructuralSchema compile(
+      KubernetesVersion version, ObjectValue openApiSchema, boolean preserves) {
     SchemaNode root = new SchemaCompiler(Purpose.RESOURCES).compile(openApiSchema);
     if (preserves) {
-      return new StructuralSchema(root, Set.of(), openApiSchema);
+      return new StructuralSchema(version, root, Set.of(), openApiSchema);
     }
     ObjectValue pruned = DefaultsPruner.prune(openApiSchema, root);
     return new StructuralSchema(
+        version,
         pruned.equals(openApiSchema) ? root : new SchemaCompiler(Purpose.RESOURCES).compile(pruned),
         Set.of(Step.PRUNE, Step.DROP_NULLS),
         openApiSchema);
+  }
+
+  KubernetesVersion version() {
+    return version;
   }
 
   /// Decodes an object that a client or a conversion webhook sent. Decodes `metadata` as Go's
@@ -172,7 +184,7 @@ public final class StructuralSchema {
   ///
   /// @param errors the errors so far, those in metadata included
   void addStructureErrors(ObjectValue object, List<FieldError> errors) {
-    errors.addAll(EmbeddedResources.errors(object, root));
+    errors.addAll(EmbeddedResources.errors(version, object, root));
     errors.addAll(UniqueItems.errors(object, root));
     addRuleErrors(object, null, errors, _ -> {});
   }
@@ -180,7 +192,7 @@ public final class StructuralSchema {
   /// Adds the errors of a changed object that upstream looks for after [#valueErrors].
   void addStructureErrors(
       ObjectValue object, ObjectValue old, List<FieldError> errors, Consumer<String> warnings) {
-    errors.addAll(EmbeddedResources.errors(object, root));
+    errors.addAll(EmbeddedResources.errors(version, object, root));
     addDuplicatesAndRuleErrors(object, old, errors, warnings);
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.structural;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -30,6 +31,7 @@ class RandomObjectsTest {
       ObjectValue specification = schema(0);
       StructuralSchema schema =
           StructuralSchema.of(
+              KubernetesRelease.DEFAULT.version(),
               ObjectValue.of("type", Value.of("object"))
                   .withAt(specification, "properties", "spec"),
               false);

@@ -13,6 +13,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apimachinery.schema.StringFormats;
@@ -115,7 +116,9 @@ class RecordedAnswersTest {
     return rows(
         "decoding.yaml",
         (row, openApiSchema) -> {
-          StructuralSchema schema = StructuralSchema.of(openApiSchema, row.flag("preserve"));
+          StructuralSchema schema =
+              StructuralSchema.of(
+                  KubernetesRelease.DEFAULT.version(), openApiSchema, row.flag("preserve"));
           ObjectValue object = object(row, "object");
           if (row.has("error")) {
             assertThat(error(schema, object)).isEqualTo(row.text("error").orElseThrow());
@@ -157,7 +160,11 @@ class RecordedAnswersTest {
               row.object("scale").flatMap(RecordedAnswersTest::scale);
           CustomResourceStrategy strategy =
               new CustomResourceStrategy(
-                  WIDGETS, true, StructuralSchema.of(openApiSchema, false), true, scale);
+                  WIDGETS,
+                  true,
+                  StructuralSchema.of(KubernetesRelease.DEFAULT.version(), openApiSchema, false),
+                  true,
+                  scale);
           ObjectValue object = object(row, "object");
           List<String> warnings = new ArrayList<>();
           List<FieldError> errors =
@@ -188,7 +195,8 @@ class RecordedAnswersTest {
               new CustomResourceStrategy(
                   WIDGETS,
                   true,
-                  StructuralSchema.of(ObjectValue.empty(), false),
+                  StructuralSchema.of(
+                      KubernetesRelease.DEFAULT.version(), ObjectValue.empty(), false),
                   row.flag("withStatus"),
                   Optional.empty());
           ObjectValue object = object(row, "object");
@@ -209,7 +217,10 @@ class RecordedAnswersTest {
     return rows(
         "defaults.yaml",
         (row, openApiSchema) ->
-            assertThat(reported(DefaultsValidator.errors("schema", openApiSchema, true)))
+            assertThat(
+                    reported(
+                        DefaultsValidator.errors(
+                            KubernetesRelease.DEFAULT.version(), "schema", openApiSchema, true)))
                 .isEqualTo(texts(row, "errors")));
   }
 
@@ -242,7 +253,10 @@ class RecordedAnswersTest {
     return rows(
         "managers.yaml",
         (row, openApiSchema) -> {
-          FieldManager manager = manager(StructuralSchema.of(openApiSchema, row.flag("preserve")));
+          FieldManager manager =
+              manager(
+                  StructuralSchema.of(
+                      KubernetesRelease.DEFAULT.version(), openApiSchema, row.flag("preserve")));
           ObjectValue live =
               row.has("live")
                   ? manager.update(manager.zero(), object(row, "live"), "before", Instant.EPOCH)

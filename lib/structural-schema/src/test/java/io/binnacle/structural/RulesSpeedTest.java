@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -95,6 +96,7 @@ class RulesSpeedTest {
             .with("x-kubernetes-validations", new ListValue(rules));
     StructuralSchema schema =
         StructuralSchema.of(
+            KubernetesRelease.DEFAULT.version(),
             ObjectValue.of("type", Value.of("object"))
                 .with("properties", ObjectValue.of("spec", spec)),
             false);

@@ -141,24 +141,24 @@ public final class BuiltInApis {
         DaemonSetKind.definition(),
         DeploymentKind.definition(),
         ReplicaSetKind.definition(),
-        StatefulSetKind.definition(),
+        StatefulSetKind.definition(features),
         // events.k8s.io/v1
         EventKind.eventsV1(),
         // authentication.k8s.io/v1
         SelfSubjectReviewKind.definition(),
         TokenReviewKind.definition(),
         // authorization.k8s.io/v1
-        LocalSubjectAccessReviewKind.definition(),
-        SelfSubjectAccessReviewKind.definition(),
+        LocalSubjectAccessReviewKind.definition(features),
+        SelfSubjectAccessReviewKind.definition(features),
         SelfSubjectRulesReviewKind.definition(),
-        SubjectAccessReviewKind.definition(),
+        SubjectAccessReviewKind.definition(features),
         // autoscaling/v2
-        HorizontalPodAutoscalerKind.v2(),
+        HorizontalPodAutoscalerKind.v2(features),
         // autoscaling/v1
-        HorizontalPodAutoscalerKind.v1(),
+        HorizontalPodAutoscalerKind.v1(features),
         // batch/v1
         CronJobKind.definition(),
-        JobKind.definition(),
+        JobKind.definition(features),
         // certificates.k8s.io/v1
         CertificateSigningRequestKind.definition(),
         // networking.k8s.io/v1
@@ -168,7 +168,7 @@ public final class BuiltInApis {
         NetworkPolicyKind.definition(),
         ServiceCidrKind.definition(),
         // policy/v1
-        PodDisruptionBudgetKind.definition(),
+        PodDisruptionBudgetKind.definition(features),
         // rbac.authorization.k8s.io/v1
         ClusterRoleBindingKind.definition(),
         ClusterRoleKind.definition(),

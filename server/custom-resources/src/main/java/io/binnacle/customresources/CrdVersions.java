@@ -12,6 +12,7 @@ import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.resource.SubresourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -42,6 +43,7 @@ final class CrdVersions {
   /// A type with the fields that objects of all kinds have: `apiVersion`, `kind` and `metadata`.
   private static final StructSchema ANY_OBJECT = anyObject();
 
+  private final KubernetesVersion kubernetesVersion;
   private final StoredCrd crd;
   private final ObjectValue spec;
   private final ObjectValue names;
@@ -49,7 +51,9 @@ final class CrdVersions {
   private final Map<String, Lazy<StructuralSchema>> schemas = new LinkedHashMap<>();
   private final String storageVersion;
 
-  CrdVersions(StoredCrd crd, CustomResourceConverter converter) {
+  CrdVersions(
+      KubernetesVersion kubernetesVersion, StoredCrd crd, CustomResourceConverter converter) {
+    this.kubernetesVersion = kubernetesVersion;
     this.crd = crd;
     ObjectValue withoutSchemas = crd.withoutSchemas();
     this.spec = withoutSchemas.object("spec").orElse(ObjectValue.empty());
@@ -60,10 +64,18 @@ final class CrdVersions {
     for (ObjectValue version : all()) {
       String name = version.text("name").orElse("");
       schemas.put(
-          name, new Lazy<>(() -> StructuralSchema.of(openApiSchema(crd.read(), name), preserve)));
+          name,
+          new Lazy<>(
+              () ->
+                  StructuralSchema.of(
+                      kubernetesVersion, openApiSchema(crd.read(), name), preserve)));
       storage = version.flag("storage") ? name : storage;
     }
     this.storageVersion = storage;
+  }
+
+  KubernetesVersion kubernetesVersion() {
+    return kubernetesVersion;
   }
 
   private static ObjectValue openApiSchema(ObjectValue crd, String version) {

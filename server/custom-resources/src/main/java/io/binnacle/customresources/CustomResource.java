@@ -217,12 +217,13 @@ final class CustomResource implements ServedResource {
   @Override
   public List<FieldError> validateNameAfterOtherRules(ObjectValue object) {
     return ObjectMetaRules.errorsOnCreate(
-        ObjectNameRule.PATH_SEGMENT, definition.namespaced(), object);
+        versions.kubernetesVersion(), ObjectNameRule.PATH_SEGMENT, definition.namespaced(), object);
   }
 
   @Override
   public List<FieldError> validateUpdate(ObjectUpdate update, List<FieldError> strategyErrors) {
-    ObjectMetaRules.CommonErrors common = ObjectMetaRules.CommonErrors.of(update.object());
+    ObjectMetaRules.CommonErrors common =
+        ObjectMetaRules.CommonErrors.of(versions.kubernetesVersion(), update.object());
     List<FieldError> errors =
         new ArrayList<>(
             ObjectMetaRules.errorsOnCreate(

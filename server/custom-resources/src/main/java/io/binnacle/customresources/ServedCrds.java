@@ -339,7 +339,10 @@ public final class ServedCrds {
     if (hasAcceptedNames(withoutSchemas)) {
       try {
         return createServedCrd(
-            revision, crd, new CrdVersions(crd, converters.create(withoutSchemas)));
+            revision,
+            crd,
+            new CrdVersions(
+                catalog.get().features().version(), crd, converters.create(withoutSchemas)));
       } catch (RuntimeException invalid) {
         // Other CRDs must be served nevertheless.
         LOG.atError()

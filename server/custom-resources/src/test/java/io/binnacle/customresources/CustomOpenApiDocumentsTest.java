@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.discovery.DiscoveryHandler;
 import io.binnacle.discovery.OpenApiHandler;
@@ -46,7 +47,10 @@ class CustomOpenApiDocumentsTest {
     List<CustomResource> resources = new ArrayList<>();
     for (ObjectValue definition : definitions) {
       CrdVersions versions =
-          new CrdVersions(CachedCrd.of(definition), (objects, apiVersion, deadline) -> objects);
+          new CrdVersions(
+              KubernetesRelease.DEFAULT.version(),
+              CachedCrd.of(definition),
+              (objects, apiVersion, deadline) -> objects);
       versions.served().forEach(version -> resources.add(new CustomResource(versions, version)));
     }
     CATALOG.replaceCustomResources(resources);
@@ -197,7 +201,9 @@ class CustomOpenApiDocumentsTest {
     ObjectValue accepted = widgets(7, "served ahead");
     CachedCrd definition = CachedCrd.of(accepted);
     definition.replaceSource(() -> accepted.without("status"));
-    CrdVersions versions = new CrdVersions(definition, (objects, _, _) -> objects);
+    CrdVersions versions =
+        new CrdVersions(
+            KubernetesRelease.DEFAULT.version(), definition, (objects, _, _) -> objects);
     CATALOG.replaceCustomResources(
         List.of(new CustomResource(versions, versions.served().getFirst())));
     assertThat(openApi("/openapi/v2").object("definitions").orElseThrow().names())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.engine.EngineFixture;
 import io.binnacle.kernel.engine.EngineClient;
 import io.binnacle.spi.model.Status;
@@ -34,6 +35,7 @@ class WebhookConversionTest {
   void aDryRunFailsWhenTheWebhookDoes() throws Exception {
     CrdVersions versions =
         new CrdVersions(
+            KubernetesRelease.DEFAULT.version(),
             CachedCrd.of(DEFINITION),
             (objects, apiVersion, _) -> {
               if (objects.getFirst().text("apiVersion").orElseThrow().equals(apiVersion)) {

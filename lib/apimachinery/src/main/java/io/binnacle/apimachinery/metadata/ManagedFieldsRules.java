@@ -2,6 +2,7 @@ package io.binnacle.apimachinery.metadata;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -10,24 +11,24 @@ import java.util.List;
 final class ManagedFieldsRules {
   private static final int MAX_MANAGER_BYTES = 128;
   private static final int MAX_SUBRESOURCE_BYTES = 256;
+  private static final List<String> OPERATIONS = List.of("Apply", "Update");
 
   private ManagedFieldsRules() {}
 
-  static void check(List<FieldError> errors, ObjectValue metadata) {
+  static void check(KubernetesVersion version, List<FieldError> errors, ObjectValue metadata) {
     List<Value> entries = metadata.items("managedFields");
     for (int i = 0; i < entries.size(); i++) {
       if (entries.get(i) instanceof ObjectValue entry) {
-        checkEntry(errors, "metadata.managedFields[" + i + "]", entry);
+        checkEntry(version, errors, "metadata.managedFields[" + i + "]", entry);
       }
     }
   }
 
-  private static void checkEntry(List<FieldError> errors, String path, ObjectValue entry) {
+  private static void checkEntry(
+      KubernetesVersion version, List<FieldError> errors, String path, ObjectValue entry) {
     String operation = entry.text("operation").orElse("");
-    if (!operation.equals("Apply") && !operation.equals("Update")) {
-      errors.add(
-          FieldError.invalid(
-              path + ".operation", FieldError.quote(operation), "must be `Apply` or `Update`"));
+    if (!OPERATIONS.contains(operation)) {
+      errors.add(operationError(version, path + ".operation", operation));
     }
     String type = entry.text("fieldsType").orElse("");
     if (!type.isEmpty() && !type.equals("FieldsV1")) {
@@ -38,6 +39,16 @@ final class ManagedFieldsRules {
     if (NameRules.bytes(entry.text("subresource").orElse("")) > MAX_SUBRESOURCE_BYTES) {
       errors.add(FieldError.tooLong(path + ".subresource", MAX_SUBRESOURCE_BYTES));
     }
+  }
+
+  private static FieldError operationError(
+      KubernetesVersion version, String path, String operation) {
+    if (!version.isAtLeast(1, 37)) {
+      return FieldError.invalid(path, FieldError.quote(operation), "must be `Apply` or `Update`");
+    }
+    return operation.isEmpty()
+        ? FieldError.required(path, "must not be empty")
+        : FieldError.notSupported(path, FieldError.quote(operation), OPERATIONS);
   }
 
   private static void checkManager(List<FieldError> errors, String path, String manager) {

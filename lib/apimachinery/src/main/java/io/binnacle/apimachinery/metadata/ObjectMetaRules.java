@@ -3,6 +3,7 @@ package io.binnacle.apimachinery.metadata;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -31,12 +32,12 @@ public final class ObjectMetaRules {
       List<FieldError> labelsAnnotationsAndOwners,
       List<FieldError> finalizers,
       List<FieldError> managedFields) {
-    public static CommonErrors of(ObjectValue object) {
+    public static CommonErrors of(KubernetesVersion version, ObjectValue object) {
       ObjectValue metadata = object.object(METADATA).orElse(ObjectValue.empty());
       List<FieldError> managedFields = new ArrayList<>();
-      ManagedFieldsRules.check(managedFields, metadata);
+      ManagedFieldsRules.check(version, managedFields, metadata);
       return new CommonErrors(
-          ObjectMetaRules.labelAnnotationAndOwnerErrors(metadata),
+          ObjectMetaRules.labelAnnotationAndOwnerErrors(version, metadata),
           ObjectMetaRules.finalizerErrors(metadata),
           managedFields);
     }
@@ -44,8 +45,8 @@ public final class ObjectMetaRules {
 
   /// Validates the metadata of a new object of any kind, and its name by `rule`.
   public static List<FieldError> errorsOnCreate(
-      ObjectNameRule rule, boolean namespaced, ObjectValue object) {
-    return errorsOnCreate(rule, namespaced, object, CommonErrors.of(object));
+      KubernetesVersion version, ObjectNameRule rule, boolean namespaced, ObjectValue object) {
+    return errorsOnCreate(rule, namespaced, object, CommonErrors.of(version, object));
   }
 
   /// Validates the metadata of a new object of any kind, and its name by `rule`.
@@ -151,13 +152,15 @@ public final class ObjectMetaRules {
     }
   }
 
-  private static List<FieldError> labelAnnotationAndOwnerErrors(ObjectValue metadata) {
+  private static List<FieldError> labelAnnotationAndOwnerErrors(
+      KubernetesVersion version, ObjectValue metadata) {
     List<FieldError> errors = new ArrayList<>();
     errors.addAll(labelErrors(metadata.object("labels").orElse(ObjectValue.empty())));
     errors.addAll(
         annotationErrors(
             "annotations", metadata.object("annotations").orElse(ObjectValue.empty())));
-    OwnerReferenceRules.check(errors, path("ownerReferences"), metadata.items("ownerReferences"));
+    OwnerReferenceRules.check(
+        version, errors, path("ownerReferences"), metadata.items("ownerReferences"));
     return errors;
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.apimachinery.metadata;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -16,15 +17,20 @@ final class OwnerReferenceRules {
 
   private OwnerReferenceRules() {}
 
-  static void check(List<FieldError> errors, String path, List<Value> references) {
+  static void check(
+      KubernetesVersion version, List<FieldError> errors, String path, List<Value> references) {
     String controller = "";
     String allAsJson = "";
     int reportedLength = 0;
-    for (Value item : references) {
-      if (!(item instanceof ObjectValue reference)) {
+    for (int i = 0; i < references.size(); i++) {
+      if (!(references.get(i) instanceof ObjectValue reference)) {
         continue;
       }
-      checkReference(errors, path, reference);
+      if (version.isAtLeast(1, 37)) {
+        checkReference(errors, path + "[" + i + "]", reference);
+      } else {
+        checkReferenceBefore137(errors, path, reference);
+      }
       if (reference.flag("controller")) {
         String current = text(reference, "kind") + "/" + text(reference, "name");
         if (controller.isEmpty()) {
@@ -48,9 +54,25 @@ final class OwnerReferenceRules {
 
   private static void checkReference(List<FieldError> errors, String path, ObjectValue reference) {
     String apiVersion = text(reference, "apiVersion");
-    String kind = text(reference, "kind");
-    boolean wellFormed = apiVersion.indexOf('/') == apiVersion.lastIndexOf('/');
-    if (!wellFormed || GroupVersionKind.of(apiVersion, kind).version().isEmpty()) {
+    if (!apiVersion.isEmpty() && !hasVersion(apiVersion)) {
+      errors.add(
+          FieldError.invalid(
+              path + ".apiVersion",
+              FieldError.quote(apiVersion),
+              "must be <group>/<version> or <version>"));
+    }
+    for (String name : List.of("apiVersion", "kind", "name", "uid")) {
+      if (text(reference, name).isEmpty()) {
+        errors.add(FieldError.required(path + "." + name, "must not be empty"));
+      }
+    }
+    checkKind(errors, path, reference);
+  }
+
+  private static void checkReferenceBefore137(
+      List<FieldError> errors, String path, ObjectValue reference) {
+    String apiVersion = text(reference, "apiVersion");
+    if (!hasVersion(apiVersion)) {
       errors.add(
           FieldError.invalid(
               path + ".apiVersion", FieldError.quote(apiVersion), "version must not be empty"));
@@ -60,8 +82,17 @@ final class OwnerReferenceRules {
         errors.add(FieldError.invalid(path + "." + name, "\"\"", "must not be empty"));
       }
     }
+    checkKind(errors, path, reference);
+  }
+
+  private static boolean hasVersion(String apiVersion) {
+    return apiVersion.indexOf('/') == apiVersion.lastIndexOf('/')
+        && !GroupVersionKind.of(apiVersion, "").version().isEmpty();
+  }
+
+  private static void checkKind(List<FieldError> errors, String path, ObjectValue reference) {
     // Events are too many and too short-lived to own anything.
-    if (apiVersion.equals("v1") && kind.equals("Event")) {
+    if (text(reference, "apiVersion").equals("v1") && text(reference, "kind").equals("Event")) {
       errors.add(
           FieldError.invalid(
               path,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,7 +24,9 @@ class ObjectMetaRulesTest {
         object(
             "{'name':'Bad!','namespace':'n','labels':{'a/b/c':'x'},'annotations':{'-bad':'y'},"
                 + "'finalizers':['-x']}");
-    assertThat(ObjectMetaRules.errorsOnCreate(ObjectNameRule.DNS_SUBDOMAIN, true, object))
+    assertThat(
+            ObjectMetaRules.errorsOnCreate(
+                KubernetesRelease.DEFAULT.version(), ObjectNameRule.DNS_SUBDOMAIN, true, object))
         .extracting(FieldError::toString)
         .containsExactly(
             "metadata.name: Invalid value: \"Bad!\": a lowercase RFC 1123 subdomain must consist of"
@@ -39,7 +42,12 @@ class ObjectMetaRulesTest {
 
   @Test
   void whatMustBeThereIsAskedFor() {
-    assertThat(ObjectMetaRules.errorsOnCreate(ObjectNameRule.DNS_SUBDOMAIN, true, object("{}")))
+    assertThat(
+            ObjectMetaRules.errorsOnCreate(
+                KubernetesRelease.DEFAULT.version(),
+                ObjectNameRule.DNS_SUBDOMAIN,
+                true,
+                object("{}")))
         .extracting(FieldError::toString)
         .containsExactly(
             "metadata.name: Required value: name or generateName is required",
@@ -65,7 +73,10 @@ class ObjectMetaRulesTest {
     ObjectValue old = object("{'name':'a','uid':'1','generation':2,'deletionTimestamp':'t'}");
     ObjectValue changed = object("{'name':'b','uid':'2','generation':1,'finalizers':['x.y/z']}");
     assertThat(
-            ObjectMetaRules.errorsOnUpdate(changed, old, ObjectMetaRules.CommonErrors.of(changed)))
+            ObjectMetaRules.errorsOnUpdate(
+                changed,
+                old,
+                ObjectMetaRules.CommonErrors.of(KubernetesRelease.DEFAULT.version(), changed)))
         .extracting(FieldError::toString)
         .isEqualTo(
             List.of(
@@ -76,6 +87,26 @@ class ObjectMetaRulesTest {
                 "metadata.name: Invalid value: \"b\": field is immutable",
                 "metadata.uid: Invalid value: \"2\": field is immutable",
                 "metadata.deletionTimestamp: Invalid value: null: field is immutable"));
+  }
+
+  @Test
+  void since137ErrorsInOwnerReferencesHaveAnIndex() {
+    ObjectValue object =
+        object(
+            "{'name':'a','ownerReferences':[{'kind':'K','name':'n','uid':'u'},{'apiVersion':'a/b/c','kind':'K','name':'n'}],'managedFields':[{},{'operation':'X'}]}");
+    assertThat(
+            ObjectMetaRules.errorsOnCreate(
+                KubernetesRelease.of("1.37").version(),
+                ObjectNameRule.DNS_SUBDOMAIN,
+                false,
+                object))
+        .extracting(FieldError::toString)
+        .containsExactly(
+            "metadata.ownerReferences[0].apiVersion: Required value: must not be empty",
+            "metadata.ownerReferences[1].apiVersion: Invalid value: \"a/b/c\": must be <group>/<version> or <version>",
+            "metadata.ownerReferences[1].uid: Required value: must not be empty",
+            "metadata.managedFields[0].operation: Required value: must not be empty",
+            "metadata.managedFields[1].operation: Unsupported value: \"X\": supported values: \"Apply\", \"Update\"");
   }
 
   private static ObjectValue object(String metadata) {

@@ -5,7 +5,9 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -35,6 +37,14 @@ record PolicyBindingRules(boolean mutating) implements KindRules {
     }
     if (!mutating) {
       checkActions(spec.field("validationActions"));
+    }
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    if (!mutating) {
+      object.field("spec", "policyName").requireNonEmpty();
+      object.field("spec", "validationActions").requireNonEmpty();
     }
   }
 

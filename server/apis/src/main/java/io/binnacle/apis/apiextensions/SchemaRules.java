@@ -109,7 +109,11 @@ final class SchemaRules {
       if (conversionError.isEmpty()) {
         StructuralRules.check(root);
         if (errors.size() == before) {
-          DefaultsValidator.errors(root.path(), root.object(), options.requirePrunedDefaults())
+          DefaultsValidator.errors(
+                  root.features().version(),
+                  root.path(),
+                  root.object(),
+                  options.requirePrunedDefaults())
               .forEach(root::report);
         }
         compilesRules = errors.size() == before;

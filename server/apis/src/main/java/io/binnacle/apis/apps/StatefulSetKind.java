@@ -5,6 +5,7 @@ import static io.binnacle.apis.defaults.MissingFields.isZero;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.core.podspec.GatedPodFields;
@@ -14,6 +15,7 @@ import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.WorkloadCells;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -24,7 +26,12 @@ import java.util.List;
 public final class StatefulSetKind {
   private StatefulSetKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
+    ObjectValue partition = ObjectValue.of("partition", Value.of(0));
+    ObjectValue rollingUpdate =
+        FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET.isEnabledIn(features)
+            ? partition.with("maxUnavailable", Value.of(1))
+            : partition;
     return KindDefinition.namespaced("apps/v1", "StatefulSet", "statefulsets")
         .shortNames("sts")
         .categories("all")
@@ -49,9 +56,7 @@ public final class StatefulSetKind {
                 "apps.v1.StatefulSetUpdateStrategy",
                 strategy ->
                     RollingUpdateDefaults.withRollingUpdateDefaults(
-                        strategy,
-                        isZero(strategy, "type"),
-                        ObjectValue.of("partition", Value.of(0)))),
+                        strategy, isZero(strategy, "type"), rollingUpdate)),
             computed("apps.v1.StatefulSetSpec", StatefulSetKind::withTypesOfClaimTemplates))
         .gatedFields(GatedPodFields.at("spec.template.spec"))
         .gatedFields(

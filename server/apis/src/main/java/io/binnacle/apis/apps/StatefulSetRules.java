@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.AnnotationRules;
 import io.binnacle.apis.core.podspec.PodTemplateRules;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
+import io.binnacle.apis.core.volume.GoPersistentVolumeClaim;
 import io.binnacle.apis.core.volume.PersistentVolumeClaimRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
@@ -47,19 +48,41 @@ final class StatefulSetRules implements KindRules {
         Optional.of(old),
         /* validateTemplate= */ true);
     checkSpec(object.field("spec"), Optional.of(old), storedErrors.isEmpty());
-    ObjectValue newSpec = object.field("spec").object();
-    ObjectValue oldSpec = old.object("spec").orElse(ObjectValue.empty());
+    ValidatedField oldSpec = object.other(old).field("spec");
+    if (object.features().version().isAtLeast(1, 37)) {
+      checkImmutableFields(object.field("spec"), oldSpec);
+    } else {
+      checkOnlyMutableFieldsChange(object.field("spec"), oldSpec.object());
+    }
+  }
+
+  private static void checkImmutableFields(ValidatedField spec, ValidatedField oldSpec) {
+    spec.field("selector").requireUnchanged(oldSpec.field("selector"));
+    ValidatedField claims = spec.field("volumeClaimTemplates");
+    if (!claims.value().equals(oldSpec.field("volumeClaimTemplates").value())) {
+      List<Value> shown =
+          claims.items().stream()
+              .<Value>map(claim -> GoPersistentVolumeClaim.of(claim.shownObject()))
+              .toList();
+      claims.reportInvalid(
+          "field is immutable", claims.isNotNil() ? JsonWriter.text(new ListValue(shown)) : "null");
+    }
+    spec.field("serviceName").requireUnchangedString(oldSpec.field("serviceName"));
+    spec.field("podManagementPolicy").requireUnchangedEnum(oldSpec.field("podManagementPolicy"));
+  }
+
+  private static void checkOnlyMutableFieldsChange(ValidatedField spec, ObjectValue stored) {
+    ObjectValue newSpec = spec.object();
+    ObjectValue oldSpec = stored;
     for (String name : MUTABLE_FIELDS) {
       newSpec = newSpec.without(name);
       oldSpec = oldSpec.without(name);
     }
     if (!newSpec.equals(oldSpec)) {
-      object
-          .field("spec")
-          .reportForbidden(
-              "updates to statefulset spec for fields other than 'replicas', 'ordinals',"
-                  + " 'template', 'updateStrategy', 'revisionHistoryLimit',"
-                  + " 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden");
+      spec.reportForbidden(
+          "updates to statefulset spec for fields other than 'replicas', 'ordinals',"
+              + " 'template', 'updateStrategy', 'revisionHistoryLimit',"
+              + " 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden");
     }
   }
 

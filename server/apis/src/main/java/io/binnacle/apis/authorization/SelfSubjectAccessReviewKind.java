@@ -5,17 +5,19 @@ import static io.binnacle.kernel.operation.Verb.CREATE;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.review.AccessReviewValidation;
+import io.binnacle.spi.model.KubernetesFeatures;
 
 /// The kind SelfSubjectAccessReview of `authorization.k8s.io/v1`.
 public final class SelfSubjectAccessReviewKind {
   private SelfSubjectAccessReviewKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped(
             "authorization.k8s.io/v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews")
         .verbs(CREATE)
         .review(
-            AccessReviewValidation::checkSelfSubjectAccessReview,
+            review ->
+                AccessReviewValidation.checkSelfSubjectAccessReview(features.version(), review),
             (reviews, request, review) ->
                 reviews.answerSelfSubjectAccessReview(request.user(), review));
   }

@@ -5,17 +5,18 @@ import static io.binnacle.kernel.operation.Verb.CREATE;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.review.AccessReviewValidation;
+import io.binnacle.spi.model.KubernetesFeatures;
 
 /// The kind SubjectAccessReview of `authorization.k8s.io/v1`.
 public final class SubjectAccessReviewKind {
   private SubjectAccessReviewKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped(
             "authorization.k8s.io/v1", "SubjectAccessReview", "subjectaccessreviews")
         .verbs(CREATE)
         .review(
-            AccessReviewValidation::checkSubjectAccessReview,
+            review -> AccessReviewValidation.checkSubjectAccessReview(features.version(), review),
             (reviews, _, review) -> reviews.answerSubjectAccessReview(review));
   }
 }

@@ -6,9 +6,11 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -24,8 +26,8 @@ public final class HorizontalPodAutoscalerKind {
 
   private HorizontalPodAutoscalerKind() {}
 
-  public static KindBuilder v2() {
-    return inVersion("autoscaling/v2")
+  public static KindBuilder v2(KubernetesFeatures features) {
+    return inVersion("autoscaling/v2", features)
         .defaults(
             constant("autoscaling.v2.HorizontalPodAutoscalerSpec", "minReplicas", 1),
             computed(
@@ -36,10 +38,10 @@ public final class HorizontalPodAutoscalerKind {
                 HorizontalPodAutoscalerKind::withScalingRules));
   }
 
-  public static KindBuilder v1() {
-    return inVersion("autoscaling/v1")
+  public static KindBuilder v1(KubernetesFeatures features) {
+    return inVersion("autoscaling/v1", features)
         .conversion(new HpaConversion())
-        .strategy(HpaV1Strategy::new)
+        .strategy(traits -> new HpaV1Strategy(traits, features.version()))
         .defaults(
             constant("autoscaling.v1.HorizontalPodAutoscalerSpec", "minReplicas", 1),
             computed(
@@ -47,13 +49,17 @@ public final class HorizontalPodAutoscalerKind {
                 HorizontalPodAutoscalerKind::withCpuTarget));
   }
 
-  private static KindBuilder inVersion(String apiVersion) {
+  private static KindBuilder inVersion(String apiVersion, KubernetesFeatures features) {
+    KindTraits traits = KindTraits.plain().withStatus();
     return KindDefinition.namespaced(
             apiVersion, "HorizontalPodAutoscaler", "horizontalpodautoscalers")
         .shortNames("hpa")
         .categories("all")
         .statusSubresource()
-        .traits(KindTraits.plain().withStatus())
+        .traits(
+            FeatureGate.HPA_GENERATION.isEnabledIn(features)
+                ? traits.withGeneration("spec")
+                : traits)
         .rules(new HpaRules())
         .table(HorizontalPodAutoscalerKind.class, HpaCells::cells);
   }

@@ -1,8 +1,10 @@
 package io.binnacle.apis.autoscaling;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.DeclaredRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -22,7 +24,7 @@ public final class HpaRules implements KindRules {
     boolean groupOptional = spec.field("scaleTargetRef", "kind").is("ReplicationController");
     check(
         spec,
-        1,
+        lowestMinReplicas(object, Optional.empty()),
         new ApiVersionRule(groupOptional, /* anyText= */ false),
         ApiVersionRule.GROUP_OPTIONAL);
   }
@@ -31,7 +33,6 @@ public final class HpaRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField spec = object.field("spec");
     ValidatedField before = object.other(old).field("spec");
-    ValidatedField minimum = before.field("minReplicas");
     ValidatedField target = spec.field("scaleTargetRef");
     ValidatedField targetBefore = before.field("scaleTargetRef");
     // An update may keep an invalid `apiVersion` that is already stored.
@@ -45,13 +46,35 @@ public final class HpaRules implements KindRules {
             .anyMatch(v -> ApiVersionRule.GROUP_OPTIONAL.error(v).isPresent());
     check(
         spec,
-        minimum.isPresent() && minimum.integer().orElse(1) == 0 ? 0 : 1,
+        lowestMinReplicas(object, Optional.of(old)),
         new ApiVersionRule(target.field("kind").is("ReplicationController"), sameTarget),
         new ApiVersionRule(/* groupOptional= */ true, allowAnyVersion));
   }
 
   @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    DeclaredRules.requireAtLeast(
+        object.field("spec", "minReplicas"), lowestMinReplicas(object, old));
+    ValidatedField maximum = object.field("spec", "maxReplicas");
+    if (maximum.requireNonEmpty()) {
+      DeclaredRules.requireAtLeast(maximum, 1);
+    }
+  }
+
+  /// An autoscaler that already scales to zero can continue to do so without the gate.
+  private static int lowestMinReplicas(ValidatedField object, Optional<ObjectValue> old) {
+    boolean wasZero = old.flatMap(o -> o.integer("spec", "minReplicas")).orElse(1L) == 0;
+    return wasZero || object.isEnabled(FeatureGate.HPA_SCALE_TO_ZERO) ? 0 : 1;
+  }
+
+  @Override
   public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    // Before 1.37, the field can come only from an annotation of `v1`, and is not stored.
+    if (object.features().version().isAtLeast(1, 37)) {
+      for (ValidatedField condition : object.field("status", "conditions").items()) {
+        condition.field("observedGeneration").requireNotNegative();
+      }
+    }
     object.field("status", "currentReplicas").requireNotNegative();
     object.field("status", "desiredReplicas").requireNotNegative();
   }

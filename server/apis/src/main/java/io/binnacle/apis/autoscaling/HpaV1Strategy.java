@@ -3,16 +3,23 @@ package io.binnacle.apis.autoscaling;
 import static io.binnacle.apis.autoscaling.HpaConversion.SPEC_ANNOTATIONS;
 import static io.binnacle.apis.autoscaling.HpaConversion.STATUS_ANNOTATIONS;
 
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.ObjectNormalizer;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// The strategy for HorizontalPodAutoscalers of `autoscaling/v1`, where annotations hold a part of
 /// the spec and of the status. A write that may not change one of these may not change its
 /// annotations either.
-record HpaV1Strategy(KindTraits traits) implements Strategy {
+record HpaV1Strategy(KindTraits traits, KubernetesVersion version) implements Strategy {
+  private static final GroupVersionKind V2 =
+      new GroupVersionKind("autoscaling", "v2", "HorizontalPodAutoscaler");
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
@@ -22,7 +29,26 @@ record HpaV1Strategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
-    return Strategy.super.prepareForUpdate(keep(STATUS_ANNOTATIONS, object, old), old, context);
+    ObjectValue prepared = traits.keepStatus(keep(STATUS_ANNOTATIONS, object, old), old);
+    if (traits.generation().isEmpty()) {
+      return prepared;
+    }
+    // Only `v2` has the whole spec in its fields.
+    return traits
+        .raiseGeneration(inV2(prepared), inV2(old))
+        .at("metadata", "generation")
+        .map(generation -> prepared.withAt(generation, "metadata", "generation"))
+        .orElse(prepared);
+  }
+
+  private ObjectValue inV2(ObjectValue autoscaler) {
+    ObjectValue converted = new HpaConversion().toStorage(autoscaler);
+    try {
+      return ObjectNormalizer.normalize(converted, BuiltInSchemas.of(version, V2)).object();
+    } catch (IllTypedException inAnnotation) {
+      // The write fails later.
+      return converted;
+    }
   }
 
   @Override

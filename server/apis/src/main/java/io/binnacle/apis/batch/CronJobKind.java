@@ -7,6 +7,7 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
+import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -29,6 +30,7 @@ public final class CronJobKind {
             constant("batch.v1.CronJobSpec", "successfulJobsHistoryLimit", 3),
             constant("batch.v1.CronJobSpec", "failedJobsHistoryLimit", 1))
         .gatedFields(GatedPodFields.at("spec.jobTemplate.spec.template.spec"))
+        .gatedFields(GatedFields.of("WorkloadWithJob", "spec.jobTemplate.spec.scheduling"))
         .metadataChecks("status")
         .rules(new CronJobRules())
         .warnings(

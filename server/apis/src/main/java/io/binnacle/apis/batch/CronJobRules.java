@@ -28,6 +28,11 @@ final class CronJobRules implements KindRules {
     checkSpec(object.field("spec"), Optional.of(old));
   }
 
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    object.field("spec", "schedule").requireNonEmpty();
+  }
+
   private static void checkSpec(ValidatedField spec, Optional<ObjectValue> old) {
     ValidatedField schedule = spec.field("schedule");
     ValidatedField zone = spec.field("timeZone");

@@ -11,11 +11,13 @@ import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.WorkloadCells;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.DefaultPropagation;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Duration;
@@ -29,7 +31,7 @@ public final class JobKind {
 
   private JobKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("batch/v1", "Job", "jobs")
         .categories("all")
         .statusSubresource()
@@ -43,7 +45,9 @@ public final class JobKind {
             constant("batch.v1.PodFailurePolicyOnPodConditionsPattern", "status", "True"),
             computed("batch.v1.Job", JobKind::withJobDefaults))
         .gatedFields(GatedPodFields.at("spec.template.spec"))
-        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .gatedFields(GatedFields.of("WorkloadWithJob", "spec.scheduling"))
+        .when(
+            !features.version().isAtLeast(1, 37), job -> job.metadataChecks("", AS_NEW, AS_CHANGED))
         .rules(new JobRules())
         .warnings(
             new WorkloadWarnings(

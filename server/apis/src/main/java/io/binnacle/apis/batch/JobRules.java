@@ -27,6 +27,11 @@ final class JobRules implements KindRules {
       ValidatedField job, Optional<ObjectValue> old, boolean requirePrefixedLabels) {
     checkGeneratedSelector(job, requirePrefixedLabels);
     checkSpec(job, old);
+    checkHostnames(job);
+  }
+
+  /// Checks that the pods of an indexed Job can have its name and their index as their hostnames.
+  private static void checkHostnames(ValidatedField job) {
     ValidatedField completions = job.field("spec", "completions");
     if (job.field("spec", "completionMode").is("Indexed") && completions.integer().orElse(0) > 0) {
       ValidatedField name = job.field("metadata", "name");
@@ -92,14 +97,23 @@ final class JobRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField job, ObjectValue old) {
     ValidatedField oldJob = job.other(old);
-    ValidatedField oldSpec = oldJob.field("spec");
+    if (job.features().version().isAtLeast(1, 37)) {
+      checkChange(job, oldJob);
+      checkHostnames(job);
+      return;
+    }
     boolean requirePrefixedLabels =
-        oldSpec.field("template", "metadata", "labels").keys().stream()
+        oldJob.field("spec", "template", "metadata", "labels").keys().stream()
             .anyMatch(label -> label.startsWith(PREFIX));
     // Upstream validates the changed Job as a new one and then the change, which repeats errors.
     checkJob(job, Optional.of(old), requirePrefixedLabels);
-    checkSpec(job, Optional.of(old));
+    checkChange(job, oldJob);
+  }
+
+  private static void checkChange(ValidatedField job, ValidatedField oldJob) {
+    checkSpec(job, Optional.of(oldJob.object()));
     ValidatedField spec = job.field("spec");
+    ValidatedField oldSpec = oldJob.field("spec");
     checkCompletions(spec, oldSpec);
     spec.field("selector").requireUnchanged(oldSpec.field("selector"));
     checkTemplate(spec, oldSpec, oldJob);

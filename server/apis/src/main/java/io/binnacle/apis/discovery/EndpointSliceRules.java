@@ -4,11 +4,13 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.apis.validation.DeclaredRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -31,6 +33,17 @@ final class EndpointSliceRules implements KindRules {
     ValidatedField before = object.other(old);
     check(object, !object.field("endpoints").value().equals(before.field("endpoints").value()));
     object.field("addressType").requireUnchangedEnum(before.field("addressType"));
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    if (DeclaredRules.requireImmutable(object, old, "addressType")) {
+      object.field("addressType").requireOneOf(ADDRESS_TYPES);
+    }
+    for (ValidatedField endpoint : object.field("endpoints").items()) {
+      endpoint.field("addresses").requireNonEmpty();
+      endpoint.field("addresses").requireMaxSize(MAX_ADDRESSES);
+    }
   }
 
   private static void check(ValidatedField object, boolean endpointsChanged) {

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Optional;
 
 /// Validates PriorityLevelConfigurations, as `ValidatePriorityLevelConfiguration` of Kubernetes
 /// 1.36 does.
@@ -47,6 +48,28 @@ final class PriorityLevelRules implements KindRules {
   @Override
   public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
     FlowSchemaRules.checkConditions(object);
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    ValidatedField spec = object.field("spec");
+    if (!spec.field("type").is("Exempt")) {
+      spec.field("exempt").forbidIfPresent("");
+    }
+    checkUnion(spec, "Limited", "limited");
+    if (spec.field("limited").isPresent()) {
+      checkUnion(spec.field("limited", "limitResponse"), "Queue", "queuing");
+    }
+  }
+
+  /// Checks that a union has a type, and has a member if and only if it has the member's type.
+  private static void checkUnion(ValidatedField union, String type, String member) {
+    if (!union.field("type").is(type)) {
+      union.field(member).forbidIfPresent("");
+    } else if (!union.field(member).isPresent()) {
+      union.field(member).reportRequired();
+    }
+    union.field("type").requireNonEmpty();
   }
 
   private static void checkShares(ValidatedField shares) {

@@ -186,7 +186,7 @@ public final class BuiltInResource implements ServedResource {
     errors.addAll(kind.metadata().checkFinalizers(object));
     errors.addAll(strategyErrors);
     errors.addAll(kind.validateCreate(inValidatedVersion(object), inValidatedVersion(shown)));
-    return errors;
+    return kind.withDeclaredErrors(errors, object, Optional.empty());
   }
 
   @Override
@@ -203,8 +203,10 @@ public final class BuiltInResource implements ServedResource {
             inValidatedVersion(update.object()),
             inValidatedVersion(update.shown()),
             inValidatedVersion(update.comparable())));
-    return kind.metadata()
-        .validateUpdate(update.subresource(), update.object(), update.old(), kindErrors);
+    List<FieldError> errors =
+        kind.metadata()
+            .validateUpdate(update.subresource(), update.object(), update.old(), kindErrors);
+    return kind.withDeclaredErrors(errors, update.object(), Optional.of(update.comparable()));
   }
 
   private ObjectValue inValidatedVersion(ObjectValue object) {
@@ -254,7 +256,9 @@ public final class BuiltInResource implements ServedResource {
 
   @Override
   public Optional<ScaleConversion> scale() {
-    return definition.subresource("scale").map(_ -> new WorkloadScale(definition.address()));
+    return definition
+        .subresource("scale")
+        .map(_ -> new WorkloadScale(kind.features().version(), definition.address()));
   }
 
   @Override

@@ -346,7 +346,8 @@ public final class KindBuilder {
         bind(strategy, traits),
         defaults,
         gatedFields.stream().filter(fields -> !features.isEnabled(fields.gate())).toList(),
-        new MetadataRules(namespaced, nameRule, qualifiedFinalizers, metadataChecks),
+        new MetadataRules(
+            features.version(), namespaced, nameRule, qualifiedFinalizers, metadataChecks),
         rules,
         warnings,
         withDefaults(Map.copyOf(resetFields), traits),

@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.conversion.Conversion;
 import io.binnacle.apis.defaults.TypeDefault;
+import io.binnacle.apis.validation.DeclaredRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.catalog.StorageConversion;
@@ -115,6 +116,22 @@ public record KindDefinition(
       rules.validateSubresourceUpdate(subresource, root, old);
     }
     return errors;
+  }
+
+  /// Applies the kind's declared rules to an object that all other rules have validated.
+  ///
+  /// @param errors the errors of the other rules, those in metadata included
+  /// @param old the stored object; empty on creation
+  /// @return all errors
+  public List<FieldError> withDeclaredErrors(
+      List<FieldError> errors, ObjectValue object, Optional<ObjectValue> old) {
+    // Declared rules only repeat other rules, so they accept what those accept.
+    if (errors.isEmpty() || !features.version().isAtLeast(1, 37)) {
+      return errors;
+    }
+    List<FieldError> declared = new ArrayList<>();
+    rules.validateDeclared(ValidatedField.root(object, declared).in(features), old);
+    return DeclaredRules.merge(errors, declared);
   }
 
   /// Returns the warnings for a client that creates an object.

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.metadata.FinalizerRules;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Map;
 /// @param updateChecks the checks of the kind's update strategies, by subresource. Strategies that
 ///   are not listed check [Check#AS_CHANGED] once.
 public record MetadataRules(
+    KubernetesVersion version,
     boolean namespaced,
     ObjectNameRule nameRule,
     boolean qualifiedFinalizers,
@@ -37,7 +39,7 @@ public record MetadataRules(
   public List<FieldError> validateCreate(ObjectValue object) {
     return nameRule == ObjectNameRule.CHECKED_LAST
         ? List.of()
-        : ObjectMetaRules.errorsOnCreate(nameRule, namespaced, object);
+        : ObjectMetaRules.errorsOnCreate(version, nameRule, namespaced, object);
   }
 
   public List<FieldError> checkFinalizers(ObjectValue object) {
@@ -50,7 +52,7 @@ public record MetadataRules(
   public List<FieldError> checkLast(ObjectValue object) {
     return switch (nameRule) {
       case CHECKED_LAST, BY_KIND_RULES, DECLARED_SUBDOMAIN ->
-          ObjectMetaRules.errorsOnCreate(ObjectNameRule.PATH_SEGMENT, namespaced, object);
+          ObjectMetaRules.errorsOnCreate(version, ObjectNameRule.PATH_SEGMENT, namespaced, object);
       case DNS_SUBDOMAIN, DNS_LABEL, DNS_1035_LABEL, PATH_SEGMENT -> List.of();
     };
   }
@@ -67,7 +69,7 @@ public record MetadataRules(
   ///   otherwise at the end.
   public List<FieldError> validateUpdate(
       String subresource, ObjectValue object, ObjectValue old, List<FieldError> kindErrors) {
-    ObjectMetaRules.CommonErrors common = ObjectMetaRules.CommonErrors.of(object);
+    ObjectMetaRules.CommonErrors common = ObjectMetaRules.CommonErrors.of(version, object);
     List<FieldError> errors =
         new ArrayList<>(
             ObjectMetaRules.errorsOnCreate(

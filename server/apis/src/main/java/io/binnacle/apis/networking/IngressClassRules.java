@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// Validates IngressClasses, as `ValidateIngressClass` of Kubernetes 1.36 does.
 final class IngressClassRules implements KindRules {
@@ -25,5 +26,14 @@ final class IngressClassRules implements KindRules {
         .field("spec", "controller")
         .requireUnchangedString(object.other(old).field("spec", "controller"));
     validateCreate(object);
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    ValidatedField parameters = object.field("spec", "parameters");
+    if (parameters.isPresent()) {
+      parameters.field("kind").requireNonEmpty();
+      parameters.field("name").requireNonEmpty();
+    }
   }
 }

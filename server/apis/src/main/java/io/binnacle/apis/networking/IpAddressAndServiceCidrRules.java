@@ -4,10 +4,12 @@ import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.apis.validation.DeclaredRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Optional;
 
 /// Validates IPAddresses and ServiceCIDRs, as `ValidateIPAddress` and `ValidateServiceCIDR` of
 /// Kubernetes 1.36 do.
@@ -20,6 +22,14 @@ final class IpAddressAndServiceCidrRules {
       public void validateCreate(ValidatedField object) {
         object.nameFields().forEach(AddressRules::checkCanonicalIp);
         ReferenceRules.checkParent(object.field("spec", "parentRef"));
+      }
+
+      @Override
+      public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+        if (DeclaredRules.requireImmutable(object, old, "spec", "parentRef")) {
+          object.field("spec", "parentRef", "resource").requireNonEmpty();
+          object.field("spec", "parentRef", "name").requireNonEmpty();
+        }
       }
 
       @Override

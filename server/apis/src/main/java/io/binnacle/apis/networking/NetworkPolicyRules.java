@@ -11,6 +11,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Validates NetworkPolicies, as `ValidateNetworkPolicy` of Kubernetes 1.36 does.
 final class NetworkPolicyRules implements KindRules {
@@ -28,18 +29,28 @@ final class NetworkPolicyRules implements KindRules {
     checkSpec(object.field("spec"), cidrs(before), allowAnyLabelValue);
   }
 
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    ipBlocks(object.field("spec")).forEach(block -> block.field("cidr").requireNonEmpty());
+  }
+
   private static List<String> cidrs(ValidatedField spec) {
     List<String> cidrs = new ArrayList<>();
-    for (String direction : List.of("ingress/from", "egress/to")) {
-      String[] names = direction.split("/", -1);
-      for (ValidatedField rule : spec.field(names[0]).items()) {
-        for (ValidatedField peer : rule.field(names[1]).items()) {
-          cidrs.add(peer.field("ipBlock", "cidr").text());
-          peer.field("ipBlock", "except").items().forEach(e -> cidrs.add(e.text()));
-        }
-      }
+    for (ValidatedField block : ipBlocks(spec)) {
+      cidrs.add(block.field("cidr").text());
+      cidrs.addAll(block.field("except").texts());
     }
     return cidrs;
+  }
+
+  private static List<ValidatedField> ipBlocks(ValidatedField spec) {
+    return Stream.concat(
+            spec.field("ingress").items().stream().map(rule -> rule.field("from")),
+            spec.field("egress").items().stream().map(rule -> rule.field("to")))
+        .flatMap(peers -> peers.items().stream())
+        .map(peer -> peer.field("ipBlock"))
+        .filter(ValidatedField::isPresent)
+        .toList();
   }
 
   private static void checkSpec(
@@ -78,8 +89,8 @@ final class NetworkPolicyRules implements KindRules {
       PortRules.checkNumber(port);
       if (end.isPresent()) {
         if (end.integer().orElse(0) < port.integer().orElse(0)) {
-          // Upstream prints `port` here, not `endPort`.
-          end.reportInvalid("must be greater than or equal to `port`", port.goText());
+          ValidatedField shown = end.features().version().isAtLeast(1, 37) ? end : port;
+          end.reportInvalid("must be greater than or equal to `port`", shown.goText());
         }
         PortRules.checkNumber(end);
       }

@@ -11,6 +11,7 @@ import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /// Validates RuntimeClasses, as `ValidateRuntimeClass` of Kubernetes 1.36 does.
@@ -40,6 +41,18 @@ public final class RuntimeClassRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
     object.field("handler").requireUnchanged(object.other(old).field("handler"));
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    ValidatedField handler = object.field("handler");
+    // Unlike in other kinds, a change is reported before a missing value.
+    if (old.isPresent() && !old.get().hasTextAt(handler.text(), "handler")) {
+      handler.reportInvalid("field is immutable", "null");
+      handler.requireNonEmpty();
+    } else {
+      handler.checkRequired(NameRules::declaredLabel);
+    }
   }
 
   /// Validates `podFixed` as upstream does: as if it were the `limits` of a container.

@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
@@ -14,12 +15,15 @@ import java.util.List;
 public final class PodDisruptionBudgetKind {
   private PodDisruptionBudgetKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("policy/v1", "PodDisruptionBudget", "poddisruptionbudgets")
         .shortNames("pdb")
         .statusSubresource()
         .traits(
             KindTraits.plain().withStatus().withGeneration("spec").withResourceVersionRequired())
+        .when(
+            features.version().isAtLeast(1, 37),
+            budget -> budget.strategy(DisruptionBudgetStrategy::new))
         .nameRule(ObjectNameRule.CHECKED_LAST)
         .allowUnqualifiedFinalizers()
         .metadataChecks("")

@@ -7,6 +7,7 @@ import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Optional;
 
 /// Validates RoleBindings and ClusterRoleBindings, as `ValidateRoleBinding` and
 /// `ValidateClusterRoleBinding` of Kubernetes 1.36 do.
@@ -31,8 +32,19 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
     ValidatedField role = object.field("roleRef");
     if (!role.object().equals(object.other(old).field("roleRef").object())) {
       role.reportInvalid(
-          "cannot change roleRef",
+          role.features().version().isAtLeast(1, 37)
+              ? "field is immutable"
+              : "cannot change roleRef",
           JsonWriter.text(GoStruct.of(role.object(), "apiGroup=APIGroup,kind,name")));
+    }
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    object.field("subjects").items().forEach(subject -> subject.field("name").requireNonEmpty());
+    // Upstream stops at a changed `roleRef`.
+    if (old.isEmpty() || old.get().at("roleRef").equals(object.field("roleRef").value())) {
+      object.field("roleRef", "name").requireNonEmpty();
     }
   }
 

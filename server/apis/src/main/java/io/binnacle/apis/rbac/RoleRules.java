@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// Validates Roles and ClusterRoles, as `ValidateRole` and `ValidateClusterRole` of Kubernetes 1.36
 /// do.
@@ -21,6 +22,11 @@ record RoleRules(boolean namespaced) implements KindRules {
         object.other(old).field("aggregationRule", "clusterRoleSelectors").items().stream()
             .anyMatch(selector -> !SelectorRules.isValid(selector));
     check(object, allowAnyLabelValue);
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    object.field("rules").items().forEach(rule -> rule.field("verbs").requireNonEmpty());
   }
 
   private void check(ValidatedField object, boolean allowAnyLabelValue) {

@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -19,35 +20,37 @@ public final class AccessReviewValidation {
   private static final String RESOURCE = "resourceAttributes";
   private static final String PATH = "nonResourceAttributes";
 
+  private final KubernetesVersion version;
   private final ObjectValue review;
   private final Optional<ObjectValue> resource;
   private final Optional<ObjectValue> path;
   private final List<FieldError> errors = new ArrayList<>();
 
-  private AccessReviewValidation(ObjectValue review) {
+  private AccessReviewValidation(KubernetesVersion version, ObjectValue review) {
+    this.version = version;
     this.review = review;
     this.resource = review.object("spec", RESOURCE);
     this.path = review.object("spec", PATH);
   }
 
-  public static void checkSelfSubjectAccessReview(ObjectValue review) {
-    AccessReviewValidation validation = new AccessReviewValidation(review);
+  public static void checkSelfSubjectAccessReview(KubernetesVersion version, ObjectValue review) {
+    AccessReviewValidation validation = new AccessReviewValidation(version, review);
     validation.checkAttributes();
     validation.checkSelectors();
     validation.checkMetadata("", "must be empty");
     validation.throwIfInvalid();
   }
 
-  public static void checkSubjectAccessReview(ObjectValue review) {
-    AccessReviewValidation validation = new AccessReviewValidation(review);
+  public static void checkSubjectAccessReview(KubernetesVersion version, ObjectValue review) {
+    AccessReviewValidation validation = new AccessReviewValidation(version, review);
     validation.checkSubject();
     validation.checkMetadata("", "must be empty");
     validation.throwIfInvalid();
   }
 
   /// @param review with the namespace of the request
-  public static void checkLocalSubjectAccessReview(ObjectValue review) {
-    AccessReviewValidation validation = new AccessReviewValidation(review);
+  public static void checkLocalSubjectAccessReview(KubernetesVersion version, ObjectValue review) {
+    AccessReviewValidation validation = new AccessReviewValidation(version, review);
     validation.checkSubject();
     validation.checkMetadata("namespace", "must be empty except for namespace");
     String attributesNamespace =
@@ -99,17 +102,20 @@ public final class AccessReviewValidation {
   }
 
   private void checkAttributes() {
-    if (resource.isPresent() && path.isPresent()) {
+    if (resource.isPresent() != path.isPresent()) {
+      return;
+    }
+    String exactlyOne =
+        "exactly one of nonResourceAttributes or resourceAttributes must be specified";
+    if (version.isAtLeast(1, 37)) {
+      addInvalid("spec", path.isPresent() ? pathInGoSyntax() : "null", exactlyOne);
+    } else if (path.isPresent()) {
       addInvalid(
           "spec." + PATH,
           pathInGoSyntax(),
           "cannot be specified in combination with resourceAttributes");
-    }
-    if (resource.isEmpty() && path.isEmpty()) {
-      addInvalid(
-          "spec." + RESOURCE,
-          "null",
-          "exactly one of nonResourceAttributes or resourceAttributes must be specified");
+    } else {
+      addInvalid("spec." + RESOURCE, "null", exactlyOne);
     }
   }
 

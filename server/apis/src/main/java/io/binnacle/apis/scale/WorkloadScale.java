@@ -16,6 +16,7 @@ import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.PreconditionErrors;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -27,7 +28,8 @@ import java.util.function.Supplier;
 /// Converts a built-in workload to an `autoscaling/v1 Scale` and back. Pure.
 ///
 /// @param resource the workload's resource, e.g. `apps/v1 deployments`
-public record WorkloadScale(GroupVersionResource resource) implements ScaleConversion {
+public record WorkloadScale(KubernetesVersion version, GroupVersionResource resource)
+    implements ScaleConversion {
   public static final GroupVersionKind KIND = new GroupVersionKind("autoscaling", "v1", "Scale");
 
   public static final Supplier<TablePrinter> PRINTER =
@@ -61,13 +63,7 @@ public record WorkloadScale(GroupVersionResource resource) implements ScaleConve
   public ObjectValue merge(ObjectValue shown, ObjectValue stored) {
     String name = Metadata.name(stored);
     long replicas = shown.integer("spec", "replicas").orElse(0L);
-    List<FieldError> errors =
-        new ArrayList<>(
-            ObjectMetaRules.errorsOnCreate(
-                ObjectNameRule.DNS_SUBDOMAIN,
-                /* namespaced= */ true,
-                Metadata.inNamespace(shown, Metadata.text(stored, "namespace"))));
-    errors.addAll(FinalizerRules.check(shown));
+    List<FieldError> errors = metadataErrors(shown, stored);
     if (replicas < 0) {
       errors.add(
           FieldError.invalid(
@@ -83,6 +79,22 @@ public record WorkloadScale(GroupVersionResource resource) implements ScaleConve
             ScaleHandler.ofWorkload(resource.apiVersion())
                 .toParent(ManagedFields.entries(stored), ManagedFields.entries(shown)));
     return withVersionOf(shown, scaled);
+  }
+
+  private List<FieldError> metadataErrors(ObjectValue shown, ObjectValue stored) {
+    if (version.isAtLeast(1, 37)) {
+      // No other metadata of a Scale is stored.
+      return new ArrayList<>(ObjectMetaRules.CommonErrors.of(version, shown).managedFields());
+    }
+    List<FieldError> errors =
+        new ArrayList<>(
+            ObjectMetaRules.errorsOnCreate(
+                version,
+                ObjectNameRule.DNS_SUBDOMAIN,
+                /* namespaced= */ true,
+                Metadata.inNamespace(shown, Metadata.text(stored, "namespace"))));
+    errors.addAll(FinalizerRules.check(shown));
+    return errors;
   }
 
   /// Checks that a Scale names no other object than the stored one.

@@ -19,17 +19,23 @@ public final class ConditionRules {
   public static void check(ValidatedField conditions) {
     Set<String> types = new HashSet<>();
     for (ValidatedField condition : conditions.items()) {
-      condition.field("type").requireUnique(types);
-      checkCondition(condition);
+      ValidatedField type = condition.field("type");
+      boolean isAtLeast137 = condition.features().version().isAtLeast(1, 37);
+      (isAtLeast137 ? type.withPath(condition.path()) : type).requireUnique(types);
+      checkCondition(condition, isAtLeast137);
     }
   }
 
-  private static void checkCondition(ValidatedField condition) {
+  /// @param emptyIsMissing whether an empty type or status is reported as required, not as invalid
+  private static void checkCondition(ValidatedField condition, boolean emptyIsMissing) {
     ValidatedField type = condition.field("type");
-    for (String error : NameRules.labelKey(type.text())) {
-      type.reportInvalidString(error);
+    if (!emptyIsMissing || type.requireNonEmpty("is required")) {
+      NameRules.labelKey(type.text()).forEach(type::reportInvalidString);
     }
-    condition.field("status").requireOneOf(List.of("False", "True", "Unknown"));
+    ValidatedField status = condition.field("status");
+    if (!emptyIsMissing || status.requireNonEmpty()) {
+      status.requireOneOf(List.of("False", "True", "Unknown"));
+    }
     ValidatedField generation = condition.field("observedGeneration");
     if (generation.integer().orElse(0) < 0) {
       generation.reportInvalid("must be greater than or equal to zero");

@@ -2,6 +2,7 @@ package io.binnacle.apis.validation;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// The validation rules of one kind beyond its schema and its metadata. They report errors on the
 /// [ValidatedField] that they get.
@@ -14,6 +15,12 @@ public interface KindRules {
   default void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
   }
+
+  /// Validates a new or changed object by the [DeclaredRules] that Kubernetes enforces since 1.37.
+  /// Report errors in the order of the fields in the Go type.
+  ///
+  /// @param old the stored object; empty on creation
+  default void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {}
 
   /// Validates a change through a subresource, except `scale`, which is validated as an update of
   /// the object itself.

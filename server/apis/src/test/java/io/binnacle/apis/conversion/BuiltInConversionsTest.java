@@ -21,7 +21,7 @@ class BuiltInConversionsTest {
   private static final Conversion EVENTS =
       Kinds.of("events.events.k8s.io").conversion().orElseThrow();
   private static final Conversion AUTOSCALERS =
-      HorizontalPodAutoscalerKind.v1()
+      HorizontalPodAutoscalerKind.v1(KubernetesRelease.DEFAULT.defaults())
           .build(KubernetesRelease.DEFAULT.defaults())
           .conversion()
           .orElseThrow();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.TestVerifiers;
@@ -17,6 +18,7 @@ import io.binnacle.spi.authorization.RuleSet;
 import io.binnacle.spi.authorization.SelectorRequirements;
 import io.binnacle.spi.authorization.SelectorRequirements.Operator;
 import io.binnacle.spi.authorization.SelectorRequirements.Requirement;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -30,6 +32,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class AccessReviewsTest {
+  private static final KubernetesVersion VERSION = KubernetesRelease.DEFAULT.version();
   private static final UserInfo USER = UserInfo.of("u", "g");
   private final List<AccessRequest> asked = new ArrayList<>();
 
@@ -172,7 +175,9 @@ class AccessReviewsTest {
   @Test
   void aReviewAsksForExactlyOneThing() {
     Status none =
-        failure(() -> AccessReviewValidation.checkSelfSubjectAccessReview(json("{'spec':{}}")));
+        failure(
+            () ->
+                AccessReviewValidation.checkSelfSubjectAccessReview(VERSION, json("{'spec':{}}")));
     assertThat(none.code()).isEqualTo(422);
     assertThat(none.message())
         .isEqualTo(
@@ -183,6 +188,7 @@ class AccessReviewsTest {
         failure(
             () ->
                 AccessReviewValidation.checkSelfSubjectAccessReview(
+                    VERSION,
                     json(
                         "{'spec':{'resourceAttributes':{'verb':'get'},"
                             + "'nonResourceAttributes':{'verb':'get'}}}")));
@@ -205,7 +211,7 @@ class AccessReviewsTest {
         failure(
             () ->
                 AccessReviewValidation.checkSubjectAccessReview(
-                    json("{'spec':{'resourceAttributes':{'verb':'get'}}}")));
+                    VERSION, json("{'spec':{'resourceAttributes':{'verb':'get'}}}")));
     assertThat(nobody.code()).isEqualTo(422);
     assertThat(nobody.message()).contains("at least one of user or group must be specified");
   }
@@ -217,9 +223,10 @@ class AccessReviewsTest {
             "{'spec':{'user':'bob',"
                 + "'resourceAttributes':{'verb':'get','resource':'pods','namespace':'ns'}}}");
     AccessReviewValidation.checkLocalSubjectAccessReview(
-        review.withAt(Value.of("ns"), "metadata", "namespace"));
+        VERSION, review.withAt(Value.of("ns"), "metadata", "namespace"));
     ObjectValue elsewhere = review.withAt(Value.of("other"), "metadata", "namespace");
-    Status other = failure(() -> AccessReviewValidation.checkLocalSubjectAccessReview(elsewhere));
+    Status other =
+        failure(() -> AccessReviewValidation.checkLocalSubjectAccessReview(VERSION, elsewhere));
     assertThat(other.code()).isEqualTo(422);
     assertThat(other.message())
         .isEqualTo(
@@ -272,5 +279,16 @@ class AccessReviewsTest {
         reviews().answerTokenReview(json("{'spec':{'token':'old'}}"), new RequestNotes());
 
     assertThat(status(review).text("error")).contains("[invalid bearer token, expired]");
+  }
+
+  @Test
+  void since137AReviewWithoutAttributesHasAnInvalidSpec() throws Exception {
+    KubernetesVersion version = KubernetesRelease.of("1.37").version();
+    ObjectValue review = json("{'spec':{}}");
+    assertThat(
+            failure(() -> AccessReviewValidation.checkSelfSubjectAccessReview(version, review))
+                .message())
+        .endsWith(
+            " is invalid: spec: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified");
   }
 }

@@ -20,6 +20,7 @@ import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Objects taken through the steps that come before their rules, and the rules.
 final class CheckedKinds {
@@ -48,7 +49,10 @@ final class CheckedKinds {
       String subresource = step.equals("update") ? "" : step;
       errors.addAll(Kinds.of(features, resource).validateUpdate(subresource, object, shown, old));
     }
-    return errors.stream().map(FieldError::toString).toList();
+    Optional<ObjectValue> stored = step.equals("create") ? Optional.empty() : Optional.of(old);
+    return Kinds.of(features, resource).withDeclaredErrors(errors, object, stored).stream()
+        .map(FieldError::toString)
+        .toList();
   }
 
   /// A new object as the server has it when it checks it, with what its kind's strategy sets.

@@ -16,3 +16,4 @@ created:
 - {sent: {/spec/jobTemplate/spec/podFailurePolicy: {rules: [{action: Ignore, onPodConditions: [{type: A}]}]}}, comes: {/spec/jobTemplate/spec/podFailurePolicy/rules/0/onPodConditions/0/status: "True"}, source: SetDefaults_PodFailurePolicyOnPodConditionsPattern}
 - {sent: {/status: {lastScheduleTime: "2020-01-01T00:00:00Z"}}, comes: {/status: {}}, source: pkg/registry/batch/cronjob PrepareForCreate}
 - {sent: {/spec/jobTemplate/spec/template/spec/containers/0/lifecycle: {stopSignal: SIGTERM}}, comes: {/spec/jobTemplate/spec/template/spec/containers/0/lifecycle: null}, source: pkg/registry/batch/cronjob PrepareForCreate}
+- {kubernetes: "1.37", sent: {/spec/jobTemplate/spec/scheduling: {schedulingPolicy: {basic: {}}}}, comes: {/spec/jobTemplate/spec/scheduling: null}, source: pkg/api/job DropDisabledFields}

@@ -19,3 +19,7 @@ created:
 - {sent: {/spec/behavior: {scaleUp: {tolerance: "0.1"}}}, comes: {/spec/behavior/scaleUp/tolerance: 100m}, source: copyHPAScalingRules}
 - {sent: {/status: {currentReplicas: 2}}, comes: {/status: {desiredReplicas: 0, currentMetrics: null}}, source: pkg/registry/autoscaling/horizontalpodautoscaler PrepareForCreate}
 - {sent: {/metadata/generation: 5}, comes: {/metadata/generation: 5}, source: pkg/registry/autoscaling/horizontalpodautoscaler PrepareForCreate}
+- {kubernetes: "1.37", sent: {}, comes: {/metadata/generation: 1}, source: pkg/registry/autoscaling/horizontalpodautoscaler}
+- {kubernetes: "1.37", gates: {HPAGeneration: false}, sent: {}, comes: {/metadata/generation: null}, source: pkg/registry/autoscaling/horizontalpodautoscaler}
+updated:
+- {kubernetes: "1.37", sent: {/spec/maxReplicas: 9}, comes: {/metadata/generation: 2}, source: pkg/registry/autoscaling/horizontalpodautoscaler}

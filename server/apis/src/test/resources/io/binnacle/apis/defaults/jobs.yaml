@@ -31,3 +31,4 @@ created:
 - {sent: {/status: {active: 1}}, comes: {/status: {}}, source: pkg/registry/batch/job PrepareForCreate}
 - {sent: {}, comes: {/metadata/generation: 1}, source: pkg/registry/batch/job PrepareForCreate}
 - {sent: {}, comes: {/spec/template/spec/dnsPolicy: ClusterFirst, /spec/template/spec/enableServiceLinks: null}, source: pkg/apis/core/v1 SetDefaults_PodSpec}
+- {kubernetes: "1.37", sent: {/spec/scheduling: {schedulingPolicy: {basic: {}}}}, comes: {/spec/scheduling: null}, source: pkg/api/job DropDisabledFields}

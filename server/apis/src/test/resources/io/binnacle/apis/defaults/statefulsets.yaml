@@ -21,5 +21,9 @@ created:
 - {sent: {/spec/volumeClaimTemplates: [{metadata: {name: d}, spec: {volumeMode: Block}}]}, comes: {/spec/volumeClaimTemplates/0/spec/volumeMode: Block}, source: pkg/apis/core/v1 SetDefaults_PersistentVolumeClaimSpec}
 - {sent: {/spec/volumeClaimTemplates: [{apiVersion: v2, kind: Other, metadata: {name: d}, spec: {}}]}, comes: {/spec/volumeClaimTemplates/0/apiVersion: v1, /spec/volumeClaimTemplates/0/kind: PersistentVolumeClaim}, source: conversion.go Convert_v1_StatefulSetSpec_To_apps_StatefulSetSpec}
 - {sent: {/status: {replicas: 2}}, comes: {/status: {replicas: 0, availableReplicas: 0}}, source: pkg/registry/apps/statefulset PrepareForCreate}
+- {kubernetes: "1.37", sent: {}, comes: {/spec/updateStrategy/rollingUpdate: {partition: 0, maxUnavailable: 1}}, source: SetDefaults_StatefulSet}
+- {kubernetes: "1.37", sent: {/spec/updateStrategy: {type: RollingUpdate}}, comes: {/spec/updateStrategy: {type: RollingUpdate}}, source: SetDefaults_StatefulSet}
+- {kubernetes: "1.37", gates: {MaxUnavailableStatefulSet: false}, sent: {/spec/updateStrategy: {rollingUpdate: {maxUnavailable: 2}}}, comes: {/spec/updateStrategy/rollingUpdate: {partition: 0}}, source: pkg/registry/apps/statefulset}
+- {gates: {MaxUnavailableStatefulSet: true}, sent: {}, comes: {/spec/updateStrategy/rollingUpdate/maxUnavailable: 1}, source: SetDefaults_StatefulSet}
 updated:
 - {from: {}, sent: {/spec/updateStrategy/rollingUpdate/maxUnavailable: 1}, comes: {/spec/updateStrategy/rollingUpdate: {partition: 0}, /metadata/generation: 1}, source: pkg/registry/apps/statefulset dropStatefulSetDisabledFields}

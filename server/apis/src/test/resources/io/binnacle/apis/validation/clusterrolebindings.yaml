@@ -18,3 +18,8 @@ create:
 update:
 - change: {/roleRef/name: b}
   errors: ["roleRef: Invalid value: {\"APIGroup\":\"rbac.authorization.k8s.io\",\"Kind\":\"ClusterRole\",\"Name\":\"b\"}: cannot change roleRef"]
+- kubernetes: "1.37"
+  change: {/roleRef/name: ""}
+  errors:
+  - "roleRef.name: Required value"
+  - "roleRef: Invalid value: {\"APIGroup\":\"rbac.authorization.k8s.io\",\"Kind\":\"ClusterRole\",\"Name\":\"\"}: field is immutable"

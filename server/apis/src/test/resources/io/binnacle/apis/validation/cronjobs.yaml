@@ -120,6 +120,11 @@ create:
 - change: {/spec/jobTemplate/spec/parallelism: -1}
   errors:
   - "spec.jobTemplate.spec.parallelism: Invalid value: -1: must be greater than or equal to 0"
+- kubernetes: "1.37"
+  change: {/spec/schedule: "", /spec/startingDeadlineSeconds: -1}
+  errors:
+  - "spec.startingDeadlineSeconds: Invalid value: -1: must be greater than or equal to 0"
+  - "spec.schedule: Required value"
 update:
 - change: {}
 - change: {/spec/schedule: x}

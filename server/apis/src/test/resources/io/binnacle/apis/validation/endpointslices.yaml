@@ -27,6 +27,22 @@ create:
   errors: ["endpoints[0].hostname: Invalid value: \"a.b\": must not contain dots"]
 - change: {/endpoints/0/hints: {forZones: [{name: a}, {name: a}]}}
   errors: ["endpoints[0].hints.forZones[1].name: Duplicate value: \"a\""]
+- kubernetes: "1.37"
+  change: {/addressType: X, /endpoints/0/addresses: [], /ports/0/protocol: X}
+  errors:
+  - "ports[0].protocol: Unsupported value: \"X\": supported values: \"SCTP\", \"TCP\", \"UDP\""
+  - "addressType: Unsupported value: \"X\": supported values: \"FQDN\", \"IPv4\", \"IPv6\""
+  - "endpoints[0].addresses: Required value"
 update:
 - change: {/addressType: FQDN, /endpoints/0/addresses/0: a.b}
   errors: ["addressType: Invalid value: \"FQDN\": field is immutable"]
+- kubernetes: "1.37"
+  change: {/addressType: X}
+  errors:
+  - "addressType: Unsupported value: \"X\": supported values: \"FQDN\", \"IPv4\", \"IPv6\""
+  - "addressType: Invalid value: null: field is immutable"
+- kubernetes: "1.37"
+  change: {/addressType: ""}
+  errors:
+  - "addressType: Required value"
+  - "addressType: Invalid value: null: field is immutable"

@@ -50,9 +50,36 @@ create:
   - "spec.behavior.scaleDown.policies[0].type: Unsupported value: \"X\": supported values: \"Percent\", \"Pods\""
   - "spec.behavior.scaleDown.policies[0].value: Invalid value: 0: must be greater than zero"
   - "spec.behavior.scaleDown.policies[0].periodSeconds: Invalid value: 1801: must be less than or equal to 1800"
+- kubernetes: "1.37"
+  change: {/spec/maxReplicas: 0}
+  errors:
+  - "spec.maxReplicas: Invalid value: 0: must be greater than or equal to `minReplicas`"
+  - "spec.maxReplicas: Required value"
+- kubernetes: "1.37"
+  change: {/spec/minReplicas: -1, /spec/maxReplicas: -2}
+  errors:
+  - "spec.maxReplicas: Invalid value: -2: must be greater than or equal to `minReplicas`"
+  - "spec.minReplicas: Invalid value: -1: must be greater than or equal to 0"
+  - "spec.maxReplicas: Invalid value: -2: must be greater than or equal to 1"
+- kubernetes: "1.37"
+  change: {/spec/minReplicas: 0}
+  errors:
+  - "spec.metrics: Forbidden: must specify at least one Object or External metric to support scaling to zero replicas"
+- kubernetes: "1.37"
+  change: {/spec/minReplicas: 0, /spec/metrics: [{type: External, external: {metric: {name: a}, target: {type: Value, value: "1"}}}]}
+- kubernetes: "1.37"
+  gates: {HPAScaleToZero: false}
+  change: &zero {/spec/minReplicas: 0, /spec/metrics: [{type: External, external: {metric: {name: a}, target: {type: Value, value: "1"}}}]}
+  errors: ["spec.minReplicas: Invalid value: 0: must be greater than or equal to 1"]
+- gates: {HPAScaleToZero: true}
+  change: *zero
 update:
 - from: {/spec/scaleTargetRef/apiVersion: v1}
   change: {/spec/maxReplicas: 3}
 status:
 - change: {/status/currentReplicas: -1}
   errors: ["status.currentReplicas: Invalid value: -1: must be greater than or equal to 0"]
+- kubernetes: "1.37"
+  change: {/status/conditions: [{type: A, status: "True", observedGeneration: -1}]}
+  errors:
+  - "status.conditions[0].observedGeneration: Invalid value: -1: must be greater than or equal to 0"

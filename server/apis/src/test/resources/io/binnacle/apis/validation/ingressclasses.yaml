@@ -17,6 +17,12 @@ create:
   errors: ["spec.parameters.namespace: Required value: `parameters.scope` is set to 'Namespace'"]
 - change: {/spec/parameters: {kind: a, name: b, scope: Cluster, namespace: other}}
   errors: ["spec.parameters.namespace: Forbidden: `parameters.scope` is set to 'Cluster'"]
+- kubernetes: "1.37"
+  change: {/spec/parameters: {scope: X}}
+  errors:
+  - "spec.parameters.scope: Unsupported value: \"X\": supported values: \"Cluster\", \"Namespace\""
+  - "spec.parameters.kind: Required value"
+  - "spec.parameters.name: Required value"
 update:
 - change: {/spec/controller: a.b/d}
   errors: ["spec.controller: Invalid value: \"a.b/d\": field is immutable"]

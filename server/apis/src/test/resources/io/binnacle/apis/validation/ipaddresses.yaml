@@ -20,6 +20,16 @@ create:
 # That a name is needed is a rule of the metadata.
 - change: {/metadata/name: ''}
   errors: []
+- kubernetes: "1.37"
+  change: {/spec/parentRef: {namespace: a/b}}
+  errors:
+  - "spec.parentRef.namespace: Invalid value: \"a/b\": may not contain '/'"
+  - "spec.parentRef.resource: Required value"
+  - "spec.parentRef.name: Required value"
+- kubernetes: "1.37"
+  change: {/spec/parentRef: null}
+  errors:
+  - "spec.parentRef: Required value"
 update:
 - change: {/spec/parentRef/name: c}
   errors: ["spec.parentRef: Invalid value: {\"Group\":\"\",\"Resource\":\"services\",\"Namespace\":\"b\",\"Name\":\"c\"}: field is immutable"]
@@ -31,3 +41,13 @@ update:
   errors:
   - "spec.parentRef.group: Invalid value: \"B_\": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
   - "spec.parentRef: Invalid value: {\"Group\":\"B_\",\"Resource\":\"services\",\"Namespace\":\"b\",\"Name\":\"a\"}: field is immutable"
+- kubernetes: "1.37"
+  change: {/spec/parentRef/name: ""}
+  errors:
+  - "spec.parentRef.name: Required value"
+  - "spec.parentRef: Invalid value: null: field is immutable"
+- kubernetes: "1.37"
+  change: {/spec/parentRef: null}
+  errors:
+  - "spec.parentRef: Required value"
+  - "spec.parentRef: Invalid value: null: field is immutable"

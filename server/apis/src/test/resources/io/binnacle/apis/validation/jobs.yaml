@@ -155,6 +155,10 @@ update:
 - change: {/spec/podFailurePolicy: {rules: []}}
   errors:
   - "spec.podFailurePolicy: Invalid value: {\"Rules\":[]}: field is immutable"
+- kubernetes: "1.37"
+  change: {/spec/backoffLimit: -1}
+  errors:
+  - "spec.backoffLimit: Invalid value: -1: must be greater than or equal to 0"
 status:
 - change: {/status: {active: -1, ready: 2}}
   errors:

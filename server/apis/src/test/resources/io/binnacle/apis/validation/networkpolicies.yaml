@@ -41,6 +41,15 @@ create:
   errors:
   - "spec.egress[0].ports[0].protocol: Unsupported value: \"X\": supported values: \"TCP\", \"UDP\", \"SCTP\""
   - "spec.egress[0].to[0]: Required value: must specify a peer"
+- kubernetes: "1.37"
+  change: {/spec/ingress/0/from/0/ipBlock/cidr: "", /spec/policyTypes: [X]}
+  errors:
+  - "spec.policyTypes[0]: Unsupported value: \"X\": supported values: \"Ingress\", \"Egress\""
+  - "spec.ingress[0].from[0].ipBlock.cidr: Required value"
+- kubernetes: "1.37"
+  change: {/spec/ingress/0/ports/0/endPort: 79}
+  errors:
+  - "spec.ingress[0].ports[0].endPort: Invalid value: 79: must be greater than or equal to `port`"
 update:
 - from: {/spec/ingress/0/from/0/ipBlock/cidr: 10.0.0.1/8}
   change: {/metadata/labels: {a: b}}

@@ -19,3 +19,11 @@ status:
   errors: ["status.conditions[0].status: Unsupported value: \"Maybe\": supported values: \"False\", \"True\", \"Unknown\""]
 - change: {/status/expectedPods: -1}
   errors: ["status.expectedPods: Invalid value: -1: must be greater than or equal to 0"]
+- kubernetes: "1.37"
+  change: {/status/conditions: [{reason: A, lastTransitionTime: "2026-01-01T00:00:00Z"}, {reason: A, status: X, lastTransitionTime: "2026-01-01T00:00:00Z"}]}
+  errors:
+  - "status.conditions[0].type: Required value: is required"
+  - "status.conditions[0].status: Required value"
+  - "status.conditions[1]: Duplicate value: \"\""
+  - "status.conditions[1].type: Required value: is required"
+  - "status.conditions[1].status: Unsupported value: \"X\": supported values: \"False\", \"True\", \"Unknown\""

@@ -20,6 +20,25 @@ create:
   errors:
   - "spec.type: Invalid value: \"Limited\": must be 'Exempt' if and only if `name` is 'exempt'"
   - "spec: Invalid value: {\"Type\":\"Limited\",\"Limited\":{\"NominalConcurrencyShares\":5,\"LimitResponse\":{\"Type\":\"Queue\",\"Queuing\":{\"Queues\":64,\"HandSize\":8,\"QueueLengthLimit\":50}},\"LendablePercent\":0,\"BorrowingLimitPercent\":null},\"Exempt\":null}: spec of 'exempt' except the 'spec.exempt' field must equal the fixed value"
+- kubernetes: "1.37"
+  change: {/spec/type: "", /spec/exempt: {}}
+  errors:
+  - "spec.exempt: Forbidden"
+  - "spec.limited: Forbidden"
+  - "spec.type: Required value"
+- kubernetes: "1.37"
+  change: {/spec/limited: null, /spec/exempt: {}}
+  errors:
+  - "spec.exempt: Forbidden"
+  - "spec.limited: Required value"
+- kubernetes: "1.37"
+  change: {/spec/limited/limitResponse: {type: Queue}}
+  errors:
+  - "spec.limited.limitResponse.queuing: Required value"
+- kubernetes: "1.37"
+  change: {/spec/limited/limitResponse/queuing: {}}
+  errors:
+  - "spec.limited.limitResponse.queuing: Forbidden"
 update:
 - from: {/metadata/name: catch-all, /spec: {type: Limited, limited: {nominalConcurrencyShares: 5, limitResponse: {type: Reject}, lendablePercent: 0}}}
   change: {/spec/limited/nominalConcurrencyShares: 6}

@@ -15,6 +15,16 @@ create:
   errors: ["subjects[0].apiGroup: Unsupported value: \"a\": supported values: \"\""]
 - change: {/subjects: [{kind: X, name: a}]}
   errors: ["subjects[0].kind: Unsupported value: \"X\": supported values: \"ServiceAccount\", \"User\", \"Group\""]
+- kubernetes: "1.37"
+  change: {/roleRef/name: "", /subjects: [{kind: X}]}
+  errors:
+  - "subjects[0].kind: Unsupported value: \"X\": supported values: \"ServiceAccount\", \"User\", \"Group\""
+  - "subjects[0].name: Required value"
+  - "roleRef.name: Required value"
 update:
 - change: {/roleRef/name: b}
   errors: ["roleRef: Invalid value: {\"APIGroup\":\"rbac.authorization.k8s.io\",\"Kind\":\"ClusterRole\",\"Name\":\"b\"}: cannot change roleRef"]
+- kubernetes: "1.37"
+  change: {/roleRef/name: b}
+  errors:
+  - "roleRef: Invalid value: {\"APIGroup\":\"rbac.authorization.k8s.io\",\"Kind\":\"ClusterRole\",\"Name\":\"b\"}: field is immutable"

@@ -7,3 +7,9 @@ base:
 create:
 - change: {/rules/0: {verbs: [get], nonResourceURLs: [/x]}}
   errors: ["rules[0].nonResourceURLs: Invalid value: [\"/x\"]: namespaced rules cannot apply to non-resource URLs"]
+- kubernetes: "1.37"
+  change: {/rules: [{}]}
+  errors:
+  - "rules[0].apiGroups: Required value: resource rules must supply at least one api group"
+  - "rules[0].resources: Required value: resource rules must supply at least one resource"
+  - "rules[0].verbs: Required value"

@@ -13,6 +13,11 @@ create:
   errors: ["scheduling.tolerations[0].operator: Invalid value: \"b\": value must be empty when `operator` is 'Exists'"]
 - change: {/scheduling: {tolerations: [{operator: Exists}, {operator: Exists}]}}
   errors: ["scheduling.tolerations[1]: Duplicate value: {\"Key\":\"\",\"Operator\":\"Exists\",\"Value\":\"\",\"Effect\":\"\",\"TolerationSeconds\":null}"]
+- kubernetes: "1.37"
+  change: {/handler: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, /scheduling/tolerations: [{operator: X, key: a}]}
+  errors:
+  - "scheduling.tolerations[0].operator: Unsupported value: \"X\": supported values: \"Equal\", \"Exists\""
+  - "handler: Invalid value: \"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\": must be no more than 63 bytes"
 update:
 - change: {/handler: b}
   errors: ["handler: Invalid value: \"b\": field is immutable"]
@@ -24,3 +29,13 @@ update:
   errors:
   - "handler: Invalid value: \"B_\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
   - "handler: Invalid value: \"B_\": field is immutable"
+- kubernetes: "1.37"
+  change: {/handler: a.b}
+  errors:
+  - "handler: Invalid value: \"a.b\": must not contain dots"
+  - "handler: Invalid value: null: field is immutable"
+- kubernetes: "1.37"
+  change: {/handler: ""}
+  errors:
+  - "handler: Invalid value: null: field is immutable"
+  - "handler: Required value"

@@ -93,6 +93,14 @@ create:
   - "spec.volumeClaimTemplates[0].spec.accessModes: Required value: at least 1 access mode is required"
   - "spec.volumeClaimTemplates[0].spec.resources[storage]: Invalid value: \"0\": must be greater than zero"
 - change: {/spec/template/spec/hostname: Bad_}
+- kubernetes: "1.37"
+  change: {/spec/updateStrategy: {rollingUpdate: {maxUnavailable: 0}}}
+  errors:
+  - "spec.updateStrategy.rollingUpdate.maxUnavailable: Invalid value: 0: cannot be 0"
+- kubernetes: "1.37"
+  change: {/spec/updateStrategy: {type: Recreate}}
+  errors:
+  - "spec.updateStrategy: Invalid value: {\"Type\":\"Recreate\",\"RollingUpdate\":null}: must be 'RollingUpdate' or 'OnDelete'"
 update:
 - change: {}
 - change: {/spec/replicas: 5, /spec/minReadySeconds: 1}
@@ -109,6 +117,16 @@ update:
 - change: {/spec/template/spec/containers/0/name: X}
   errors:
   - "spec.template.spec.containers[0].name: Invalid value: \"X\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
+- kubernetes: "1.37"
+  change: {/spec/serviceName: s, /spec/podManagementPolicy: Parallel, /spec/selector: {matchExpressions: [{key: a, operator: Exists}]}}
+  errors:
+  - "spec.selector: Invalid value: {\"matchExpressions\":[{\"key\":\"a\",\"operator\":\"Exists\"}]}: field is immutable"
+  - "spec.serviceName: Invalid value: \"s\": field is immutable"
+  - "spec.podManagementPolicy: Invalid value: \"Parallel\": field is immutable"
+- kubernetes: "1.37"
+  change: {/spec/volumeClaimTemplates: [{metadata: {name: d}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]}
+  errors:
+  - "spec.volumeClaimTemplates: Invalid value: [{\"name\":\"d\",\"Spec\":{\"AccessModes\":[\"ReadWriteOnce\"],\"Selector\":null,\"Resources\":{\"Limits\":null,\"Requests\":{\"storage\":\"1Gi\"}},\"VolumeName\":\"\",\"StorageClassName\":null,\"VolumeMode\":\"Filesystem\",\"DataSource\":null,\"DataSourceRef\":null,\"VolumeAttributesClassName\":null},\"Status\":{\"Phase\":\"Pending\",\"AccessModes\":null,\"Capacity\":null,\"Conditions\":null,\"AllocatedResources\":null,\"AllocatedResourceStatuses\":null,\"CurrentVolumeAttributesClassName\":null,\"ModifyVolumeStatus\":null,\"HealthStatus\":null}}]: field is immutable"
 status:
 - change: {/status: {replicas: 1, currentReplicas: 2, availableReplicas: 1}}
   errors:

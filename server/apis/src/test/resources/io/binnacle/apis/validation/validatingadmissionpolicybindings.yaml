@@ -51,6 +51,12 @@ create:
   errors:
   - "spec.validationActions: Invalid value: [\"Deny\",\"Warn\"]: must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)"
 - change: {/spec/validationActions: [Audit, Warn]}
+- kubernetes: "1.37"
+  change: {/spec: {paramRef: {name: a}}}
+  errors:
+  - "spec.paramRef.parameterNotFoundAction: Required value"
+  - "spec.policyName: Required value"
+  - "spec.validationActions: Required value"
 update:
 - change: {/spec/policyName: ''}
   errors:

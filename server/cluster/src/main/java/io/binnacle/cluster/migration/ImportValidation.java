@@ -12,6 +12,7 @@ import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -30,6 +31,7 @@ import java.util.random.RandomGenerator;
 /// Validates stored objects by the rules for new ones, without those about other objects or about
 /// who writes. Confined to one thread.
 public final class ImportValidation {
+  private final KubernetesVersion kubernetesVersion;
   private final Instant now;
   private final Map<GroupVersionResource, Strategy> strategies = new HashMap<>();
 
@@ -37,6 +39,7 @@ public final class ImportValidation {
   private final Map<List<String>, StructuralSchema> schemas = new HashMap<>();
 
   public ImportValidation(KubernetesApi kubernetes, Instant now, RandomGenerator random) {
+    this.kubernetesVersion = kubernetes.features().version();
     this.now = now;
     ClusterLookups lookups = ClusterLookups.permissive(random);
     for (KindDefinition kind : kubernetes.kinds()) {
@@ -99,11 +102,13 @@ public final class ImportValidation {
                 List.of(definition.text("metadata", "name").orElse(""), apiVersion),
                 _ ->
                     StructuralSchema.of(
+                        kubernetesVersion,
                         version.object("schema", "openAPIV3Schema").orElse(ObjectValue.empty()),
                         definition.flag("spec", "preserveUnknownFields")));
         List<FieldError> errors =
             new ArrayList<>(
-                ObjectMetaRules.errorsOnCreate(ObjectNameRule.PATH_SEGMENT, isNamespaced, object));
+                ObjectMetaRules.errorsOnCreate(
+                    kubernetesVersion, ObjectNameRule.PATH_SEGMENT, isNamespaced, object));
         errors.addAll(schema.validate(schema.decodeStored(object)));
         return errors;
       }
