@@ -81,6 +81,20 @@ class EnvtestAssetsIT {
   }
 
   @Test
+  void theFolderKeepsItsVersionUnlessAVariableOverridesIt() throws Exception {
+    String flag = "--kubernetes-version=latest";
+    assertThat(JarProcess.run(directory, "envtest-assets", "newer", flag).status()).isZero();
+    List<String> command =
+        List.of(directory.resolve("newer/kube-apiserver").toString(), "--version");
+    Duration limit = Duration.ofMinutes(1);
+    Map<String, String> older = Map.of("BINNACLE_KUBERNETES_VERSION", "v1.36.x");
+
+    assertThat(ProcessResult.of(command, directory, Map.of(), "", limit).out())
+        .contains(KubernetesRelease.LATEST.version().gitVersion());
+    assertThat(ProcessResult.of(command, directory, older, "", limit).out()).contains("v1.36.");
+  }
+
+  @Test
   void objectsLiveAsLongAsEtcd() throws Exception {
     int etcdPort = ReservedPorts.next();
     Process etcd = start(etcd(etcdPort));

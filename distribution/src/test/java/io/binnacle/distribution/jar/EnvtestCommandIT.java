@@ -183,11 +183,39 @@ class EnvtestCommandIT {
         for gate in A A B; do
           "$KUBEBUILDER_ASSETS/kube-apiserver" --etcd-servers=$0 --feature-gates=$gate=true 2>/dev/null
         done
+        "$KUBEBUILDER_ASSETS/kube-apiserver" --etcd-servers=$0 --emulated-version=1.20 \\
+          --unsupported-features=fail 2>/dev/null
         """;
     assertThat(warnings("sh", "-c", script, "127.0.0.1:" + ReservedPorts.next()))
-        .containsExactly(
-            "binnacle: warning: kube-apiserver --feature-gates=A=true has no effect here",
-            "binnacle: warning: kube-apiserver --feature-gates=B=true has no effect here");
+        .satisfiesExactly(
+            line ->
+                assertThat(line).contains("kube-apiserver --feature-gates=A=true has no effect"),
+            line ->
+                assertThat(line).contains("kube-apiserver --feature-gates=B=true has no effect"),
+            line -> assertThat(line).contains("cannot start: --emulated-version: Kubernetes 1.20"));
+  }
+
+  @Test
+  void controlPlanesOfOneHostServeDifferentVersions() throws Exception {
+    String bundles = "/apis/certificates.k8s.io/v1/clustertrustbundles";
+    Program newer =
+        apiServer(directory, etcd(), "--emulated-version=1.37", "--feature-gates=A=true");
+    Program usual = apiServer(directory, etcd());
+
+    assertThat(status(newer.awaitHealthy("/readyz").url() + bundles)).isEqualTo(200);
+    assertThat(status(usual.awaitHealthy("/readyz").url() + bundles)).isEqualTo(404);
+  }
+
+  @Test
+  void theCommandGetsTheVersionOfGoMod() throws Exception {
+    Files.writeString(directory.resolve("go.mod"), "require k8s.io/api v0.37.0");
+    ProcessBuilder builder =
+        envtest(directory, "sh", "-c", "cd /; \"$KUBEBUILDER_ASSETS/kube-apiserver\" --version");
+    builder.command().add(builder.command().indexOf("--"), "--kubernetes-version=go.mod");
+    Program program = start(builder.directory(directory.toFile()), "");
+
+    assertThat(exitStatus(program.process())).isZero();
+    assertThat(program.out()).content().startsWith("Kubernetes v1.37.");
   }
 
   @Test

@@ -8,7 +8,7 @@ public interface ControlPlaneProvider {
   /// [EmbeddedControlPlane#listen] is called, and leaves nothing on the disk.
   ///
   /// @param arguments flags of `binnacle dev`, for example
-  ///   `--controllers=garbage-collector-controller`
+  ///   `--controllers=garbage-collector-controller` or `--kubernetes-version=1.37`
   /// @throws ControlPlaneException when a flag is wrong or the control plane cannot start
   EmbeddedControlPlane start(List<String> arguments);
 }

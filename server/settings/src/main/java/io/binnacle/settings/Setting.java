@@ -88,8 +88,26 @@ public final class Setting<T> implements Comparable<Setting<?>> {
               "Store, such as raft-mapdb, h2, etcd or memory. If unset, a data directory keeps its"
                   + " existing store, and --ephemeral uses memory.");
   public static final Setting<String> KUBERNETES_VERSION =
-      flag(Topic.GENERAL, "kubernetes-version", text("VERSION"))
-          .help("Kubernetes version of a new cluster: 1.36 or 1.37.");
+      common(Topic.GENERAL, "kubernetes-version", text("VERSION"))
+          .help(
+              "Kubernetes version of a new cluster: 1.36, 1.37, latest or go.mod. Defaults to 1.36."
+                  + " go.mod selects the version of k8s.io/api in the nearest go.mod. An existing"
+                  + " cluster keeps its version. The flag is also called --emulated-version.");
+  public static final Setting<List<String>> FEATURE_GATES =
+      flag(Topic.GENERAL, "feature-gates", list("NAME=BOOL"))
+          .help(
+              "Feature gates to enable or disable, as in kube-apiserver. \"binnacle kubernetes"
+                  + " gates\" lists them.");
+  public static final Setting<List<String>> RUNTIME_CONFIG =
+      flag(Topic.GENERAL, "runtime-config", list("API=BOOL"))
+          .help(
+              "Built-in APIs to enable or disable, as in kube-apiserver. API is GROUP/VERSION,"
+                  + " GROUP/VERSION/RESOURCE, v1, api/all, api/ga, api/beta or api/alpha.");
+  public static final Setting<String> UNSUPPORTED_FEATURES =
+      flag(Topic.GENERAL, "unsupported-features", oneOf("ACTION", "fail", "warn").orElse("fail"))
+          .help(
+              "What to do if a version, feature gate or API cannot be honored: fail, or warn and"
+                  + " ignore it. The kube-apiserver of envtest defaults to warn.");
   public static final Setting<String> ADVERTISE_ADDRESS =
       common(Topic.NETWORKING, "advertise-address", ADDRESS)
           .help(
@@ -818,6 +836,11 @@ public final class Setting<T> implements Comparable<Setting<?>> {
   /// The flag, e.g. `--data-dir`.
   public String flag() {
     return "--" + name;
+  }
+
+  /// The flag, followed by its other names.
+  public List<String> flags() {
+    return this == KUBERNETES_VERSION ? List.of(flag(), "--emulated-version") : List.of(flag());
   }
 
   /// The environment variable, e.g. `BINNACLE_DATA_DIR`.

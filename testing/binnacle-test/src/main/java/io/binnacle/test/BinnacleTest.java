@@ -31,6 +31,15 @@ public @interface BinnacleTest {
   /// default, so that tests can write every status themselves.
   String[] controllers() default {};
 
+  /// The Kubernetes version to serve: `1.36`, `1.37` or `latest`. If it is empty, the JUnit
+  /// configuration parameter `binnacle.test.kubernetesVersion` selects the version, and otherwise
+  /// it is 1.36.
+  String kubernetesVersion() default "";
+
+  /// The feature gates to set, for example `HPAScaleToZero=true`. The test fails if Binnacle cannot
+  /// honor one.
+  String[] featureGates() default {};
+
   /// Additional flags of `binnacle dev`, for example `--enable-admission-plugins=ResourceQuota`.
   String[] flags() default {};
 

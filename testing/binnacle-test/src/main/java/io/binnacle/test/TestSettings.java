@@ -4,6 +4,7 @@ import io.binnacle.embedded.ControlPlaneException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -18,6 +19,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 record TestSettings(
     ExtensionContext owner, boolean isShared, BinnacleTest annotation, List<String> manifests) {
   private static final String ALL_CONTROLLERS = "*";
+  private static final String VERSION_PARAMETER = "binnacle.test.kubernetesVersion";
 
   static TestSettings of(ExtensionContext test) {
     List<ExtensionContext> contextsFromInnermost = new ArrayList<>();
@@ -67,6 +69,10 @@ record TestSettings(
   private List<String> flags() {
     List<String> configuredFlags = List.of(annotation.flags());
     List<String> flags = new ArrayList<>(configuredFlags);
+    kubernetesVersion().ifPresent(version -> flags.add("--kubernetes-version=" + version));
+    for (String gate : annotation.featureGates()) {
+      flags.add("--feature-gates=" + gate);
+    }
     List<String> controllers = List.of(annotation.controllers());
     if (!controllers.isEmpty()) {
       flags.add("--controllers=" + String.join(",", controllers));
@@ -80,6 +86,17 @@ record TestSettings(
       }
     }
     return flags;
+  }
+
+  /// Returns the version, unless a flag selects it.
+  private Optional<String> kubernetesVersion() {
+    if (!annotation.kubernetesVersion().isEmpty()) {
+      return Optional.of(annotation.kubernetesVersion());
+    }
+    boolean isFlag =
+        Arrays.stream(annotation.flags())
+            .anyMatch(flag -> flag.matches("--(kubernetes|emulated)-version(=.*)?"));
+    return isFlag ? Optional.empty() : owner.getConfigurationParameter(VERSION_PARAMETER);
   }
 
   private static <A extends Annotation> Optional<A> find(ExtensionContext context, Class<A> type) {

@@ -42,7 +42,7 @@ public final class PluginTestServer implements AutoCloseable {
   ///
   /// @param plugin the plugin; everything in the directory or jar of this class is part of it
   /// @param configuration the text of the server's configuration file, which enables and configures
-  ///   the plugin's extensions
+  ///   the plugin's extensions. `kubernetes-version` and `feature-gates` select the API
   /// @param libraries any class from each library jar that the plugin bundles
   /// @throws ControlPlaneException with the server's message if it cannot start, for example
   ///   because the configuration is invalid

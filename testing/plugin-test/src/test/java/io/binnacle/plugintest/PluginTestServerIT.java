@@ -43,6 +43,13 @@ class PluginTestServerIT {
   }
 
   @Test
+  void theConfigurationSelectsTheKubernetesVersion() {
+    try (var server = PluginTestServer.start(SamplePlugin.class, "kubernetes-version: '1.37'")) {
+      assertThat(server.admin().get("/version").text()).contains("v1.37.");
+    }
+  }
+
+  @Test
   void aPluginCannotUseTheLibrariesOfTheTest() {
     PluginTestServer server = PluginTestServer.start(SamplePlugin.class, ADMISSION);
     ApiResponse response = server.admin().create(SECRETS, "metadata: {name: library}");

@@ -2,7 +2,8 @@ package io.binnacle.apimachinery.features;
 
 import io.binnacle.spi.model.KubernetesFeatures;
 
-/// The feature gates that Binnacle implements, both enabled and disabled.
+/// The feature gates that Binnacle implements, both enabled and disabled. `gate-support.txt`
+/// classifies all others.
 public enum FeatureGate {
   ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION("AllowUnsafeMalformedObjectDeletion"),
   CLUSTER_TRUST_BUNDLE("ClusterTrustBundle", "clustertrustbundles.certificates.k8s.io"),

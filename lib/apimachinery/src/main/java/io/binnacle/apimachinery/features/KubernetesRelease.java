@@ -11,6 +11,7 @@ import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class KubernetesRelease {
 
   private final KubernetesVersion version;
   private final Lazy<Map<String, GateDefinition>> gates = new Lazy<>(this::readGates);
+  private final Lazy<Map<String, GateSupport>> support = new Lazy<>(this::readSupport);
   private final Lazy<List<GroupVersionResource>> resources = new Lazy<>(this::readResources);
   private final Lazy<KubernetesFeatures> defaults = new Lazy<>(() -> features(Map.of()));
 
@@ -68,6 +70,11 @@ public final class KubernetesRelease {
   /// Returns the feature gates that kube-apiserver accepts, sorted by name.
   public Map<String, GateDefinition> gates() {
     return gates.get();
+  }
+
+  /// Returns what setting one of the [#gates] does.
+  public GateSupport support(String gate) {
+    return support.get().getOrDefault(gate, GateSupport.FIXED);
   }
 
   /// Returns all resources that kube-apiserver can serve, also those of alpha and beta versions.
@@ -114,7 +121,7 @@ public final class KubernetesRelease {
     return version.majorMinor();
   }
 
-  private static boolean isStable(String apiVersion) {
+  static boolean isStable(String apiVersion) {
     return !apiVersion.contains("alpha") && !apiVersion.contains("beta");
   }
 
@@ -151,6 +158,17 @@ public final class KubernetesRelease {
     return Collections.unmodifiableMap(byName);
   }
 
+  private Map<String, GateSupport> readSupport() {
+    Map<String, GateSupport> byName = new HashMap<>();
+    for (List<String> row : rows("gate-support.txt")) {
+      byName.put(row.getFirst(), GateSupport.valueOf(row.get(1)));
+    }
+    for (FeatureGate gate : FeatureGate.values()) {
+      byName.put(gate.gateName(), GateSupport.IMPLEMENTED);
+    }
+    return Map.copyOf(byName);
+  }
+
   private List<GroupVersionResource> readResources() {
     List<GroupVersionResource> found = new ArrayList<>();
     for (List<String> row : rows("resources.txt")) {
@@ -164,7 +182,7 @@ public final class KubernetesRelease {
   }
 
   /// Returns the words of each line of a table that applies to this release.
-  private List<List<String>> rows(String table) {
+  List<List<String>> rows(String table) {
     List<List<String>> rows = new ArrayList<>();
     for (String line : lines(table)) {
       if (VersionRange.includes(line, version)) {

@@ -10,7 +10,11 @@ public final class ShellWords {
   private ShellWords() {}
 
   public static String quoted(Path path) {
-    return "'" + path.toString().replace("'", "'\\''") + "'";
+    return quoted(path.toString());
+  }
+
+  public static String quoted(String text) {
+    return "'" + text.replace("'", "'\\''") + "'";
   }
 
   public static String quotedIfNeeded(Path path) {

@@ -2,6 +2,7 @@ package io.binnacle.cli.commandline;
 
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EtcdStoreSettings;
+import io.binnacle.settings.server.KubernetesSettings;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -64,6 +65,9 @@ record CommandSettings(Set<Setting<?>> listed) {
 
   /// For the command that builds the AOT cache, of which ephemeral servers have their own.
   static final CommandSettings AOT_CACHE = of(Setting.EPHEMERAL);
+
+  /// For commands that select a Kubernetes version, but run no server of their own.
+  static final CommandSettings KUBERNETES = new CommandSettings(Set.copyOf(KubernetesSettings.ALL));
 
   /// For commands that need no setting.
   static final CommandSettings NONE = of();

@@ -34,6 +34,7 @@ final class CommandTable {
     all.add(ClusterCommandTable.logLevel());
     all.addAll(DataCommandTable.backups());
     all.addAll(DataCommandTable.moves());
+    all.add(KubernetesCommandTable.kubernetes());
     all.add(config());
     all.add(plugins());
     all.add(aotCache());
@@ -120,8 +121,6 @@ final class CommandTable {
                     (configuration, _, environment) ->
                         ConfigCommands.print(configuration, environment))
                 .withExample(
-                    "Print the configuration", "binnacle config print --config binnacle.yaml")
-                .withExample(
                     "Turn flags into a configuration file",
                     "binnacle config print --secure-port 7443 --nodes 3 > binnacle.yaml"),
             command(
@@ -132,9 +131,7 @@ final class CommandTable {
                     (configuration, _, environment) ->
                         ConfigCommands.check(configuration, environment))
                 .withExample(
-                    "Validate a configuration file", "binnacle config check --config binnacle.yaml")
-                .withExample(
-                    "Validate it with an overriding flag",
-                    "binnacle config check --config binnacle.yaml --secure-port 7443")));
+                    "Validate a configuration file",
+                    "binnacle config check --config binnacle.yaml")));
   }
 }

@@ -15,14 +15,17 @@ final class EnvtestCommandTable {
         command(
                 "envtest",
                 "Run Go tests with one process hosting all of their envtest control planes.",
-                CommandSettings.NONE,
+                CommandSettings.KUBERNETES,
                 EnvtestCommand::run,
                 EnvtestCommand.COMMAND)
-            .withExample("Run the tests of an operator", "binnacle envtest -- go test ./..."),
+            .withExample("Run the tests of an operator", "binnacle envtest -- go test ./...")
+            .withExample(
+                "Run them on the project's Kubernetes version",
+                "binnacle envtest --kubernetes-version go.mod -- go test ./..."),
         command(
                 "envtest-assets",
                 "Create a KUBEBUILDER_ASSETS directory that makes envtest run Binnacle.",
-                CommandSettings.NONE,
+                CommandSettings.KUBERNETES,
                 EnvtestAssetsCommand::run,
                 EnvtestAssetsCommand.FOLDER)
             .withExample("Write the assets to bin/envtest", "binnacle envtest-assets bin/envtest"));

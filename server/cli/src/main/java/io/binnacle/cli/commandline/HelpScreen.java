@@ -33,6 +33,13 @@ final class HelpScreen {
     help.commonSettings().forEach(section -> sections.add(section.summarized()));
     HelpScreen screen = new HelpScreen();
     screen.addBody(help, sections);
+    if (help.isRoot()) {
+      // The list of commands leaves room for only one line.
+      screen.addLine(
+          "Run \"binnacle COMMAND --help\" for help on a command, or \"binnacle --help-all\" for"
+              + " all flags.");
+      return screen.text.toString();
+    }
     if (!help.subcommands().isEmpty()) {
       screen.addLine("Run \"" + help.path() + " COMMAND --help\" for help on a command.");
     }

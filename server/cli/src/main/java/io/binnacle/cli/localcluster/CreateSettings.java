@@ -6,6 +6,8 @@ import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.KubernetesSettings;
+import io.binnacle.spi.SpiException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +47,7 @@ public final class CreateSettings {
 
   /// Returns the definition of a new cluster. A port that is yet to be chosen is 0.
   static ClusterDefinition definition(Configuration configuration, Optional<Path> kubeconfig)
-      throws ConfigurationException {
+      throws SpiException {
     check(configuration);
     Map<Setting<?>, String> settings = new TreeMap<>();
     for (Setting<?> setting : Setting.values()) {
@@ -56,6 +58,9 @@ public final class CreateSettings {
         settings.put(setting, configuration.text(setting));
       }
     }
+    // "latest" and "go.mod" must not select another version at a later start.
+    KubernetesSettings.release(configuration, _ -> {})
+        .ifPresent(release -> settings.put(Setting.KUBERNETES_VERSION, release.toString()));
     settings.putIfAbsent(Setting.SECURE_PORT, "0");
     return new ClusterDefinition(
         settings,

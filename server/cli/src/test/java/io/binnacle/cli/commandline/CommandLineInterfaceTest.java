@@ -42,9 +42,12 @@ class CommandLineInterfaceTest {
         mistake("SHELL is missing: binnacle completion SHELL", "completion"),
         mistake("SHELL: \"fish\" is not supported; use one of: bash, zsh", "completion", "fish"),
         mistake(
-            "--feature-gates: is not supported; Binnacle serves only", "--feature-gates=A=true"),
-        mistake("--runtime-config: is not supported", "server", "--runtime-config", "api/all=true"),
-        mistake("--kubernetes-version: is not supported", "--kubernetes-version", "1.33"),
+            "--feature-gates: unrecognized feature gate: A",
+            "kubernetes",
+            "gates",
+            "--feature-gates=A=true"),
+        mistake(
+            "--kubernetes-version: Kubernetes 1.33 is not served", "--kubernetes-version", "1.33"),
         mistake("unknown argument more", "backup", "b", "more"),
         mistake("binnacle member needs one of these commands: list, promote", "member"),
         mistake("unknown command sever; did you mean \"server\"?", "sever"),

@@ -2,8 +2,10 @@ package io.binnacle.cli.localcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.tls.Pki;
 import java.io.ByteArrayOutputStream;
@@ -56,6 +58,15 @@ class StoredClusterTest {
         CommandRun.of(home, Map.of("HOME", home.toString()), ("cluster " + words).split(" ", -1));
     assertThat(run.status()).as(run.err()).isZero();
     return run.out();
+  }
+
+  @Test
+  void aNewClusterKeepsTheNumberOfItsVersion() throws Exception {
+    Configuration configuration =
+        Configuration.of(Map.of(Setting.KUBERNETES_VERSION, "latest"), Map.of(), Optional.empty());
+
+    assertThat(CreateSettings.definition(configuration, Optional.empty()).settings())
+        .containsEntry(Setting.KUBERNETES_VERSION, KubernetesRelease.LATEST.toString());
   }
 
   @Test

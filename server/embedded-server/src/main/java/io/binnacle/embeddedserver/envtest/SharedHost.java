@@ -119,13 +119,13 @@ public final class SharedHost {
               call.variables(),
               Path.of(call.workingDirectory()));
     } catch (SpiException e) {
+      // envtest would report only a timeout.
+      warnOnce("cannot start: " + e.getMessage(), warnings);
       return ProgramErrors.ofApiServerFlags(e);
     }
     for (String warning : translation.warnings()) {
       ProgramErrors.warn(warning);
-      if (printedWarnings.add(warning)) {
-        warnings.accept("kube-apiserver " + warning);
-      }
+      warnOnce(warning, warnings);
     }
     Optional<HostedEtcd> etcd;
     try {
@@ -140,6 +140,12 @@ public final class SharedHost {
     ProgramErrors.warnOfOtherEtcd(translation.etcd());
     try (SharedMemoryStore objects = new SharedMemoryStore()) {
       return HostedApiServer.run(translation.arguments(), jarFolder, objects, stop);
+    }
+  }
+
+  private void warnOnce(String warning, Consumer<String> warnings) {
+    if (printedWarnings.add(warning)) {
+      warnings.accept("kube-apiserver " + warning);
     }
   }
 

@@ -85,7 +85,9 @@ public record SettingFlags(Map<Setting<?>, String> values, Optional<String> conf
 
   private static OptionSpec option(Setting<?> setting, boolean hidden) {
     OptionSpec.Builder option =
-        OptionSpec.builder(setting.flag()).hidden(hidden).type(String.class);
+        OptionSpec.builder(setting.flags().toArray(String[]::new))
+            .hidden(hidden)
+            .type(String.class);
     if (setting.kind() == Setting.Kind.BOOLEAN) {
       return option.arity("0..1").paramLabel("true|false").fallbackValue("true").build();
     }

@@ -1,6 +1,5 @@
 package io.binnacle.settings.flags;
 
-import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.plugin.Suggestion;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Setting;
@@ -9,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
@@ -22,10 +20,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /// Describes an error in the command line, in one line that names the wrong word and what to write
 /// instead.
 public final class UsageErrors {
-  /// The flags with which kube-apiserver, kind and minikube select another API.
-  private static final Set<String> API_SELECTION_FLAGS =
-      Set.of("--feature-gates", "--runtime-config", "--kubernetes-version", "--emulated-version");
-
   private UsageErrors() {}
 
   public static StartException of(ParameterException failure) {
@@ -82,16 +76,11 @@ public final class UsageErrors {
   }
 
   private static String unknownFlag(String flag, CommandSpec command) {
-    if (API_SELECTION_FLAGS.contains(flag)) {
-      return flag
-          + ": is not supported; Binnacle serves only Kubernetes "
-          + KubernetesRelease.DEFAULT.version().majorMinor()
-          + " with its default feature gates and API versions";
-    }
     if (flag.equals("--image")) {
       return flag
-          + ": is not supported; a cluster needs no node image, and serves Kubernetes "
-          + KubernetesRelease.DEFAULT.version().majorMinor();
+          + ": is not supported; a cluster needs no node image, and "
+          + Setting.KUBERNETES_VERSION.flag()
+          + " selects its version";
     }
     List<String> knownFlags = new ArrayList<>();
     // The settings come last, in the order of their declaration, which begins with the more common

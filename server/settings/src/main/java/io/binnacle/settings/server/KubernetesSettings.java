@@ -1,19 +1,80 @@
 package io.binnacle.settings.server;
 
+import io.binnacle.apimachinery.features.FlagProblems;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.KubernetesSelection;
+import io.binnacle.apimachinery.features.KubernetesSelection.Items;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Reads the Kubernetes version, the feature gates and the enabled APIs from the configuration.
 public final class KubernetesSettings {
+  public static final List<Setting<?>> ALL =
+      List.of(
+          Setting.KUBERNETES_VERSION,
+          Setting.FEATURE_GATES,
+          Setting.RUNTIME_CONFIG,
+          Setting.UNSUPPORTED_FEATURES);
+
+  /// The value of `--unsupported-features` with which a server starts anyway.
+  public static final String WARN = "warn";
+
   private KubernetesSettings() {}
 
-  public static KubernetesSelection of(Configuration configuration) throws ConfigurationException {
-    String version = configuration.text(Setting.KUBERNETES_VERSION);
-    return version.isEmpty()
-        ? KubernetesSelection.DEFAULTS
-        : KubernetesSelection.of(KubernetesRelease.of(version));
+  /// Returns the selection. [#release] warns of a version that it ignores.
+  public static KubernetesSelection of(Configuration configuration) throws SpiException {
+    return new KubernetesSelection(
+        release(configuration, _ -> {}),
+        items(configuration, Setting.FEATURE_GATES),
+        items(configuration, Setting.RUNTIME_CONFIG),
+        isLenient(configuration));
+  }
+
+  /// Returns the version that is specified; empty if none is, or if it is ignored with a warning.
+  public static Optional<KubernetesRelease> release(
+      Configuration configuration, Consumer<String> warnings) throws SpiException {
+    String source = configuration.sourceOf(Setting.KUBERNETES_VERSION);
+    return KubernetesVersionFlag.parse(
+        configuration.text(Setting.KUBERNETES_VERSION),
+        Path.of(""),
+        new FlagProblems(source, isLenient(configuration), warnings));
+  }
+
+  /// Fails before anything is written if the gates and APIs fit no version that a store can record.
+  public static void check(Configuration configuration, Consumer<String> warnings)
+      throws SpiException {
+    KubernetesRelease specified =
+        release(configuration, warnings).orElse(KubernetesRelease.DEFAULT);
+    KubernetesSelection selection = of(configuration);
+    try {
+      var _ = selection.resolve(specified, _ -> {});
+    } catch (SpiException e) {
+      if (KubernetesRelease.ALL.stream().noneMatch(other -> fits(selection, other))) {
+        throw e;
+      }
+    }
+  }
+
+  private static boolean fits(KubernetesSelection selection, KubernetesRelease release) {
+    try {
+      var _ = selection.resolve(release, _ -> {});
+      return true;
+    } catch (SpiException _) {
+      return false;
+    }
+  }
+
+  public static boolean isLenient(Configuration configuration) throws ConfigurationException {
+    return configuration.get(Setting.UNSUPPORTED_FEATURES).equals(WARN);
+  }
+
+  private static Items items(Configuration configuration, Setting<List<String>> setting) {
+    return new Items(configuration.sourceOf(setting), configuration.list(setting));
   }
 }

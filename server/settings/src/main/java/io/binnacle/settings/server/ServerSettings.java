@@ -1,6 +1,7 @@
 package io.binnacle.settings.server;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.apis.allocation.IpFamily;
@@ -79,15 +80,16 @@ public final class ServerSettings {
   }
 
   private static KubernetesApi kubernetes(Configuration configuration) throws SpiException {
-    String version = configuration.text(Setting.KUBERNETES_VERSION);
+    KubernetesSelection selection = KubernetesSettings.of(configuration);
     return BuiltInApis.of(
-        (version.isEmpty() ? KubernetesRelease.DEFAULT : KubernetesRelease.of(version)).defaults());
+        selection.resolve(selection.release().orElse(KubernetesRelease.DEFAULT), _ -> {}));
   }
 
   /// Checks that the settings fit each other and this machine.
   public static void check(Configuration configuration, Consumer<String> warnings)
       throws SpiException {
     EtcdSettings.check(configuration);
+    KubernetesSettings.check(configuration, warnings);
     RealNodeSettings.check(configuration).forEach(warnings);
     BindAddressCheck.run(configuration);
     AdvertisedAddressCheck.run(configuration).ifPresent(warnings);

@@ -17,7 +17,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -34,7 +36,11 @@ public final class AssetsFolder {
   /// Returns the part of a program's script that follows `--help` and `--version`.
   private final UnaryOperator<String> body;
 
-  private AssetsFolder(UnaryOperator<String> body) {
+  /// The values of the environment variables that a test leaves unset.
+  private final Map<String, String> defaults;
+
+  private AssetsFolder(UnaryOperator<String> body, Map<String, String> defaults) {
+    this.defaults = new TreeMap<>(defaults);
     this.body = body;
   }
 
@@ -42,8 +48,9 @@ public final class AssetsFolder {
   ///
   /// @param java the `java` command
   /// @param jar the jar with this class
-  public static AssetsFolder startingJava(Path java, Path jar) {
-    return new AssetsFolder(program -> javaScript(program, java, jar));
+  /// @param defaults the values of the environment variables that a test leaves unset
+  public static AssetsFolder startingJava(Path java, Path jar, Map<String, String> defaults) {
+    return new AssetsFolder(program -> javaScript(program, java, jar), defaults);
   }
 
   /// Returns a folder whose scripts pass their work to a running `binnacle envtest`.
@@ -59,7 +66,8 @@ public final class AssetsFolder {
             JarResource.text(AssetsFolder.class, "call-host.sh")
                 .replace("@PROGRAM@", program)
                 .replace("@VARIABLES@", variables)
-                .replace("@REQUESTS@", ShellWords.quoted(requests)));
+                .replace("@REQUESTS@", ShellWords.quoted(requests)),
+        Map.of());
   }
 
   /// @param searchPath the value of `PATH`, where `kubectl` is searched for
@@ -101,13 +109,40 @@ public final class AssetsFolder {
         JarResource.text(AssetsFolder.class, "program.sh")
                 .replace("@PROGRAM@", name)
                 .replace("@HELP@", String.join("\n", help))
-                .replace("@VERSION@", KubernetesRelease.DEFAULT.version().gitVersion())
+                .replace("@PRINT_VERSION@", printVersion())
+                .replace("@DEFAULTS@\n", defaultAssignments())
             + body.apply(name);
     // Replaces the file at once, since a test may be starting the old one.
     Path draft = Files.createTempFile(folder, name, ".new");
     Files.writeString(draft, script);
     Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rwxr-xr-x"));
     Files.move(draft, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /// Returns the statement with which a script reports its version without a JVM.
+  private static String printVersion() {
+    List<String> cases = new ArrayList<>();
+    cases.add("case $" + Setting.KUBERNETES_VERSION.variable() + " in");
+    for (KubernetesRelease release : KubernetesRelease.ALL) {
+      cases.add(versionCase("*" + release + " | *" + release + ".*", release));
+    }
+    cases.add(versionCase("*latest", KubernetesRelease.LATEST));
+    cases.add(versionCase("*", KubernetesRelease.DEFAULT));
+    return String.join("\n        ", cases) + "\n      esac";
+  }
+
+  private static String versionCase(String pattern, KubernetesRelease release) {
+    return pattern + ") echo 'Kubernetes " + release.version().gitVersion() + "' ;;";
+  }
+
+  private String defaultAssignments() {
+    StringBuilder lines = new StringBuilder();
+    defaults.forEach(
+        (name, value) ->
+            lines.append(
+                "[ -n \"$%s\" ] || export %s=%s\n"
+                    .formatted(name, name, ShellWords.quoted(value))));
+    return lines.toString();
   }
 
   private static String javaScript(String program, Path java, Path jar) {

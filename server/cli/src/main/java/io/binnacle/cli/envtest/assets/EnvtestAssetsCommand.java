@@ -29,7 +29,8 @@ public final class EnvtestAssetsCommand {
     Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
     try {
       Optional<Path> kubectl =
-          AssetsFolder.startingJava(java, jar)
+          AssetsFolder.startingJava(
+                  java, jar, KubernetesVariables.of(configuration, environment::warn))
               .write(folder, environment.variables().getOrDefault("PATH", ""));
       if (kubectl.isEmpty()) {
         environment.warn(

@@ -3,6 +3,7 @@ package io.binnacle.cli.envtest.run;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.envtest.assets.AssetsFolder;
+import io.binnacle.cli.envtest.assets.KubernetesVariables;
 import io.binnacle.embeddedserver.envtest.SharedHost;
 import io.binnacle.files.FileErrors;
 import io.binnacle.process.CommandEnvironment;
@@ -37,6 +38,7 @@ public final class EnvtestCommand {
           ErrorKind.UNAVAILABLE, "envtest needs shell scripts, which Windows can run only in WSL");
     }
     TestCommand command = TestCommand.of(arguments.words(COMMAND.name()), environment);
+    Map<String, String> kubernetes = KubernetesVariables.of(configuration, environment::warn);
     LauncherMonitor.start();
     Map<String, String> variables = environment.variables();
     String configured = variables.getOrDefault("TMPDIR", "");
@@ -48,7 +50,7 @@ public final class EnvtestCommand {
               .write(workspace.assets(), variables.getOrDefault("PATH", ""));
       SharedHost host = new SharedHost();
       host.start(workspace.createQueue(), environment::warn);
-      int status = command.run(workspace);
+      int status = command.run(workspace, kubernetes);
       if (TestCommand.hasRun(status) && !host.hasRunApiServer()) {
         environment.warn(NO_CONTROL_PLANE);
       }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -57,9 +58,11 @@ final class TestCommand {
 
   /// Runs the command, and then terminates the processes that it left running.
   ///
+  /// @param variables added to its environment
   /// @return its exit status, which is 128 plus the signal's number if a signal ended it
-  int run(Workspace workspace) throws InterruptedException {
+  int run(Workspace workspace, Map<String, String> variables) throws InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
+    builder.environment().putAll(variables);
     builder.environment().put("KUBEBUILDER_ASSETS", workspace.assets().toString());
     SignalForwarding signals = SignalForwarding.install();
     Process process;

@@ -1,5 +1,6 @@
 #!/bin/sh
 # @PROGRAM@ for envtest, served by Binnacle.
+@DEFAULTS@
 for argument; do
   case $argument in
     --help | -help | -h)
@@ -9,7 +10,7 @@ HELP
       exit 0
       ;;
     --version)
-      echo 'Kubernetes @VERSION@'
+      @PRINT_VERSION@
       exit 0
       ;;
   esac

@@ -1,7 +1,9 @@
 package io.binnacle.embeddedserver.envtest.flags;
 
 import io.binnacle.embeddedserver.envtest.flags.KnownFlags.KnownFlag;
+import io.binnacle.files.PathParser;
 import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.spi.SpiException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -73,7 +75,7 @@ public final class ApiServerFlags {
   }
 
   /// @param arguments flags of `binnacle dev`
-  /// @param warnings a line for each flag that has no effect
+  /// @param warnings a line for each flag, gate or API that has no effect
   /// @param etcd the first address of `--etcd-servers`
   public record Translation(List<String> arguments, List<String> warnings, URI etcd) {
     public Translation {
@@ -100,6 +102,14 @@ public final class ApiServerFlags {
     addVariables();
     addServingCertificate();
     addLogLevel();
+    Optional<Path> configFile =
+        flags
+            .lastValueOf("config")
+            .filter(name -> !name.isEmpty())
+            .map(this::absolute)
+            .map(PathParser::parse);
+    arguments.addAll(
+        KubernetesFlags.translate(flags, variables, configFile, workingDirectory, warnings::add));
     flags
         .lastValueOf("audit-webhook-batch-initial-backoff")
         .ifPresent(pause -> add("audit-webhook-initial-backoff", pause));
@@ -133,7 +143,7 @@ public final class ApiServerFlags {
       }
       return;
     }
-    // Flags such as --feature-gates add up when they are repeated.
+    // Flags such as --watch-cache-sizes add up when they are repeated.
     List<String> given =
         flag.type() == FlagType.BOOL
             ? List.of(Boolean.toString(FlagType.isTrue(values.getLast())))
@@ -178,7 +188,9 @@ public final class ApiServerFlags {
     for (Setting<?> setting : Setting.values()) {
       String value = variables.get(setting.variable());
       String name = setting.flag().substring(2);
-      if (value != null && !isGiven(name) && !IGNORED_VARIABLES.contains(setting)) {
+      boolean isPassedOn =
+          !IGNORED_VARIABLES.contains(setting) && !KubernetesSettings.ALL.contains(setting);
+      if (value != null && !isGiven(name) && isPassedOn) {
         add(name, value);
       }
     }

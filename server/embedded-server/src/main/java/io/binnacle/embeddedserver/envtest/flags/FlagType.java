@@ -25,7 +25,7 @@ enum FlagType {
   INT32_SLICE("int32Slice"),
   /// `KEY=VALUE` pairs, separated by commas.
   MAP("mapStringString"),
-  /// The type of `--feature-gates`, whose syntax is not checked.
+  /// The type of `--feature-gates`, whose syntax [KubernetesFlags] checks.
   MULTIMAP("colonSeparatedMultimapStringString"),
   STRING_SLICE("stringSlice"),
   /// A list whose flag takes one value at a time, which may contain commas.

@@ -26,7 +26,7 @@ public record KnownFlags(Map<String, KnownFlag> byName) {
       return effect.equals("setting");
     }
 
-    /// Whether [ApiServerFlags] or [EtcdFlags] reads the flag.
+    /// Whether [ApiServerFlags], [KubernetesFlags] or [EtcdFlags] reads the flag.
     boolean isRead() {
       return effect.equals("read");
     }

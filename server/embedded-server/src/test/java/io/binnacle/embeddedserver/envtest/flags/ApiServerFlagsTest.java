@@ -9,6 +9,7 @@ import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.Topic;
 import io.binnacle.spi.SpiException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,10 +81,68 @@ class ApiServerFlagsTest {
 
   @Test
   void eachValueOfARepeatedFlagIsAWarning() throws SpiException {
-    assertThat(translate("--feature-gates=A=true", "--feature-gates=B=false").warnings())
+    assertThat(translate("--watch-cache-sizes=a#1", "--watch-cache-sizes=b#2").warnings())
         .containsExactly(
-            "--feature-gates=A=true has no effect here",
-            "--feature-gates=B=false has no effect here");
+            "--watch-cache-sizes=a#1 has no effect here",
+            "--watch-cache-sizes=b#2 has no effect here");
+  }
+
+  @Test
+  void theVersionGatesAndApisAreHonored() throws SpiException {
+    Translation translation =
+        translate(
+            Map.of("BINNACLE_KUBERNETES_VERSION", "1.36"),
+            "--emulated-version=kube=1.37",
+            "--feature-gates=HPAGeneration=false",
+            "--feature-gates=kube:ImageVolume=true",
+            "--runtime-config=apps/v1,batch/v1=false");
+
+    assertThat(translation.arguments())
+        .containsOnlyOnce(
+            "--kubernetes-version=1.37",
+            "--feature-gates=HPAGeneration=false,kube:ImageVolume=true",
+            "--runtime-config=apps/v1,batch/v1=false")
+        .doesNotContain("--kubernetes-version=1.36");
+    assertThat(translation.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --emulated-version=1.20 | Kubernetes 1.20 is not served
+          --feature-gates=A=true | unrecognized feature gate: A
+          --feature-gates=A | missing bool value for A
+          --feature-gates=CBORServingAndStorage=true | cannot set feature gate CBORServingAndStorage
+          --runtime-config=coordination.k8s.io/v1alpha2=true | cannot enable coordination.k8s.io/v1alpha2
+          """)
+  void whatCannotBeHonoredIsAWarningOrOnRequestAnError(String flag, String why)
+      throws SpiException {
+    Translation translation = translate(flag);
+
+    assertThat(translation.warnings())
+        .singleElement()
+        .asString()
+        .startsWith(flag + " has no effect here: " + why);
+    assertThat(translation.arguments()).contains("--unsupported-features=warn");
+    assertThatThrownBy(() -> translate(flag, "--unsupported-features=fail"))
+        .hasMessageContaining(why);
+    assertThatThrownBy(() -> translate(Map.of("BINNACLE_UNSUPPORTED_FEATURES", "fail"), flag))
+        .hasMessageContaining(why);
+  }
+
+  @Test
+  void goModIsSearchedFromTheDirectoryOfTheTest(@TempDir Path project) throws Exception {
+    Files.writeString(project.resolve("go.mod"), "require k8s.io/api v0.37.0");
+    ParsedFlags flags =
+        ParsedFlags.parse(KnownFlags.ofApiServer(), List.of("--etcd-servers=127.0.0.1:2379"));
+
+    assertThat(
+            ApiServerFlags.translate(
+                    flags, Map.of("BINNACLE_KUBERNETES_VERSION", "go.mod"), project)
+                .arguments())
+        .contains("--kubernetes-version=1.37");
   }
 
   @Test

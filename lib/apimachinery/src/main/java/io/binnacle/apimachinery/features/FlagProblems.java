@@ -1,0 +1,27 @@
+package io.binnacle.apimachinery.features;
+
+import io.binnacle.spi.SpiException;
+import java.util.function.Consumer;
+
+/// Reports what cannot be honored in a flag that selects a version, gates or APIs.
+///
+/// @param source the flag, variable or key
+/// @param isLenient whether a rejected item is a warning
+public record FlagProblems(String source, boolean isLenient, Consumer<String> warnings) {
+  /// Reports an item. If this method returns, the caller continues without the item.
+  public void reject(String item, String why) throws SpiException {
+    if (!isLenient) {
+      throw SpiException.misconfigured(source + ": " + why);
+    }
+    ignore(item, why);
+  }
+
+  /// Reports an item that is harmless, but may be a mistake.
+  void ignore(String item, String why) {
+    warnings.accept(source + "=" + item + " has no effect here: " + why);
+  }
+
+  void warn(String what) {
+    warnings.accept(source + ": " + what);
+  }
+}

@@ -1,0 +1,53 @@
+package io.binnacle.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.embedded.ControlPlaneException;
+import io.fabric8.kubernetes.api.model.APIResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+
+class KubernetesVersionIT {
+  @Test
+  @BinnacleTest(kubernetesVersion = "1.37", featureGates = "StorageVersionMigrator=false")
+  void theVersionAndTheGatesSelectTheApi(KubernetesClient client) {
+    assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("37");
+    assertThat(client.getApiResources("storage.k8s.io/v1").getResources())
+        .extracting(APIResource::getName)
+        .contains("csinodes/status");
+    assertThat(client.getApiGroup("storagemigration.k8s.io")).isNull();
+  }
+
+  static class InAMatrix {
+    @Test
+    @BinnacleTest
+    void followsTheParameter(KubernetesClient client) {
+      assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("37");
+    }
+
+    @Test
+    @BinnacleTest(flags = "--emulated-version=1.36")
+    void keepsItsOwnVersion(KubernetesClient client) {
+      assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("36");
+    }
+  }
+
+  @Test
+  void aParameterSelectsTheVersionOfTestsThatSpecifyNone() {
+    TestExecutionSummary summary =
+        JUnitRun.of(Map.of("binnacle.test.kubernetesVersion", "1.37"), InAMatrix.class);
+
+    assertThat(summary.getFailures()).extracting(each -> each.getException()).isEmpty();
+    assertThat(summary.getTestsSucceededCount()).isEqualTo(2);
+  }
+
+  @Test
+  void aGateThatCannotBeHonoredFailsTheStart() {
+    assertThatThrownBy(() -> ControlPlane.start("--feature-gates=CBORServingAndStorage=true"))
+        .isInstanceOf(ControlPlaneException.class)
+        .hasMessageContaining("cannot set feature gate CBORServingAndStorage");
+  }
+}

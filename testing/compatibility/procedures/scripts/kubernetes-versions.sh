@@ -1,0 +1,29 @@
+page guides/kubernetes-versions
+run 'dev --kubernetes-version 1.37' 'dev=dev --data-dir DATA'
+prints '"minor": "37"' kubectl get --raw /version
+quietly kubectl get clustertrustbundles
+stop
+rm -r DATA
+
+run 'HPAScaleToZero=true,' 'dev=dev --data-dir DATA'
+prints 'maxUnavailable":1' kubectl create --dry-run=server --output 'jsonpath={.spec.updateStrategy}' --filename - <<'YAML'
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: nginx}]}}
+YAML
+stop
+rm -r DATA
+
+run 'kubernetes gates'
+printed 'HPAScaleToZero'
+
+run 'api/all=false' 'dev=dev --data-dir DATA'
+quietly kubectl get customresourcedefinitions,namespaces
+refuses 'have a resource type "deployments"' kubectl get deployments
+stop
+
+refuses 'CBORServingAndStorage' binnacle config check --data-dir DATA --feature-gates CBORServingAndStorage=true
+sample 'cannot set feature gate CBORServingAndStorage to true, Binnacle does not implement this feature'
