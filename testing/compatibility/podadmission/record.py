@@ -24,7 +24,7 @@ CONTROLS = ROOT / "admission-plugins/src/test/resources/io/binnacle/admission/po
 WATCH_SECONDS = 0.5
 
 LEVELS = ("baseline", "restricted")
-NEWEST = 36
+NEWEST = 37
 VERSIONS = [f"v1.{minor}" for minor in range(NEWEST + 1)] + ["v1.99", "latest"]
 SPEC = {
     "securityContext": {"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}},

@@ -19,7 +19,11 @@ import java.util.TreeSet;
 /// changes the policy is warned of them.
 ///
 /// @param exemptRuntimeClasses the RuntimeClasses whose pods are not checked
-record ExistingPods(TypedReader objects, Ticker ticker, Set<String> exemptRuntimeClasses) {
+record ExistingPods(
+    PodSecurityStandards standards,
+    TypedReader objects,
+    Ticker ticker,
+    Set<String> exemptRuntimeClasses) {
   private static final int MAX_PODS = 3_000;
   private static final Duration MAX_DURATION = Duration.ofSeconds(1);
 
@@ -40,7 +44,7 @@ record ExistingPods(TypedReader objects, Ticker ticker, Set<String> exemptRuntim
     int checked = 0;
     while (checked < Math.min(pods.size(), MAX_PODS)) {
       Pod pod = pods.get(checked++);
-      List<Violation> violations = PodSecurityStandards.violations(enforced, PodTemplate.of(pod));
+      List<Violation> violations = standards.violations(enforced, PodTemplate.of(pod));
       if (!violations.isEmpty()) {
         podsByReason
             .computeIfAbsent(Violation.reasons(violations), _ -> new TreeSet<>())

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /// Evaluates the policy of a namespace for a pod, and tells clients, the audit log and metrics of
 /// violations, in upstream's words. Thread-safe.
-record PodEvaluation(PodSecurityMetrics metrics) {
+record PodEvaluation(PodSecurityStandards standards, PodSecurityMetrics metrics) {
   static final String ENFORCED = PolicyLabels.PREFIX + "enforce-policy";
   static final String ERROR = PolicyLabels.PREFIX + "error";
   private static final String VIOLATIONS = PolicyLabels.PREFIX + "audit-violations";
@@ -49,9 +49,9 @@ record PodEvaluation(PodSecurityMetrics metrics) {
     return new Verdict.Allowed(List.of(describe("would violate", policy.warn(), violations)));
   }
 
-  private static List<Violation> violations(
+  private List<Violation> violations(
       LevelVersion standard, PodTemplate pod, Map<LevelVersion, List<Violation>> evaluated) {
-    return evaluated.computeIfAbsent(standard, _ -> PodSecurityStandards.violations(standard, pod));
+    return evaluated.computeIfAbsent(standard, _ -> standards.violations(standard, pod));
   }
 
   private static String describe(

@@ -12,6 +12,7 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedReader;
@@ -60,13 +61,16 @@ public final class PodSecurityAdmission implements ValidatingAdmission {
       NamespacePolicy defaultPolicy, Exemptions exemptions, PluginContext context) {
     this.defaultPolicy = defaultPolicy;
     this.exemptions = exemptions;
-    this.metrics = new PodSecurityMetrics(context.kubernetesMeters());
-    this.evaluation = new PodEvaluation(metrics);
+    KubernetesVersion served = context.kubernetesFeatures().version();
+    PodSecurityStandards standards = new PodSecurityStandards(served);
+    this.metrics = new PodSecurityMetrics(served, context.kubernetesMeters());
+    this.evaluation = new PodEvaluation(standards, metrics);
     this.namespaces =
         new NamespaceLabelCheck(
             defaultPolicy,
             exemptions,
             new ExistingPods(
+                standards,
                 new TypedReader(context.objects()),
                 context.ticker(),
                 Set.copyOf(exemptions.runtimeClasses())));

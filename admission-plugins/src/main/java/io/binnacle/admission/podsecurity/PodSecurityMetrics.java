@@ -3,13 +3,12 @@ package io.binnacle.admission.podsecurity;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.Locale;
 
 /// Counts evaluations, exemptions and errors, as kube-apiserver does. Thread-safe.
 final class PodSecurityMetrics {
-  /// The minor version of Kubernetes that this server corresponds to.
-  private static final int CURRENT_MINOR = 36;
-
+  private final KubernetesVersion served;
   private final Meters meters;
 
   /// The counters of pods in namespaces without a policy, which are most. Counters that are looked
@@ -18,7 +17,8 @@ final class PodSecurityMetrics {
 
   private final Meters.Counter privilegedUpdates;
 
-  PodSecurityMetrics(Meters meters) {
+  PodSecurityMetrics(KubernetesVersion served, Meters meters) {
+    this.served = served;
     this.meters = meters;
     this.privilegedCreates =
         evaluations("allow", LevelVersion.PRIVILEGED, "enforce", "create", "pod", "");
@@ -111,12 +111,12 @@ final class PodSecurityMetrics {
   }
 
   /// Returns the version for a label. Labels of namespaces could otherwise make any number of them.
-  private static String version(LevelVersion standard) {
+  private String version(LevelVersion standard) {
     PolicyVersion version = standard.version();
     if (standard.isPrivileged() || version.equals(PolicyVersion.LATEST)) {
       return PolicyVersion.LATEST.toString();
     }
-    return version.minor() > CURRENT_MINOR ? "future" : version.toString();
+    return version.minor() > served.minor() ? "future" : version.toString();
   }
 
   private static String operation(AdmissionRequest request) {

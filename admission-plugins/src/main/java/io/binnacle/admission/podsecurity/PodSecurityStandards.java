@@ -3,6 +3,7 @@ package io.binnacle.admission.podsecurity;
 import static io.binnacle.admission.podsecurity.Check.exceptForWindows;
 import static io.binnacle.admission.podsecurity.Check.exceptWithUserNamespace;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 /// violations in messages.
 final class PodSecurityStandards {
   /// The last minor version that changed a control. Later ones are the same.
-  private static final int NEWEST = 35;
+  private static final int NEWEST = 37;
 
   private static final List<Control> BASELINE =
       List.of(
@@ -35,7 +36,8 @@ final class PodSecurityStandards {
           Control.since(0, new Sysctls(0))
               .changed(27, new Sysctls(27))
               .changed(29, new Sysctls(29))
-              .changed(32, new Sysctls(32)),
+              .changed(32, new Sysctls(32))
+              .changed(37, new Sysctls(37)),
           Control.since(0, BaselineControls::windowsHostProcess));
 
   private static final List<Control> RESTRICTED =
@@ -59,11 +61,16 @@ final class PodSecurityStandards {
   private static final List<List<Check>> RESTRICTED_CHECKS =
       IntStream.rangeClosed(0, NEWEST).mapToObj(PodSecurityStandards::restrictedChecks).toList();
 
-  private PodSecurityStandards() {}
+  private final int newest;
+
+  /// @param served the version of the control plane. `latest` and later versions mean this one.
+  PodSecurityStandards(KubernetesVersion served) {
+    this.newest = Math.min(served.minor(), NEWEST);
+  }
 
   /// Returns what a level forbids in a pod.
-  static List<Violation> violations(LevelVersion standard, PodTemplate pod) {
-    int minor = (int) Math.min(standard.version().minor(), NEWEST);
+  List<Violation> violations(LevelVersion standard, PodTemplate pod) {
+    int minor = (int) Math.min(standard.version().minor(), newest);
     List<Check> checks =
         switch (standard.level()) {
           case PRIVILEGED -> List.of();

@@ -3,6 +3,7 @@ package io.binnacle.admission.podsecurity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.FakeObjects;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.views.client.TypedReader;
@@ -31,7 +32,11 @@ class ExistingPodsTest {
   }
 
   private ExistingPods pods(Ticker ticker) {
-    return new ExistingPods(new TypedReader(objects), ticker, Set.of("sandboxed"));
+    return new ExistingPods(
+        new PodSecurityStandards(KubernetesRelease.DEFAULT.defaults().version()),
+        new TypedReader(objects),
+        ticker,
+        Set.of("sandboxed"));
   }
 
   @Test

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.admission.FakeAdmission;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Namespace;
 import io.binnacle.views.core.v1.Pod;
@@ -52,7 +54,9 @@ class PodEvaluationTest {
   private Verdict evaluate(String labels, String spec) {
     ObjectValue namespace = Notation.object("{metadata: {labels: " + labels + "}}");
     ObjectValue pod = Notation.object("{metadata: {name: p}, spec: " + spec + "}");
-    return new PodEvaluation(new PodSecurityMetrics(counters))
+    KubernetesVersion served = KubernetesRelease.DEFAULT.defaults().version();
+    return new PodEvaluation(
+            new PodSecurityStandards(served), new PodSecurityMetrics(served, counters))
         .evaluate(
             PodTemplate.of(Pod.of(pod)),
             PolicyLabels.of(Namespace.of(namespace), DEFAULTS),

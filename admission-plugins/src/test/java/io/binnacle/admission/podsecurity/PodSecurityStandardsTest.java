@@ -3,6 +3,7 @@ package io.binnacle.admission.podsecurity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.Notation;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -17,15 +18,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the controls with what kube-apiserver allows and forbids in all versions. The README
 /// beside the table `controls.txt` explains it.
 class PodSecurityStandardsTest {
   private static final String ALLOWED = "allowed";
-  private static final int NEWEST = 36;
+  private static final int NEWEST = 37;
   private static final ObjectValue SPEC =
       Notation.object(
           "{securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}},"
@@ -88,30 +89,32 @@ class PodSecurityStandardsTest {
     PodTemplate pod = PodTemplate.of(Pod.of(pod(Notation.object(row.changes()))));
     for (long minor = 0; minor <= NEWEST; minor++) {
       PolicyVersion version = new PolicyVersion(minor);
-      assertThat(answer(Level.BASELINE, version, pod))
+      assertThat(answer(NEWEST, Level.BASELINE, version, pod))
           .as("baseline %s", version)
           .isEqualTo(row.baseline().floorEntry(minor).getValue());
-      assertThat(answer(Level.RESTRICTED, version, pod))
+      assertThat(answer(NEWEST, Level.RESTRICTED, version, pod))
           .as("restricted %s", version)
           .isEqualTo(row.restricted().floorEntry(minor).getValue());
     }
-    assertThat(answer(Level.PRIVILEGED, PolicyVersion.LATEST, pod)).isEqualTo(ALLOWED);
+    assertThat(answer(NEWEST, Level.PRIVILEGED, PolicyVersion.LATEST, pod)).isEqualTo(ALLOWED);
   }
 
-  @Test
-  void versionsOfTheFutureAreTheNewest() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {36, NEWEST})
+  void laterVersionsAreTheServedOne(int served) throws Exception {
     for (Row row : rows()) {
       PodTemplate pod = PodTemplate.of(Pod.of(pod(Notation.object(row.changes()))));
-      for (PolicyVersion version : List.of(new PolicyVersion(99), PolicyVersion.LATEST)) {
-        assertThat(answer(Level.RESTRICTED, version, pod))
-            .isEqualTo(row.restricted().lastEntry().getValue());
+      for (PolicyVersion version : List.of(new PolicyVersion(served + 1L), PolicyVersion.LATEST)) {
+        assertThat(answer(served, Level.RESTRICTED, version, pod))
+            .isEqualTo(row.restricted().floorEntry((long) served).getValue());
       }
     }
   }
 
-  private static String answer(Level level, PolicyVersion version, PodTemplate pod) {
+  private static String answer(int served, Level level, PolicyVersion version, PodTemplate pod) {
     List<Violation> violations =
-        PodSecurityStandards.violations(new LevelVersion(level, version), pod);
+        new PodSecurityStandards(new KubernetesVersion(1, served, 0))
+            .violations(new LevelVersion(level, version), pod);
     return violations.isEmpty() ? ALLOWED : Violation.details(violations);
   }
 
