@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.admission.FakeClient;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kinds.quota.EvaluatorRegistry;
 import io.binnacle.kinds.quota.QuotaUsageLookup;
 import io.binnacle.spi.admission.Verdict;
@@ -42,7 +43,10 @@ class QuotaRaceTest {
     for (int i = 0; i < servers; i++) {
       plugins.add(
           new ResourceQuotaAdmission(
-              new EvaluatorRegistry(Clock.systemUTC(), QuotaUsageLookup.of(new FakeClient())),
+              new EvaluatorRegistry(
+                  KubernetesRelease.DEFAULT.defaults().version(),
+                  Clock.systemUTC(),
+                  QuotaUsageLookup.of(new FakeClient())),
               new QuotaBatches(
                   new QuotaLedger(new TypedClient(client)), new RequiredQuotas(List.of()))));
     }

@@ -7,6 +7,7 @@ import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
 import io.binnacle.admission.quota.ResourceQuotaSettings.LimitedResource;
 import io.binnacle.admission.quota.ResourceQuotaSettings.Scope;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kinds.quota.EvaluatorRegistry;
 import io.binnacle.kinds.quota.QuotaUsageLookup;
 import io.binnacle.spi.SpiException;
@@ -39,7 +40,8 @@ class ResourceQuotaAdmissionTest {
 
   private ResourceQuotaAdmission pluginWith(LimitedResource... limited) {
     return new ResourceQuotaAdmission(
-        new EvaluatorRegistry(CLOCK, QuotaUsageLookup.of(client)),
+        new EvaluatorRegistry(
+            KubernetesRelease.DEFAULT.defaults().version(), CLOCK, QuotaUsageLookup.of(client)),
         new QuotaBatches(
             new QuotaLedger(new TypedClient(client)), new RequiredQuotas(List.of(limited))));
   }

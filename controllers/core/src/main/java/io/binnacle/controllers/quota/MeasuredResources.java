@@ -50,7 +50,11 @@ final class MeasuredResources implements AutoCloseable {
   ///   only counted
   MeasuredResources(PluginContext context, BiConsumer<String, Evaluator> deletions) {
     this.context = context;
-    this.evaluators = new EvaluatorRegistry(context.clock(), new DeviceClassAndPodCache(context));
+    this.evaluators =
+        new EvaluatorRegistry(
+            context.kubernetesFeatures().version(),
+            context.clock(),
+            new DeviceClassAndPodCache(context));
     this.deletions = deletions;
   }
 

@@ -13,6 +13,7 @@ import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodResourceClaimStatus;
@@ -41,7 +42,8 @@ record ClusterUpdates(
     SchedulingQueue queue,
     Map<String, QueuedPod> binding,
     ReconcileQueue wakeUps,
-    Clock clock) {
+    Clock clock,
+    KubernetesVersion version) {
 
   static boolean isPodOrNode(ObjectChange change) {
     return change.resource().equals(Pod.TYPE.resource())
@@ -84,7 +86,7 @@ record ClusterUpdates(
                   : current.withMetadata(meta -> meta.withManagedFields(List.of()))));
     } else {
       boolean wasAssigned = before.filter(pod -> !pod.spec().nodeName().isEmpty()).isPresent();
-      PodInfo pod = PodInfo.of(current);
+      PodInfo pod = PodInfo.ofAssigned(current, version);
       applyAssigned(exposesPods ? pod : pod.summary(), wasAssigned);
     }
   }

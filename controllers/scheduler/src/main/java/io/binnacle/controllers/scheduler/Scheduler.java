@@ -16,6 +16,7 @@ import io.binnacle.controllers.scheduler.queue.PodBackoff;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import java.time.Clock;
 import java.time.Duration;
@@ -66,6 +67,7 @@ final class Scheduler {
   Scheduler(
       Map<String, Profile> profiles,
       PodBackoff backoff,
+      KubernetesVersion version,
       Clock clock,
       RandomGenerator random,
       ReconcileQueue wakeUps) {
@@ -78,7 +80,15 @@ final class Scheduler {
     boolean exposesPods = profiles.values().stream().anyMatch(Profile::exposesPods);
     this.updates =
         new ClusterUpdates(
-            this.profiles, readsWholePods, exposesPods, cluster, queue, binding, wakeUps, clock);
+            this.profiles,
+            readsWholePods,
+            exposesPods,
+            cluster,
+            queue,
+            binding,
+            wakeUps,
+            clock,
+            version);
   }
 
   /// Queues a change. Never waits for a worker.

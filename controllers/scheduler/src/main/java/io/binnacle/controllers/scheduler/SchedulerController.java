@@ -15,6 +15,7 @@ import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
@@ -56,6 +57,7 @@ final class SchedulerController implements TypedController, Lifecycle {
   private final Map<String, Profile> profiles;
   private final List<SchedulingPlugin> plugins;
   private final PodBackoff backoff;
+  private final KubernetesVersion version;
   private final Clock clock;
   private final RandomGenerator random;
   private final StepExecution execution;
@@ -68,6 +70,7 @@ final class SchedulerController implements TypedController, Lifecycle {
     this.plugins = profiles.values().stream().flatMap(Profile::plugins).distinct().toList();
     this.pods = TypedInformer.of(context, Pod.TYPE);
     this.backoff = backoff;
+    this.version = context.kubernetesFeatures().version();
     this.clock = context.clock();
     this.random = context.random();
     this.execution = new StepExecution(new PodStatusWriter(clock));
@@ -80,7 +83,7 @@ final class SchedulerController implements TypedController, Lifecycle {
 
   @Override
   public void setQueue(ReconcileQueue queue) {
-    scheduler = Optional.of(new Scheduler(profiles, backoff, clock, random, queue));
+    scheduler = Optional.of(new Scheduler(profiles, backoff, version, clock, random, queue));
   }
 
   @Override

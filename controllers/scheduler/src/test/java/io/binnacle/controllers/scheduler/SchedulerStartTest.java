@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.scheduler.framework.Extenders;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.queue.PodBackoff;
@@ -36,6 +37,7 @@ class SchedulerStartTest {
         new Scheduler(
             Map.of(profile.schedulerName(), profile),
             PodBackoff.DEFAULT,
+            KubernetesRelease.DEFAULT.defaults().version(),
             Clock.systemUTC(),
             new Random(1),
             new NoWorkers());

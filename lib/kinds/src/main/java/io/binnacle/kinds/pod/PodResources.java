@@ -1,6 +1,8 @@
 package io.binnacle.kinds.pod;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -24,9 +26,17 @@ public final class PodResources {
   private final ObjectValue pod;
   private final Purpose purpose;
 
+  /// Whether a resize counts with the greater of the pod's totals, not of each container's amounts.
+  private final boolean comparesTotals;
+
   private PodResources(ObjectValue pod, Purpose purpose) {
+    this(pod, purpose, /* comparesTotals= */ false);
+  }
+
+  private PodResources(ObjectValue pod, Purpose purpose, boolean comparesTotals) {
     this.pod = pod;
     this.purpose = purpose;
+    this.comparesTotals = comparesTotals;
   }
 
   /// The resources in the pod's spec, without overhead and pod-level huge pages.
@@ -44,6 +54,13 @@ public final class PodResources {
   /// resources in the status.
   public static PodResources onNode(ObjectValue pod) {
     return new PodResources(pod, Purpose.NODE);
+  }
+
+  /// Returns these resources as a version of Kubernetes counts them, which matters only for a pod
+  /// whose status has resources. Since 1.37, moving an amount between containers needs nothing
+  /// more.
+  public PodResources in(KubernetesVersion version) {
+    return new PodResources(pod, purpose, purpose != Purpose.SPEC && version.isAtLeast(1, 37));
   }
 
   /// Returns the resources of all containers in a pod spec together.
@@ -91,21 +108,80 @@ public final class PodResources {
 
   private ResourceList withoutOverhead(String field, ResourceList defaults) {
     ResourceList total =
-        aggregate(
-            pod.object("spec").orElse(ObjectValue.empty()),
-            container -> defaults.withOverrides(ofContainer(container, field)));
+        comparesTotals
+            ? greatestTotal(field, defaults)
+            : total(defaults, container -> ofContainer(container, field));
     ResourceList declared = podLevel(field);
     Optional<ObjectValue> status =
         purpose == Purpose.NODE ? pod.object("status") : Optional.empty();
+    if (comparesTotals && !declared.isEmpty()) {
+      return total.withOverrides(onlyPodLevel(duringResize(declared, status, field)));
+    }
     for (String name : declared.names()) {
       total = total.with(name, duringResize(declared, status, field).quantity(name));
     }
     return total;
   }
 
+  private ResourceList total(
+      ResourceList defaults, Function<ObjectValue, ResourceList> resourcesOf) {
+    return aggregate(
+        pod.object("spec").orElse(ObjectValue.empty()),
+        container -> defaults.withOverrides(resourcesOf.apply(container)));
+  }
+
+  /// Returns the greater of the desired and the current total, or only the current one if the
+  /// resize is infeasible.
+  private ResourceList greatestTotal(String field, ResourceList defaults) {
+    ResourceList current = currentTotal(field, defaults);
+    return isResizeInfeasible()
+        ? current
+        : total(defaults, container -> ResourceList.at(container, "resources", field)).max(current);
+  }
+
+  /// Returns the greater of what the node has allocated and what it has applied. Only requests are
+  /// allocated.
+  private ResourceList currentTotal(String field, ResourceList defaults) {
+    List<String> applied = List.of("resources", field);
+    List<String> allocated = field.equals(REQUESTS) ? List.of("allocatedResources") : applied;
+    Optional<ObjectValue> status =
+        purpose == Purpose.NODE ? pod.object("status") : Optional.empty();
+    Optional<ResourceList> ofPod =
+        amounts(status, applied).flatMap(own -> amounts(status, allocated).map(own::max));
+    return ofPod.orElseGet(
+        () ->
+            total(defaults, container -> reported(container, field, List.of(applied, allocated)))
+                .max(total(defaults, container -> reported(container, field, List.of(allocated)))));
+  }
+
+  /// Returns the amounts at the first of the paths that a container's status has, or else its
+  /// desired amounts unless they are infeasible.
+  private ResourceList reported(ObjectValue container, String field, List<List<String>> paths) {
+    String name = container.text("name").orElse("");
+    Optional<ObjectValue> status =
+        status("containerStatuses", name).or(() -> status("initContainerStatuses", name));
+    return paths.stream()
+        .flatMap(path -> amounts(status, path).stream())
+        .findFirst()
+        .orElseGet(
+            () ->
+                isResizeInfeasible()
+                    ? ResourceList.none()
+                    : ResourceList.at(container, "resources", field));
+  }
+
+  private static Optional<ResourceList> amounts(Optional<ObjectValue> status, List<String> path) {
+    return status
+        .flatMap(object -> object.object(path.toArray(String[]::new)))
+        .map(ResourceList::at);
+  }
+
   private ResourceList podLevel(String field) {
-    ResourceList declared = ResourceList.at(pod, "spec", "resources", field);
-    return declared.only(declared.names().stream().filter(this::countsAtPodLevel).toList());
+    return onlyPodLevel(ResourceList.at(pod, "spec", "resources", field));
+  }
+
+  private ResourceList onlyPodLevel(ResourceList amounts) {
+    return amounts.only(amounts.names().stream().filter(this::countsAtPodLevel).toList());
   }
 
   private boolean countsAtPodLevel(String name) {

@@ -1,6 +1,7 @@
 package io.binnacle.kinds.quota;
 
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +27,8 @@ public final class EvaluatorRegistry {
   private final Map<String, Evaluator> specificEvaluators;
   private final Map<String, Evaluator> countEvaluators = new ConcurrentHashMap<>();
 
-  public EvaluatorRegistry(Clock clock, QuotaUsageLookup objects) {
-    PodEvaluator pods = new PodEvaluator(clock);
+  public EvaluatorRegistry(KubernetesVersion version, Clock clock, QuotaUsageLookup objects) {
+    PodEvaluator pods = new PodEvaluator(clock, version);
     specificEvaluators =
         Map.of(
             "pods", pods,

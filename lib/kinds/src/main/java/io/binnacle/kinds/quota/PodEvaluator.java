@@ -4,6 +4,7 @@ import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -41,9 +42,12 @@ final class PodEvaluator implements Evaluator {
       Set.of("cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
   private final Clock clock;
+  private final KubernetesVersion version;
 
-  PodEvaluator(Clock clock) {
+  PodEvaluator(Clock clock, KubernetesVersion version) {
+
     this.clock = clock;
+    this.version = version;
   }
 
   @Override
@@ -89,7 +93,7 @@ final class PodEvaluator implements Evaluator {
     if (hasTerminated(pod)) {
       return objectCount;
     }
-    PodResources podResources = PodResources.forQuota(pod);
+    PodResources podResources = PodResources.forQuota(pod).in(version);
     return objectCount.plus(resourceUsage(podResources.requests(), podResources.limits()));
   }
 

@@ -2,6 +2,9 @@ package io.binnacle.kinds.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
@@ -11,8 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PodEvaluatorTest {
-  private final Evaluator evaluator =
-      new PodEvaluator(Clock.fixed(Instant.parse("2030-01-01T00:01:00Z"), ZoneOffset.UTC));
+  private static Evaluator evaluator(int minor) {
+    return new PodEvaluator(
+        Clock.fixed(Instant.parse("2030-01-01T00:01:00Z"), ZoneOffset.UTC),
+        new KubernetesVersion(1, minor, 0));
+  }
 
   @ParameterizedTest
   @CsvSource({"59, false", "60, true", "9223372036854775807, true"})
@@ -22,7 +28,26 @@ class PodEvaluatorTest {
             .put("deletionTimestamp", "2030-01-01T00:00:00Z")
             .put("deletionGracePeriodSeconds", Value.of(gracePeriod))
             .build();
-    assertThat(evaluator.usage(ObjectValue.of("metadata", metadata)).has("pods"))
+    assertThat(evaluator(36).usage(ObjectValue.of("metadata", metadata)).has("pods"))
         .isEqualTo(isCounted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"36, 4", "37, 3"})
+  void movingCpuBetweenContainersNeedsNoMoreQuotaSince137(int minor, long cpu) {
+    ObjectValue pod =
+        ObjectValue.empty()
+            .withAt(ListValue.of(withCpu("a", "1"), withCpu("b", "2")), "spec", "containers")
+            .withAt(
+                ListValue.of(withCpu("a", "2"), withCpu("b", "1")), "status", "containerStatuses");
+    ResourceList usage = evaluator(minor).usage(pod);
+    assertThat(usage.quantity("requests.cpu").amount().longValue()).isEqualTo(cpu);
+    assertThat(usage.quantity("limits.cpu").amount().longValue()).isEqualTo(cpu);
+  }
+
+  private static ObjectValue withCpu(String container, String cpu) {
+    return ObjectValue.of("name", Value.of(container))
+        .withAt(Value.of(cpu), "resources", "requests", "cpu")
+        .withAt(Value.of(cpu), "resources", "limits", "cpu");
   }
 }

@@ -6,6 +6,7 @@ import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Pod;
@@ -38,7 +39,17 @@ public record PodInfo(
       ResourceList.at(
           ObjectValue.builder().put(Resources.CPU, "100m").put(Resources.MEMORY, "200Mi").build());
 
+  /// Parses a pod that no node runs yet.
   public static PodInfo of(Pod pod) {
+    return of(pod, PodResources.onNode(pod.json()));
+  }
+
+  /// Parses a pod that may be in the middle of a resize, which versions count differently.
+  public static PodInfo ofAssigned(Pod pod, KubernetesVersion version) {
+    return of(pod, PodResources.onNode(pod.json()).in(version));
+  }
+
+  private static PodInfo of(Pod pod, PodResources resources) {
     return new PodInfo(
         pod,
         pod.key(),
@@ -46,8 +57,8 @@ public record PodInfo(
         pod.labels().json(),
         pod.spec().priority().orElse(0),
         pod.spec().nodeName(),
-        Resources.requestedBy(pod.json()),
-        Resources.of(PodResources.onNode(pod.json()).requests(NON_ZERO_DEFAULTS)),
+        Resources.of(resources.requests()),
+        Resources.of(resources.requests(NON_ZERO_DEFAULTS)),
         HostPort.of(pod),
         Toleration.of(pod.json()),
         PodAffinity.of(pod));

@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.core.v1.Pod;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,5 +34,28 @@ class PodRequestsTest {
     PodInfo info = PodInfo.of(Pod.of(TestCluster.parse(pod.replace("ONE", ONE))));
     assertThat(info.requests().milliCpu()).as(story).isEqualTo(cpu);
     assertThat(info.nonZeroRequests().milliCpu()).as(story).isEqualTo(nonZeroCpu);
+  }
+
+  /// Expects the requested CPU in thousandths on 1.36 and on 1.37.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          moved between containers | {spec: {containers: [ONE, {name: b, resources: {requests: {cpu: 2}}}]}, status: {containerStatuses: [{name: a, resources: {requests: {cpu: 2}}}, {name: b, resources: {requests: {cpu: 1}}}]}} | 4000 | 3000
+          allocated, not applied   | {spec: {containers: [ONE]}, status: {containerStatuses: [{name: a, allocatedResources: {cpu: 2}}]}} | 1000 | 2000
+          smaller init container   | {spec: {initContainers: [ONE]}, status: {initContainerStatuses: [{name: a, resources: {requests: {cpu: 2}}}]}} | 1000 | 2000
+          totals in the status     | {spec: {containers: [ONE]}, status: {allocatedResources: {cpu: 3}, resources: {requests: {cpu: 2}}}} | 1000 | 3000
+          smaller pod              | {spec: {resources: {requests: {cpu: 1}}, containers: [ONE]}, status: {resources: {requests: {cpu: 2}}}} | 2000 | 2000
+          impossible resize        | {spec: {containers: [ONE]}, status: {conditions: [{type: PodResizePending, reason: Infeasible}], containerStatuses: [{name: a, resources: {requests: {cpu: 500m}}}]}} | 500 | 500
+          """)
+  void countsAResizeAsTheVersionDoes(String story, String yaml, long on136, long on137) {
+    Pod pod = Pod.of(TestCluster.parse(yaml.replace("ONE", ONE)));
+    assertThat(PodInfo.ofAssigned(pod, new KubernetesVersion(1, 36, 0)).requests().milliCpu())
+        .as(story)
+        .isEqualTo(on136);
+    assertThat(PodInfo.ofAssigned(pod, new KubernetesVersion(1, 37, 0)).requests().milliCpu())
+        .as(story)
+        .isEqualTo(on137);
   }
 }
