@@ -1,16 +1,17 @@
 package io.binnacle.apis.token;
 
-import java.util.function.Consumer;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.RandomUuids;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.token.TokenClaims.Binding;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -21,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// Handles TokenRequests for service accounts (`serviceaccounts/token`). Thread-safe.
@@ -51,6 +53,7 @@ public final class TokenRequests {
 
   private static final long EXTENDED_SECONDS = 365L * 24 * 60 * 60;
 
+  private final KubernetesFeatures features;
   private final TokenSettings settings;
   private final TokenSigner signer;
   private final ObjectReader objects;
@@ -58,11 +61,13 @@ public final class TokenRequests {
   private final RandomGenerator random;
 
   public TokenRequests(
+      KubernetesFeatures features,
       TokenSettings settings,
       TokenSigner signer,
       ObjectReader objects,
       Clock clock,
       RandomGenerator random) {
+    this.features = features;
     this.settings = settings;
     this.signer = signer;
     this.objects = objects;
@@ -101,7 +106,6 @@ public final class TokenRequests {
     }
     // A plugin can have removed the default.
     long seconds = request.integer("spec", "expirationSeconds").orElse((long) DEFAULT_SECONDS);
-    checkSeconds(seconds);
     ObjectValue complete =
         request
             .withAt(Value.of(seconds), "spec", "expirationSeconds")
@@ -114,10 +118,16 @@ public final class TokenRequests {
                 "spec",
                 "audiences")
             .without("status");
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField spec = ValidatedField.root(complete, errors).in(features).field("spec");
+    check(spec);
+    if (!errors.isEmpty()) {
+      throw ApiErrors.invalid(KIND, "", errors);
+    }
     validatingAdmission.accept(complete);
     // Webhooks can take a while, which must not shorten the life of the token.
     Instant now = clock.instant();
-    Binding binding = findBinding(account, request);
+    Binding binding = findBinding(account, spec);
     if (settings.maxSeconds() > 0 && seconds > settings.maxSeconds()) {
       context.warn(
           "requested expiration of "
@@ -175,32 +185,32 @@ public final class TokenRequests {
     }
   }
 
-  private static void checkSeconds(long seconds) {
-    List<FieldError> errors = new ArrayList<>();
-    String field = "spec.expirationSeconds";
+  private static void check(ValidatedField spec) {
+    boolean isForWebhook = AttestationRules.isForWebhook(spec);
+    if (!isForWebhook && spec.field("attestations").size() > 0) {
+      spec.field("attestations")
+          .reportInvalid(
+              "attestations may only be specified with a webhook bound object reference");
+      return;
+    }
+    ValidatedField expiration = spec.field("expirationSeconds");
+    long seconds = expiration.integer().orElseThrow();
     if (seconds < MIN_SECONDS) {
-      errors.add(
-          FieldError.invalid(
-              field, Long.toString(seconds), "may not specify a duration less than 10 minutes"));
+      expiration.reportInvalid("may not specify a duration less than 10 minutes");
     }
     if (seconds > MAX_SECONDS) {
-      errors.add(
-          FieldError.invalid(
-              field,
-              Long.toString(seconds),
-              "may not specify a duration larger than 2^32 seconds"));
+      expiration.reportInvalid("may not specify a duration larger than 2^32 seconds");
     }
-    if (!errors.isEmpty()) {
-      throw ApiErrors.invalid(KIND, "", errors);
+    if (isForWebhook) {
+      AttestationRules.check(spec);
     }
   }
 
-  private Binding findBinding(ObjectKey account, ObjectValue request) {
-    Optional<ObjectValue> reference = request.object("spec", "boundObjectRef");
-    if (reference.isEmpty()) {
+  private Binding findBinding(ObjectKey account, ValidatedField spec) {
+    if (!spec.field("boundObjectRef").isPresent()) {
       return Binding.none();
     }
-    ObjectValue ref = reference.get();
+    ObjectValue ref = spec.field("boundObjectRef").object();
     String version = ref.text("apiVersion").orElse("");
     String kind = ref.text("kind").orElse("");
     String name = ref.text("name").orElse("");
@@ -225,7 +235,10 @@ public final class TokenRequests {
                       + "/"
                       + type.version()
                       + ", Kind="
-                      + kind);
+                      + kind
+                      + (AttestationRules.isForWebhook(spec)
+                          ? " (feature gate APIServerWebhookAuthenticationToken is disabled)"
+                          : ""));
         };
     ObjectValue bound =
         binding.pod().or(binding::secret).or(binding::node).orElse(ObjectValue.empty());

@@ -97,6 +97,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
                     List.of(),
                     clock),
                 new TokenRequests(
+                    kubernetes.catalog().features(),
                     new TokenSettings(List.of("https://issuer"), List.of("api"), 0),
                     signer,
                     new CachedObjectReader(catalog, ServerTime.system()),

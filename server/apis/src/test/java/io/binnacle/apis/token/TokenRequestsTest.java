@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.request.RequestNotes;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.ServiceAccountKeys;
@@ -39,6 +41,7 @@ class TokenRequestsTest {
   private final Map<String, ObjectValue> objects = new HashMap<>();
   private final RequestNotes notes = new RequestNotes();
   private final List<ObjectValue> admitted = new ArrayList<>();
+  private KubernetesFeatures features = KubernetesRelease.DEFAULT.defaults();
   private KeyPair pair = new KeyPair(null, null);
 
   private final class Objects implements ObjectReader {
@@ -91,6 +94,7 @@ class TokenRequestsTest {
 
   private ObjectValue answer(String metadata, String spec, TokenSettings settings) {
     return new TokenRequests(
+            features,
             settings,
             new TokenSigner(() -> new ServiceAccountKeys(pair, List.of(pair.getPublic()))),
             new Objects(),
@@ -266,5 +270,29 @@ class TokenRequestsTest {
             json(
                 "{'metadata':{'name':'sa','namespace':'ns','uid':'u1','creationTimestamp':'2026-01-01T00:00:00Z'},"
                     + "'spec':{'audiences':['api'],'expirationSeconds':3600}}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          1.36 | HOOK | cannot bind token to object of type admissionregistration.k8s.io/v1, Kind=MutatingWebhookConfiguration
+          1.37 | HOOK,'attestations':{'admissionReviewAPIGroups':['apps']} | Kind=MutatingWebhookConfiguration (feature gate APIServerWebhookAuthenticationToken is disabled)
+          1.37 | 'expirationSeconds':1,'attestations':{'a':['b']} | is invalid: spec.attestations: Invalid value: {"a":["b"]}: attestations may only be specified with a webhook bound object reference
+          1.37 | HOOK | spec.attestations: Invalid value: null: webhook bound requests require exactly one admissionReviewAPIGroups attestation
+          1.37 | HOOK,'audiences':['a','b'],'attestations':{'admissionReviewAPIGroups':['*']} | spec.audiences: Invalid value: ["a","b"]: must be length 1 when bound to a webhook config
+          1.37 | HOOK,'attestations':{'a':['b']} | spec.attestations[a]: Unsupported value: "a": supported values: "admissionReviewAPIGroups"
+          1.37 | HOOK,'attestations':{'admissionReviewAPIGroups':['a','b']} | Invalid value: ["a","b"]: must specify a single value
+          1.37 | HOOK,'attestations':{'admissionReviewAPIGroups':['']} | spec.attestations[admissionReviewAPIGroups][0]: Invalid value: "": may not be an empty string
+          """)
+  void noTokenIsIssuedForAWebhook(String version, String spec, String ending) {
+    features = KubernetesRelease.of(version).defaults();
+    String reference =
+        "'boundObjectRef':{'apiVersion':'admissionregistration.k8s.io/v1',"
+            + "'kind':'MutatingWebhookConfiguration','name':'w'}";
+    assertThatThrownBy(() -> answer("{" + spec.replace("HOOK", reference) + "}"))
+        .hasMessageEndingWith(ending);
   }
 }

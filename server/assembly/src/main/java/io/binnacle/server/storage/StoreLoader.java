@@ -168,6 +168,7 @@ public record StoreLoader(
                     options.tokens().audiences(),
                     runtime.clock()),
                 new TokenRequests(
+                    options.kubernetes().features(),
                     options.tokens(),
                     requests.keys().tokenSigner(),
                     api.objects(),
