@@ -64,7 +64,8 @@ public record ApiDependencies(
   }
 
   public ProxyBackends proxyBackends() {
-    return new ProxyBackends(connectSteps(), kubelets(), proxySettings.ownKubelets(), random);
+    return new ProxyBackends(
+        connectSteps(), kubelets(), proxySettings.ownKubelets(), families.getFirst(), random);
   }
 
   public ClusterLookups lookups() {

@@ -7,7 +7,9 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.write.AdmissionControl;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -21,6 +23,7 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +52,21 @@ public record ConnectSteps(
             target.request().deadline())
         .orElseThrow(() -> ApiErrors.notFound(target.definition().address(), key.name()))
         .value();
+  }
+
+  /// Reads the objects in the namespace of the request; none if the resource is not served.
+  List<ObjectVersion> listObjects(RequestTarget target, GroupVersionResource resource) {
+    List<ObjectVersion> objects = new ArrayList<>();
+    catalog
+        .get()
+        .find(resource)
+        .ifPresent(
+            served ->
+                store
+                    .snapshot(served, new ListVersion.Latest(), target.request().deadline())
+                    .in(target.key().namespace())
+                    .forEach(objects::add));
+    return objects;
   }
 
   /// The pod that the request addresses.

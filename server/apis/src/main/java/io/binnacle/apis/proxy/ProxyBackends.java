@@ -3,13 +3,16 @@ package io.binnacle.apis.proxy;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.clients.http.Destination;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
+import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.tls.OutboundTls;
@@ -17,6 +20,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -26,11 +30,19 @@ import java.util.random.RandomGenerator;
 /// names it by `NAME`, `NAME:PORT` or `SCHEME:NAME:PORT`. Thread-safe.
 ///
 /// @param ownKubelets the kubelets in this process, which are allowed at any address
+/// @param primaryFamily the IP family of the endpoints that are preferred
 /// @param random chooses among the endpoints of a service
 public record ProxyBackends(
-    ConnectSteps steps, KubeletLocator kubelets, KubeletHost ownKubelets, RandomGenerator random) {
+    ConnectSteps steps,
+    KubeletLocator kubelets,
+    KubeletHost ownKubelets,
+    IpFamily primaryFamily,
+    RandomGenerator random) {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
+  private static final GroupVersionResource SLICES =
+      new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
+  private static final String SERVICE_NAME = "kubernetes.io/service-name";
 
   /// The parts of a name `SCHEME:NAME:PORT`; empty where not given.
   private record BackendName(String scheme, String name, String port) {
@@ -117,6 +129,9 @@ public record ProxyBackends(
         backend.port().matches("[+-]?\\d{1,18}")
             ? portName(steps.readObject(target, target.definition().address(), key), backend)
             : backend.port();
+    if (steps.catalog().get().features().version().isAtLeast(1, 37)) {
+      return fromSlices(target, backend, portName);
+    }
     List<ObjectValue> subsets = objects(steps.readObject(target, ENDPOINTS, key).items("subsets"));
     if (subsets.isEmpty()) {
       throw unavailable("no endpoints available for service " + FieldError.quote(backend.name()));
@@ -129,6 +144,36 @@ public record ProxyBackends(
     }
     throw unavailable(
         "no endpoints available for service " + FieldError.quote(target.key().name()));
+  }
+
+  /// Chooses a ready endpoint from the EndpointSlices of a service.
+  private Destination fromSlices(RequestTarget target, BackendName backend, String portName) {
+    List<ObjectValue> slices =
+        shuffled(
+            steps.listObjects(target, SLICES).stream()
+                .filter(slice -> slice.labels().hasTextAt(backend.name(), SERVICE_NAME))
+                .map(ObjectVersion::value)
+                .toList());
+    slices.sort(
+        Comparator.comparing(slice -> !slice.hasTextAt(primaryFamily.toString(), "addressType")));
+    for (ObjectValue slice : slices) {
+      Optional<Long> port =
+          slice.objects("ports").stream()
+              .filter(candidate -> candidate.hasTextAt(portName, "name"))
+              .flatMap(candidate -> candidate.integer("port").stream())
+              .findFirst();
+      if (port.isEmpty()) {
+        continue;
+      }
+      for (ObjectValue endpoint : shuffled(slice.objects("endpoints"))) {
+        boolean isReady = !endpoint.at("conditions", "ready").equals(Optional.of(BoolValue.FALSE));
+        String ip = endpoint.texts("addresses").stream().findFirst().orElse("");
+        if (isReady && isAddressOfPod(target, endpoint, ip)) {
+          return workloadAt(backend, ip, port.get().toString());
+        }
+      }
+    }
+    throw unavailable("no endpoints available for service " + FieldError.quote(backend.name()));
   }
 
   /// Returns the name of the service port with the requested number.
