@@ -152,6 +152,7 @@ final class JobRules implements KindRules {
   /// that may change while the Job is suspended.
   private static void checkTemplate(
       ValidatedField spec, ValidatedField oldSpec, ValidatedField oldJob) {
+    GoPodStructs structs = GoPodStructs.forVersionOf(spec);
     ObjectValue newTemplate = spec.field("template").object();
     ObjectValue oldTemplate = oldSpec.field("template").object();
     if (isSuspendedWithoutPods(oldJob)) {
@@ -160,11 +161,12 @@ final class JobRules implements KindRules {
       ObjectValue oldPod =
           SuspendedJobTemplate.withResourcesOf(
               oldTemplate.object("spec").orElse(ObjectValue.empty()), pod);
-      if (!GoPodStructs.of("PodSpec", pod).equals(GoPodStructs.of("PodSpec", oldPod))) {
+      if (!structs.of("PodSpec", pod).equals(structs.of("PodSpec", oldPod))) {
         reportImmutable(spec.field("template", "spec"), "PodSpec");
       }
-    } else if (!GoPodStructs.of("PodTemplateSpec", newTemplate)
-        .equals(GoPodStructs.of("PodTemplateSpec", oldTemplate))) {
+    } else if (!structs
+        .of("PodTemplateSpec", newTemplate)
+        .equals(structs.of("PodTemplateSpec", oldTemplate))) {
       reportImmutable(spec.field("template"), "PodTemplateSpec");
     }
   }

@@ -55,7 +55,11 @@ final class VolumeAttachmentRules implements KindRules {
   private static ObjectValue goStruct(ValidatedField spec) {
     ObjectValue source =
         GoStruct.of(spec.field("source").shownObject(), "persistentVolumeName?,inlineVolumeSpec?");
-    source = GoStruct.convertMember(source, "InlineVolumeSpec", GoPersistentVolumeSpec::spec);
+    source =
+        GoStruct.convertMember(
+            source,
+            "InlineVolumeSpec",
+            volume -> GoPersistentVolumeSpec.spec(volume, spec.features().version()));
     return GoStruct.of(spec.shownObject(), "attacher,source?,nodeName").with("Source", source);
   }
 

@@ -106,6 +106,28 @@ created:
 - {sent: {/metadata/annotations: {container.apparmor.security.beta.kubernetes.io/c: localhost/}}, comes: {/spec/containers/0/securityContext: null}, source: pkg/api/pod ApparmorFieldForAnnotation}
 # Addresses.
 - {sent: {/spec/hostAliases: [{ip: 1.2.3.4}]}, comes: {/spec/hostAliases/0: {ip: 1.2.3.4}}, source: the Go type}
+- kubernetes: "1.37"
+  sent:
+    /spec/evictionResponders: [{name: example.com/a, priority: 1000}]
+    /spec/volumes:
+    - {name: e, emptyDir: {mode: 448}}
+    - {name: s, secret: {secretName: s, defaultUser: 1, items: [{key: k, path: p, user: 1}]}}
+    - {name: p, projected: {defaultUser: 1, sources: [{serviceAccountToken: {path: t, user: 1}}, {configMap: {items: [{key: k, path: p, user: 1}]}}]}}
+    /spec/initContainers:
+    - name: i
+      volumeMounts: [{name: e, mountPath: /e, bindMountOptions: [noexec]}]
+      startupProbe: {grpc: {port: 1, mode: TLS}}
+      lifecycle: {preStop: {httpGet: {port: 1, protocol: HTTP2}}}
+  comes:
+    /spec/evictionResponders: null
+    /spec/volumes:
+    - {name: e, emptyDir: {}}
+    - {name: s, secret: {secretName: s, defaultMode: 420, items: [{key: k, path: p}]}}
+    - {name: p, projected: {defaultMode: 420, sources: [{serviceAccountToken: {path: t, expirationSeconds: 3600}}, {configMap: {items: [{key: k, path: p}]}}]}}
+    /spec/initContainers/0/volumeMounts/0/bindMountOptions: null
+    /spec/initContainers/0/startupProbe/grpc/mode: null
+    /spec/initContainers/0/lifecycle/preStop/httpGet/protocol: null
+  source: pkg/api/pod dropDisabledFields of Kubernetes 1.37
 updated:
 - {from: {}, sent: {/status: {phase: Failed}}, comes: {/status/phase: Pending}, source: pkg/registry/core/pod PrepareForUpdate}
 - {from: {}, sent: {/metadata/labels/new: l}, comes: {/metadata/generation: 1}, source: pkg/registry/core/pod updatePodGeneration}

@@ -58,6 +58,16 @@ update:
   - "spec.configSource.configMap.namespace: Required value"
   - "spec.configSource.configMap.name: Required value"
   - "spec.configSource.configMap.kubeletConfigKey: Required value"
+- kubernetes: "1.37"
+  from: {/spec/providerID: a}
+  change: {/spec/providerID: b}
+  errors:
+  - "spec.providerID: Invalid value: null: field cannot be modified once set"
+- kubernetes: "1.37"
+  from: {/spec/providerID: a}
+  change: {/spec/providerID: null}
+  errors:
+  - "spec.providerID: Invalid value: null: field cannot be cleared once set"
 status:
 - change: {/status/addresses: [{type: Hostname, address: a}, {type: Hostname, address: a}]}
   errors: ["status.addresses[1]: Duplicate value: {\"Type\":\"Hostname\",\"Address\":\"a\"}"]

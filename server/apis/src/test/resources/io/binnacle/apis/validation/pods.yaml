@@ -799,6 +799,22 @@ create:
 - change: {/spec/containers/0/lifecycle: {stopSignal: SIGHUP}, /spec/os: {name: windows}}
   errors:
   - "spec.containers[0].lifecycle.stopSignal: Unsupported value: \"SIGHUP\": supported values: \"SIGKILL\", \"SIGTERM\""
+- kubernetes: "1.37"
+  change: {/spec/securityContext: {seLinuxChangePolicy: MountOption}}
+- gates: {SELinuxMount: true}
+  change: {/spec/securityContext: {seLinuxChangePolicy: MountOption}}
+- kubernetes: "1.37"
+  gates: {SELinuxMount: false}
+  change: {/spec/securityContext: {seLinuxChangePolicy: MountOption}}
+  errors:
+  - 'spec.securityContext.seLinuxChangePolicy: Unsupported value: "MountOption": supported values: "Recursive"'
+- kubernetes: "1.37"
+  change: {/spec/os: {name: windows}, /spec/hostPID: true, /spec/shareProcessNamespace: true, /spec/securityContext: {runAsUser: 1}}
+  errors:
+  - "spec.shareProcessNamespace: Invalid value: true: ShareProcessNamespace and HostPID cannot both be enabled"
+  - "spec.securityContext.runAsUser: Forbidden: cannot be set for a windows pod"
+  - "spec.hostPID: Forbidden: cannot be set for a windows pod"
+  - "spec.shareProcessNamespace: Forbidden: cannot be set for a windows pod"
 update:
 - change: {}
 - from: {/spec/containers/0/imagePullPolicy: Always}
@@ -922,6 +938,24 @@ status:
   - "status.containerStatuses[0].state: Forbidden: may not be transitioned to non-terminated state"
 - from: {/spec/restartPolicy: OnFailure, /status: {containerStatuses: [{name: c, state: {terminated: {exitCode: 1}}}]}}
   change: {/status/containerStatuses/0/state: {running: {}}}
+- kubernetes: "1.37"
+  change: {/status/containerStatuses: [{name: c, user: {linux: {uid: 4294967295, gid: 0}}}]}
+- kubernetes: "1.37"
+  change: {/status/containerStatuses: [{name: c, user: {linux: {uid: 4294967296, gid: 0}}}]}
+  errors:
+  - "status.containerStatuses[0].user.linux.uid: Invalid value: 4294967296: must be between 0 and 4294967295, inclusive"
+- kubernetes: "1.37"
+  from:
+    /spec/containers/0/resources: {limits: {example.com/gpu: "1"}}
+    /status/extendedResourceClaimStatus: {resourceClaimName: e, requestMappings: [{containerName: c, resourceName: example.com/gpu, requestName: r}]}
+  change: {/status/containerStatuses: [{name: c, allocatedResourcesStatus: [{name: "claim:e/r"}, {name: "claim:e/s"}]}]}
+  errors:
+  - "status.containerStatuses[0].allocatedResourcesStatus[1].name: Invalid value: \"claim:e/s\": must match one of the container's resource claims as 'claim:<claimName>/<requestName>' when container.resources.claims[*].request is set or 'claim:<claimName>' when it is empty"
+- kubernetes: "1.37"
+  change: {/status/podIPs: [{ip: ""}]}
+  errors:
+  - 'status.podIPs[0]: Invalid value: "": must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'
+  - 'status.podIPs: Invalid value: [{"IP":""}]: podIP and podIPs must either both be set or both be unset'
 ephemeralcontainers:
 - change: {/spec/ephemeralContainers: [{name: e, image: i}]}
 - from: {/spec/ephemeralContainers: [{name: e, image: i}]}
@@ -986,3 +1020,6 @@ resize:
 - change: {/spec/nodeSelector: {a: b}}
   errors:
   - "spec: Forbidden: only cpu and memory resources are mutable"
+- kubernetes: "1.37"
+  from: {/spec/resourceClaims: [{name: a, resourceClaimName: x}], /spec/containers/0/resources/claims: [{name: a}]}
+  change: {/spec/containers/0/resources/requests/cpu: 200m}

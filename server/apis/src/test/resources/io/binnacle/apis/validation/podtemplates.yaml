@@ -29,9 +29,20 @@ create:
 - change: {/template/spec/restartPolicy: x}
   errors:
   - "template.spec.restartPolicy: Unsupported value: \"x\": supported values: \"Always\", \"OnFailure\", \"Never\""
+- change: {/template/spec/volumes: [{name: v, image: {}}]}
+- kubernetes: "1.37"
+  change: {/template/spec/volumes: [{name: v, image: {}}]}
+  errors:
+  - "template.spec.volumes[0].image.reference: Required value"
 update:
 - change: {/template/spec/containers/0/image: j}
 - change: {/template/spec/containers/0/image: ' '}
 - change: {/template/spec/containers/0/name: A}
   errors:
   - "template.spec.containers[0].name: Invalid value: \"A\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
+- kubernetes: "1.37"
+  from: {/template/spec/volumes: [{name: v, image: {}}]}
+  change: {/template/spec/containers/0/image: j}
+- kubernetes: "1.37"
+  from: {/template/spec/containers/0/securityContext: {capabilities: {add: [CAP_SYS_ADMIN]}}}
+  change: {/template/spec/containers/0/securityContext/allowPrivilegeEscalation: false}

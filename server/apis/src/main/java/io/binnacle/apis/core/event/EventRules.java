@@ -140,10 +140,9 @@ record EventRules(boolean eventsGroup) implements KindRules {
         : !involvedNamespace.is(namespace)) {
       reportNamespaceMismatch(involvedNamespace);
     }
-    NameRules.dnsSubdomain(namespace)
-        .forEach(
-            error ->
-                object.field("metadata", "namespace").withPath("namespace").reportInvalid(error));
+    if (!object.features().version().isAtLeast(1, 37)) {
+      object.field("metadata", "namespace").withPath("namespace").check(NameRules::dnsSubdomain);
+    }
   }
 
   private static void reportNamespaceMismatch(ValidatedField involvedNamespace) {

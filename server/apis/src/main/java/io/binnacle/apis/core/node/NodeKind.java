@@ -26,6 +26,7 @@ import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -41,7 +42,7 @@ public final class NodeKind {
 
   private NodeKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped("v1", "Node", "nodes")
         .shortNames("no")
         .subresource(
@@ -59,7 +60,7 @@ public final class NodeKind {
         .statusSubresource()
         .storagePath("minions")
         .traits(KindTraits.plain().withStatus(StatusRule.SEPARATE_AFTER_CREATE, StatusMetadata.ALL))
-        .strategy(NodeStrategy::new)
+        .strategy(traits -> new NodeStrategy(traits, features))
         .defaults(
             computed("core.v1.NodeSpec", NodeKind::withMatchingPodCidrs),
             computed("core.v1.NodeStatus", NodeKind::withAllocatable))

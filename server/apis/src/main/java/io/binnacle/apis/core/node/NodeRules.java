@@ -64,11 +64,7 @@ final class NodeRules implements KindRules {
       }
     }
     checkPodRangesUnchanged(podCidrs(object), podCidrs(before));
-    ValidatedField provider = object.field("spec", "providerID");
-    String oldProvider = before.field("spec", "providerID").text();
-    if (!oldProvider.isEmpty() && !provider.is(oldProvider)) {
-      provider.reportForbidden("node updates may not change providerID except from \"\" to valid");
-    }
+    checkProviderUnchanged(object.field("spec", "providerID"), before.field("spec", "providerID"));
     NodeConfigRules.check(object);
     checkTaints(object);
     ValidatedField external = object.field("spec", "externalID");
@@ -204,6 +200,18 @@ final class NodeRules implements KindRules {
               + "start with an UpperCamelCase segment, with subsequent segments separated by '/'"
               + " (e.g., MyFeature or MyFeature/mySubFeature), and contain only alphanumeric"
               + " characters and slashes");
+    }
+  }
+
+  private static void checkProviderUnchanged(ValidatedField provider, ValidatedField old) {
+    if (old.isEmpty() || provider.is(old.text())) {
+      return;
+    }
+    if (provider.features().version().isAtLeast(1, 37)) {
+      String change = provider.isEmpty() ? "cleared" : "modified";
+      provider.reportInvalid("field cannot be " + change + " once set", "null");
+    } else {
+      provider.reportForbidden("node updates may not change providerID except from \"\" to valid");
     }
   }
 }

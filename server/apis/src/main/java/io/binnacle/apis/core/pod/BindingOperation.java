@@ -3,6 +3,8 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.core.podspec.PodDefaults;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
@@ -77,7 +79,7 @@ final class BindingOperation implements Operation {
     return rendering.creationStatus(format);
   }
 
-  private static void validate(ObjectValue binding) {
+  private void validate(ObjectValue binding) {
     String kind = binding.text("target", "kind").orElse("");
     List<FieldError> errors = new ArrayList<>();
     if (!kind.isEmpty() && !kind.equals("Node")) {
@@ -85,8 +87,13 @@ final class BindingOperation implements Operation {
           FieldError.notSupported(
               "target.kind", FieldError.quote(kind), List.of("Node", "<empty>")));
     }
-    if (binding.text("target", "name").orElse("").isEmpty()) {
+    String node = binding.text("target", "name").orElse("");
+    if (node.isEmpty()) {
       errors.add(FieldError.required("target.name", ""));
+    } else if (errors.isEmpty() && catalog.get().features().version().isAtLeast(1, 37)) {
+      for (String problem : NameRules.dnsSubdomain(node)) {
+        errors.add(FieldError.invalid("target.name", FieldError.quote(node), problem));
+      }
     }
     if (!errors.isEmpty()) {
       // Upstream returns these errors with status 500, not 422.
@@ -118,7 +125,9 @@ final class BindingOperation implements Operation {
     ObjectValue bound =
         pod.withAt(binding.at("target", "name").orElseThrow(), "spec", "nodeName")
             .withoutAt("status", "nominatedNodeName");
-    bound = mergeMetadata(mergeMetadata(bound, binding, "annotations"), binding, "labels");
+    bound =
+        mergeMetadata(bound, PodDefaults.withoutInitContainerAnnotations(binding), "annotations");
+    bound = mergeMetadata(bound, binding, "labels");
     return dryRun ? new UpdateAction.None() : new UpdateAction.Put(withScheduledCondition(bound));
   }
 

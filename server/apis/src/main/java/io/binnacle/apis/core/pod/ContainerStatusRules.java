@@ -3,6 +3,7 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.kinds.pod.ResourceList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,8 +17,12 @@ final class ContainerStatusRules {
   private static final String CLAIM_PREFIX = "claim:";
   private static final String NO_REQUEST = "must match one of the container's resource requests";
   private static final String NO_CLAIM =
+      "must match one of the container's resource claims as 'claim:<claimName>/<requestName>' when"
+          + " container.resources.claims[*].request is set or 'claim:<claimName>' when it is empty";
+  private static final String NO_CLAIM_UNTIL_1_36 =
       "must match one of the container's resource claims in a format"
           + " 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty";
+  private static final long LARGEST_UID = 0xFFFF_FFFFL;
   private static final int LONGEST_MESSAGE = 1024;
 
   private ContainerStatusRules() {}
@@ -31,8 +36,10 @@ final class ContainerStatusRules {
         checkUser(container.field("user", "linux"), spec.field("os", "name").is("windows"));
       }
     }
-    checkAllocated(status.field("containerStatuses"), spec.field("containers"));
-    checkAllocated(status.field("initContainerStatuses"), spec.field("initContainers"));
+    ValidatedField extendedClaim = status.field("extendedResourceClaimStatus");
+    checkAllocated(status.field("containerStatuses"), spec.field("containers"), extendedClaim);
+    checkAllocated(
+        status.field("initContainerStatuses"), spec.field("initContainers"), extendedClaim);
     for (ValidatedField container : status.field("ephemeralContainerStatuses").items()) {
       if (container.field(ALLOCATED).size() > 0) {
         container.field(ALLOCATED).reportForbidden("must not be specified in container status");
@@ -48,7 +55,11 @@ final class ContainerStatusRules {
       user.reportForbidden("cannot be set for a windows pod");
       return;
     }
-    checkId(user.field("uid"));
+    if (user.features().version().isAtLeast(1, 37)) {
+      user.field("uid").requireBetween(0, LARGEST_UID);
+    } else {
+      checkId(user.field("uid"));
+    }
     checkId(user.field("gid"));
     user.field("supplementalGroups").items().forEach(ContainerStatusRules::checkId);
   }
@@ -57,11 +68,13 @@ final class ContainerStatusRules {
     Formats.userId(id.integer().orElse(0)).forEach(id::reportInvalid);
   }
 
-  private static void checkAllocated(ValidatedField statuses, ValidatedField containers) {
+  private static void checkAllocated(
+      ValidatedField statuses, ValidatedField containers, ValidatedField extendedClaim) {
+    String noClaim =
+        statuses.features().version().isAtLeast(1, 37) ? NO_CLAIM : NO_CLAIM_UNTIL_1_36;
     Map<String, Predicate<String>> declaredBy = new HashMap<>();
     for (ValidatedField container : containers.items()) {
-      declaredBy.putIfAbsent(
-          container.field("name").text(), declaredIn(container.field("resources")));
+      declaredBy.putIfAbsent(container.field("name").text(), declaredIn(container, extendedClaim));
     }
     for (ValidatedField status : statuses.items()) {
       // The status of an unknown container may have any resource.
@@ -71,7 +84,7 @@ final class ContainerStatusRules {
         ValidatedField name = allocated.field("name");
         if (!isDeclared.test(name.text())) {
           name.reportInvalid(
-              name.text().startsWith(CLAIM_PREFIX) ? NO_CLAIM : NO_REQUEST, name.jsonText());
+              name.text().startsWith(CLAIM_PREFIX) ? noClaim : NO_REQUEST, name.jsonText());
         }
         checkDevices(allocated.field("resources"));
       }
@@ -79,10 +92,28 @@ final class ContainerStatusRules {
   }
 
   /// Accepts the names of a container's requests and claims. No valid request has a claim's prefix.
-  private static Predicate<String> declaredIn(ValidatedField requirements) {
+  private static Predicate<String> declaredIn(
+      ValidatedField container, ValidatedField extendedClaim) {
+    ValidatedField requirements = container.field("resources");
     Set<String> names = new HashSet<>(requirements.field("requests").object().names());
     requirements.field("claims").items().forEach(claim -> names.add(nameOf(claim)));
+    if (container.features().version().isAtLeast(1, 37)) {
+      names.addAll(extendedRequests(container, extendedClaim));
+    }
     return names::contains;
+  }
+
+  /// Returns the names of the requests that the scheduler has derived from the extended resources
+  /// of a container.
+  private static List<String> extendedRequests(ValidatedField container, ValidatedField claim) {
+    ResourceList requested =
+        ResourceList.at(container.object(), "resources", "requests").withoutZeros();
+    String prefix = CLAIM_PREFIX + claim.field("resourceClaimName").text() + "/";
+    return claim.field("requestMappings").items().stream()
+        .filter(mapping -> mapping.field("containerName").is(container.field("name").text()))
+        .filter(mapping -> requested.has(mapping.field("resourceName").text()))
+        .map(mapping -> prefix + mapping.field("requestName").text())
+        .toList();
   }
 
   private static String nameOf(ValidatedField claim) {

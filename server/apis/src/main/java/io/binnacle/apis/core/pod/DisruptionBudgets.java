@@ -39,6 +39,8 @@ final class DisruptionBudgets {
   private static final String REFUSAL =
       "Cannot evict pod as it would violate the pod's disruption budget.";
 
+  private static final String NEGATIVE = "pdb disruptions allowed is negative";
+
   /// How many evictions may wait for the disruption controller to confirm them.
   private static final int MAX_DISRUPTED_PODS = 2000;
 
@@ -145,14 +147,14 @@ final class DisruptionBudgets {
     }
     long allowed = count(budget, "disruptionsAllowed");
     if (allowed < 0) {
-      throw ApiErrors.forbidden(BUDGET_IN_ERRORS, name, "pdb disruptions allowed is negative");
+      throw forbidden(name, NEGATIVE, NEGATIVE);
     }
     int disrupted = budget.object("status", "disruptedPods").map(ObjectValue::size).orElse(0);
     if (disrupted > MAX_DISRUPTED_PODS) {
-      throw ApiErrors.forbidden(
-          BUDGET_IN_ERRORS,
+      throw forbidden(
           name,
-          "DisruptedPods map too big - too many evictions not confirmed by PDB controller");
+          "DisruptedPods map too big - too many evictions not confirmed by PDB controller",
+          "too many pending evictions not confirmed by PDB controller");
     }
     if (allowed == 0) {
       throw refusal(ApiErrors.NO_RETRY_AFTER, whyNoneAllowed(budget, name));
@@ -225,6 +227,27 @@ final class DisruptionBudgets {
             .put("message", "")
             .build());
     return budget.withAt(new ListValue(conditions), "status", "conditions");
+  }
+
+  /// @param cause the reason in the details, which the error has since 1.37
+  private ApiException forbidden(String budget, String why, String cause) {
+    ApiException error = ApiErrors.forbidden(BUDGET_IN_ERRORS, budget, why);
+    if (!catalog.get().features().version().isAtLeast(1, 37)) {
+      return error;
+    }
+    String explanation =
+        "The disruption budget " + budget + " does not allow evicting pods currently: " + cause;
+    Status.Details details =
+        new Status.Details(
+            budget,
+            BUDGET_IN_ERRORS.group(),
+            BUDGET_IN_ERRORS.resource(),
+            "",
+            List.of(new Status.Cause("DisruptionBudget", explanation, "")),
+            ApiErrors.NO_RETRY_AFTER);
+    Status status = error.status();
+    return new ApiException(
+        new Status(status.code(), status.reason(), status.message(), Optional.of(details)));
   }
 
   private static ApiException refusal(int retryAfterSeconds, String why) {

@@ -35,6 +35,7 @@ final class GatedPodRules {
       return;
     }
     if (before.size() != now.size()) {
+      GoPodStructs structs = GoPodStructs.forVersionOf(spec);
       terms.reportInvalid(
           "no additions/deletions to non-empty NodeSelectorTerms list are allowed",
           now.isEmpty()
@@ -42,7 +43,7 @@ final class GatedPodRules {
               : JsonWriter.text(
                   new ListValue(
                       now.stream()
-                          .map(term -> (Value) GoPodStructs.of("NodeSelectorTerm", term.object()))
+                          .map(term -> (Value) structs.of("NodeSelectorTerm", term.object()))
                           .toList())));
       return;
     }

@@ -25,12 +25,13 @@ import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 
 /// The kind Pod of `v1`.
 public final class PodKind {
   private PodKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("v1", "Pod", "pods")
         .shortNames("po")
         .categories("all")
@@ -81,8 +82,8 @@ public final class PodKind {
                 .withStatus(StatusRule.SEPARATE, StatusMetadata.ALL_BUT_OWNERS)
                 .withGeneration("spec")
                 .withDeletedObjectReturned())
-        .strategy(PodStrategy::new)
-        .defaults(PodDefaults.all())
+        .strategy(traits -> new PodStrategy(traits, features))
+        .defaults(PodDefaults.all(features))
         .gatedFields(GatedPodFields.at("spec"))
         .gatedFields(
             GatedFields.of(

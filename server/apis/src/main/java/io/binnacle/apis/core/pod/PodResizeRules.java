@@ -37,9 +37,10 @@ final class PodResizeRules {
 
   private static void checkChanges(
       ValidatedField pod, ValidatedField old, ValidatedField spec, ValidatedField oldSpec) {
-    String qosClass = QualityOfService.of(pod.object());
+    String qosClass = QualityOfService.of(pod.object(), pod.features());
     String oldQosClass = old.field("status", "qosClass").text();
-    if (!qosClass.equals(oldQosClass.isEmpty() ? QualityOfService.of(old.object()) : oldQosClass)) {
+    if (!qosClass.equals(
+        oldQosClass.isEmpty() ? QualityOfService.of(old.object(), pod.features()) : oldQosClass)) {
       spec.reportInvalid(
           "Pod QOS Class may not change as a result of resizing",
           FieldError.quote(pod.field("status", "qosClass").text()));
@@ -150,10 +151,12 @@ final class PodResizeRules {
     }
   }
 
-  /// Returns whether two containers differ only in their CPU and memory. Like upstream, ignores
-  /// `claims` only in the new container, so a container that has claims cannot be resized.
+  /// Returns whether two containers differ only in their CPU and memory. Before 1.37, upstream
+  /// ignores `claims` only in the new container, so a container that has claims cannot be resized.
   private static boolean equalExceptCpuAndMemory(ValidatedField now, ValidatedField old) {
-    return withoutCpuAndMemory(now.field("resources").object().without("claims"))
+    ObjectValue resources = now.field("resources").object();
+    return withoutCpuAndMemory(
+                now.features().version().isAtLeast(1, 37) ? resources : resources.without("claims"))
             .equals(withoutCpuAndMemory(old.field("resources").object()))
         && now.object().without("resources").equals(old.object().without("resources"));
   }

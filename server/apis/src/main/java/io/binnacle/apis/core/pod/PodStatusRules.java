@@ -1,11 +1,15 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.Containers;
 import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +52,7 @@ final class PodStatusRules {
         old.field("spec"));
     PodResourceClaimStatusRules.check(status, pod.field("spec"));
     checkAddresses(status.field("podIPs"), old.field("status", "podIPs"));
+    checkPodIpIsSet(status);
     ValidatedField hosts = status.field("hostIPs");
     if (hosts.size() > 0
         && !hosts.items().getFirst().field("ip").is(status.field("hostIP").text())) {
@@ -55,6 +60,22 @@ final class PodStatusRules {
     }
     checkAddresses(hosts, old.field("status", "hostIPs"));
     ContainerStatusRules.check(status, pod.field("spec"));
+  }
+
+  /// Defaults keep `podIP` equal to the first of `podIPs`, so it is missing only if that is empty.
+  private static void checkPodIpIsSet(ValidatedField status) {
+    ValidatedField addresses = status.field("podIPs");
+    if (status.features().version().isAtLeast(1, 37)
+        && addresses.size() > 0
+        && status.field("podIP").isEmpty()) {
+      List<Value> structs =
+          addresses.items().stream()
+              .<Value>map(address -> ObjectValue.of("IP", Value.of(address.field("ip").text())))
+              .toList();
+      addresses.reportInvalid(
+          "podIP and podIPs must either both be set or both be unset",
+          JsonWriter.text(new ListValue(structs)));
+    }
   }
 
   private static void checkGeneration(ValidatedField generation) {

@@ -3,10 +3,13 @@ package io.binnacle.apis.core.pod;
 import static io.binnacle.apimachinery.value.ObjectValues.copyMember;
 
 import io.binnacle.apimachinery.apply.ManagedFields;
+import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apis.core.podspec.PodLevelResources;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.UpdateStrategy;
 import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -20,7 +23,12 @@ import java.util.OptionalLong;
 
 /// The strategy for Pods: a new pod is Pending and has a QoS class; a scheduled pod is deleted
 /// gracefully.
-record PodStrategy(KindTraits traits) implements Strategy {
+record PodStrategy(KindTraits traits, KubernetesFeatures features) implements Strategy {
+  private static final List<String> CLAIM_STATUSES =
+      List.of(
+          "resourceClaimStatuses",
+          "extendedResourceClaimStatus",
+          "nodeAllocatableResourceClaimStatuses");
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
@@ -37,22 +45,57 @@ record PodStrategy(KindTraits traits) implements Strategy {
               .build();
       status.put("conditions", ListValue.of(condition));
     }
-    // As upstream, a QoS class that the client sent is kept.
+    ObjectValue pod =
+        withCompleteResources(
+            AppArmorAnnotations.copyToFields(
+                PodMatchLabelKeys.mergeIntoSelectors(object), context.warnings()));
+    // Before 1.37, upstream keeps a QoS class that the client sent.
     status.put(
         "qosClass",
         object
             .text("status", "qosClass")
-            .filter(qos -> !qos.isEmpty())
-            .orElseGet(() -> QualityOfService.of(object)));
-    ObjectValue pod =
-        AppArmorAnnotations.copyToFields(
-            PodMatchLabelKeys.mergeIntoSelectors(object), context.warnings());
+            .filter(qos -> !qos.isEmpty() && !features.version().isAtLeast(1, 37))
+            .orElseGet(() -> QualityOfService.of(pod, features)));
     return traits.beginGeneration(pod).with("status", status.build());
+  }
+
+  @Override
+  public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
+    return Strategy.super.prepareForUpdate(keepOmittedResources(object, old), old, context);
+  }
+
+  private ObjectValue withCompleteResources(ObjectValue pod) {
+    return FeatureGate.POD_LEVEL_RESOURCES_FIX_DEFAULTING.isEnabledIn(features)
+        ? pod.object("spec")
+            .map(spec -> pod.with("spec", PodLevelResources.completeAfterAdmission(spec)))
+            .orElse(pod)
+        : pod;
+  }
+
+  /// Keeps the pod-level resources that an update omits: the client may not know the field.
+  private ObjectValue keepOmittedResources(ObjectValue pod, ObjectValue old) {
+    return FeatureGate.POD_LEVEL_RESOURCES_FIX_DEFAULTING.isEnabledIn(features)
+        ? keepOmitted(pod, old, "spec", "resources")
+        : pod;
+  }
+
+  private static ObjectValue keepOmitted(ObjectValue pod, ObjectValue old, String... path) {
+    return pod.at(path).isPresent()
+        ? pod
+        : old.at(path).map(stored -> pod.withAt(stored, path)).orElse(pod);
   }
 
   @Override
   public ObjectValue prepareForStatus(ObjectValue object, ObjectValue old, WriteContext context) {
     ObjectValue changed = traits.keepAllButStatus(object, old);
+    if (features.version().isAtLeast(1, 37)) {
+      for (String field : CLAIM_STATUSES) {
+        // An empty list clears the field, but normalization has removed it from the object.
+        boolean isCleared =
+            context.submitted().at("status", field).equals(Optional.of(ListValue.of()));
+        changed = isCleared ? changed : keepOmitted(changed, old, "status", field);
+      }
+    }
     Optional<Value> qosClass = old.at("status", "qosClass");
     boolean missing = changed.text("status", "qosClass").orElse("").isEmpty();
     return missing && qosClass.isPresent()
@@ -97,7 +140,10 @@ record PodStrategy(KindTraits traits) implements Strategy {
                   raiseGenerationIfSpecChanged(withEphemeralContainers(object, old), old));
       case "resize" ->
           Optional.of(
-              (object, old, _) -> raiseGenerationIfSpecChanged(withNewSizes(object, old), old));
+              (object, old, _) ->
+                  raiseGenerationIfSpecChanged(
+                      withCompleteResources(keepOmittedResources(withNewSizes(object, old), old)),
+                      old));
       default -> Optional.empty();
     };
   }

@@ -57,8 +57,9 @@ final class PodUpdateRules {
       return;
     }
     // Specifications that differ may still be equal as Go's structs.
-    ObjectValue oldStruct = GoPodStructs.of("PodSpec", before);
-    ObjectValue newStruct = GoPodStructs.of("PodSpec", kept);
+    GoPodStructs structs = GoPodStructs.forVersionOf(spec);
+    ObjectValue oldStruct = structs.of("PodSpec", before);
+    ObjectValue newStruct = structs.of("PodSpec", kept);
     if (!oldStruct.equals(newStruct)) {
       spec.reportForbidden(
           "pod updates may not change fields other than "
@@ -126,6 +127,7 @@ final class PodUpdateRules {
 
   /// Checks that the existing ephemeral containers are unchanged.
   static void checkEphemeralContainers(ValidatedField spec, ValidatedField old) {
+    GoPodStructs structs = GoPodStructs.forVersionOf(spec);
     ValidatedField containers = spec.field("ephemeralContainers");
     for (ValidatedField before : old.field("ephemeralContainers").items()) {
       String name = before.field("name").text();
@@ -137,8 +139,8 @@ final class PodUpdateRules {
         containers.reportForbidden(what + " may not be removed\n");
         continue;
       }
-      ObjectValue oldStruct = GoPodStructs.of("EphemeralContainer", before.object());
-      ObjectValue newStruct = GoPodStructs.of("EphemeralContainer", now.get().object());
+      ObjectValue oldStruct = structs.of("EphemeralContainer", before.object());
+      ObjectValue newStruct = structs.of("EphemeralContainer", now.get().object());
       if (!oldStruct.equals(newStruct)) {
         containers.reportForbidden(
             what + " may not be changed\n" + JsonDiff.of(oldStruct, newStruct));

@@ -1,5 +1,9 @@
 package io.binnacle.apis.core.pod;
 
+import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -15,15 +19,33 @@ public final class QualityOfService {
   private QualityOfService() {}
 
   /// The QoS class of a pod.
-  public static String of(ObjectValue pod) {
+  public static String of(ObjectValue pod, KubernetesFeatures features) {
+    boolean usesPodLevel =
+        FeatureGate.POD_LEVEL_RESOURCES_FIX_KUBELET_QOS_CLASS.isEnabledIn(features)
+            ? PodResources.forQuota(pod).hasPodLevelResources()
+            : pod.at("spec", "resources").isPresent();
     List<ObjectValue> consumers =
-        pod.at("spec", "resources").isPresent()
+        usesPodLevel
             ? pod.object("spec").stream().toList()
             : Stream.of("containers", "initContainers")
                 .flatMap(field -> pod.objects("spec", field).stream())
                 .toList();
+    // This differs from comparing totals only for invalid amounts, in the errors of a resize.
+    if (features.version().isAtLeast(1, 37)
+        && consumers.stream().anyMatch(QualityOfService::hasUnequalAmounts)) {
+      return "Burstable";
+    }
     String byCpu = classFor("cpu", consumers);
     return byCpu.equals(classFor("memory", consumers)) ? byCpu : "Burstable";
+  }
+
+  private static boolean hasUnequalAmounts(ObjectValue consumer) {
+    ResourceList requests = ResourceList.at(consumer, "resources", "requests");
+    ResourceList limits = ResourceList.at(consumer, "resources", "limits");
+    return Stream.of("cpu", "memory")
+        .anyMatch(
+            name ->
+                requests.quantity(name).amount().compareTo(limits.quantity(name).amount()) != 0);
   }
 
   /// Returns the class that the pod would have if only one resource counted. No request may exceed

@@ -142,7 +142,7 @@ public final class ContainerRules {
     ResourceRequirementRules.checkContainer(
         container.field("resources"), pod.claims(), pod.options());
     RestartPolicyRules.checkResizePolicies(container.field("resizePolicy"), pod.restartPolicy());
-    SecurityContextRules.checkContainer(container.field("securityContext"), pod.hostUsers());
+    SecurityContextRules.checkContainer(container.field("securityContext"), pod);
   }
 
   /// Checks that an image name has no surrounding whitespace, which upstream checks in pods and not

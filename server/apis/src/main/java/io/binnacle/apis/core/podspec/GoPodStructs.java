@@ -2,7 +2,9 @@ package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -16,28 +18,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Converts parts of pods to the Go structs of Kubernetes' internal API types, as kube-apiserver
 /// prints them in error messages. Unlike objects of `v1`, these structs contain unset fields too,
-/// and some fields have another name, order or place. Pure.
+/// and some fields have another name, order or place. Immutable.
 public final class GoPodStructs {
-  private static final Map<String, List<Member>> TYPES = read();
+  private static final Map<KubernetesVersion, GoPodStructs> BY_VERSION = new ConcurrentHashMap<>();
 
   /// Fields that are in the pod specification in `v1`, but in the security context in the internal
-  /// type.
+  /// type before 1.37.
   private static final Set<String> HOST_FIELDS =
       Set.of("hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "hostUsers");
 
-  private GoPodStructs() {}
+  private final Map<String, List<Member>> types;
+
+  private GoPodStructs(KubernetesVersion version) {
+    this.types = read(version);
+  }
+
+  /// Returns the structs of the Kubernetes version for which a field is validated.
+  public static GoPodStructs forVersionOf(ValidatedField field) {
+    return BY_VERSION.computeIfAbsent(field.features().version(), GoPodStructs::new);
+  }
 
   /// A field of an internal type: its Go name, its name in `v1` and its type.
   private record Member(String goName, String name, String type) {}
 
-  private static Map<String, List<Member>> read() {
+  private static Map<String, List<Member>> read(KubernetesVersion version) {
     Map<String, List<Member>> types = new LinkedHashMap<>();
     List<Member> members = new ArrayList<>();
     for (String line :
         JarResource.text(GoPodStructs.class, "go-pod-structs.txt").lines().toList()) {
+      if (!VersionRange.includes(line, version)) {
+        continue;
+      }
       if (line.startsWith(" ")) {
         String[] parts = line.strip().split(" ", -1);
         members.add(new Member(parts[0], parts[1], parts[2]));
@@ -53,7 +68,7 @@ public final class GoPodStructs {
   ///
   /// @param type the name of the internal type
   public static String toJson(String type, ValidatedField part) {
-    return JsonWriter.text(of(type, part.shownObject()));
+    return JsonWriter.text(forVersionOf(part).of(type, part.shownObject()));
   }
 
   private static boolean isNotEmpty(Value value) {
@@ -62,8 +77,8 @@ public final class GoPodStructs {
   }
 
   /// Converts a part of a pod to the internal type.
-  public static ObjectValue of(String type, ObjectValue object) {
-    List<Member> members = TYPES.get(type);
+  public ObjectValue of(String type, ObjectValue object) {
+    List<Member> members = types.get(type);
     if (members == null) {
       throw new IllegalArgumentException("go-pod-structs.txt has no type " + type);
     }
@@ -101,7 +116,7 @@ public final class GoPodStructs {
     return spec.with("securityContext", context);
   }
 
-  private static Value value(String type, Optional<Value> value) {
+  private Value value(String type, Optional<Value> value) {
     if (type.startsWith("*")) {
       return value.isEmpty() ? NullValue.NULL : value(type.substring(1), value);
     }

@@ -5,8 +5,10 @@ import static io.binnacle.apis.defaults.MissingFields.mapObjects;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.defaults.MissingFields;
 import io.binnacle.apis.defaults.TypeDefault;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -34,7 +36,7 @@ public final class PodDefaults {
 
   private PodDefaults() {}
 
-  public static List<TypeDefault> all() {
+  public static List<TypeDefault> all(KubernetesFeatures features) {
     return List.of(
         constant("core.v1.Container", "terminationMessagePath", "/dev/termination-log"),
         constant("core.v1.Container", "terminationMessagePolicy", "File"),
@@ -75,7 +77,7 @@ public final class PodDefaults {
         computed("core.v1.EphemeralContainer", PodDefaults::withPullPolicy),
         computed("core.v1.Volume", PodDefaults::withVolumeDefaults),
         computed("core.v1.PodSpec", PodDefaults::withMatchingServiceAccounts),
-        computed("core.v1.Pod", PodDefaults::withPodDefaults),
+        computed("core.v1.Pod", pod -> withPodDefaults(pod, features)),
         computed("core.v1.PodTemplateSpec", PodDefaults::withoutInitContainerAnnotations),
         computed("core.v1.PodStatus", PodDefaults::withMatchingPodIps));
   }
@@ -121,14 +123,16 @@ public final class PodDefaults {
   }
 
   /// Sets the defaults that apply to pods but not to pod templates.
-  private static ObjectValue withPodDefaults(ObjectValue pod) {
+  private static ObjectValue withPodDefaults(ObjectValue pod, KubernetesFeatures features) {
     ObjectValue spec = pod.object("spec").orElse(ObjectValue.empty());
     for (String list : CONTAINER_LISTS) {
       if (!spec.items(list).isEmpty()) {
         spec = spec.with(list, mapObjects(spec.items(list), PodDefaults::withRequestsFromLimits));
       }
     }
-    spec = PodLevelResources.complete(spec);
+    if (!FeatureGate.POD_LEVEL_RESOURCES_FIX_DEFAULTING.isEnabledIn(features)) {
+      spec = PodLevelResources.completeBeforeAdmission(spec);
+    }
     if (!spec.has("enableServiceLinks")) {
       spec = spec.with("enableServiceLinks", Value.of(true));
     }
@@ -182,7 +186,7 @@ public final class PodDefaults {
 
   /// Removes the annotations in which old Kubernetes versions kept init containers, so that no
   /// client reads them.
-  private static ObjectValue withoutInitContainerAnnotations(ObjectValue holder) {
+  public static ObjectValue withoutInitContainerAnnotations(ObjectValue holder) {
     ObjectValue result = holder;
     Optional<ObjectValue> annotations = holder.object("metadata", "annotations");
     if (annotations.isPresent()) {

@@ -2,27 +2,42 @@ package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apis.defaults.MissingFields;
 import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Completes the `resources` of a pod as a whole. Limits of huge pages are the sum of the
 /// containers' limits; requests are the sum of the containers' requests, or else the limits.
-final class PodLevelResources {
+public final class PodLevelResources {
   private static final String HUGE_PAGES = "hugepages-";
 
   private PodLevelResources() {}
 
-  /// Returns the specification of a pod with complete pod-level resources.
-  static ObjectValue complete(ObjectValue spec) {
-    return spec.object("resources").isPresent() ? withRequests(withHugePages(spec)) : spec;
+  /// Completes the resources as a default, before admission. Only limits cause requests. This
+  /// applies while `PodLevelResourcesFixDefaulting` is disabled.
+  static ObjectValue completeBeforeAdmission(ObjectValue spec) {
+    if (!hasAmounts(spec)) {
+      return spec;
+    }
+    ObjectValue limited = withHugePages(spec);
+    return podLevelAmounts(limited, "limits").isEmpty() ? limited : withRequests(limited);
+  }
+
+  /// Completes the resources after admission, which can add containers. A requested resource also
+  /// gets a limit if every container has one.
+  public static ObjectValue completeAfterAdmission(ObjectValue spec) {
+    return hasAmounts(spec) ? withLimits(withRequests(withHugePages(spec))) : spec;
+  }
+
+  private static boolean hasAmounts(ObjectValue spec) {
+    return !podLevelAmounts(spec, "limits").isEmpty()
+        || !podLevelAmounts(spec, "requests").isEmpty();
   }
 
   private static ObjectValue withHugePages(ObjectValue spec) {
     ObjectValue limits = podLevelAmounts(spec, "limits");
     ObjectValue requests = podLevelAmounts(spec, "requests");
-    if (limits.isEmpty() && requests.isEmpty()) {
-      return spec;
-    }
     return withMissingAmounts(
         spec,
         "limits",
@@ -33,9 +48,6 @@ final class PodLevelResources {
 
   private static ObjectValue withRequests(ObjectValue spec) {
     ObjectValue limits = podLevelAmounts(spec, "limits");
-    if (limits.isEmpty()) {
-      return spec;
-    }
     ObjectValue withContainerRequests =
         withMissingAmounts(
             spec,
@@ -48,7 +60,28 @@ final class PodLevelResources {
         "requests",
         podLevelAmounts(withContainerRequests, "requests"),
         limits,
-        name -> name.equals("cpu") || name.equals("memory") || name.startsWith(HUGE_PAGES));
+        PodLevelResources::isSupported);
+  }
+
+  private static ObjectValue withLimits(ObjectValue spec) {
+    ResourceList requests = ResourceList.at(spec, "resources", "requests");
+    ResourceList sums = PodResources.ofContainers(spec, "limits");
+    return withMissingAmounts(
+        spec,
+        "limits",
+        podLevelAmounts(spec, "limits"),
+        sums.max(requests.only(sums.names())).toValue(),
+        name -> isSupported(name) && requests.has(name) && isLimitedInEveryContainer(spec, name));
+  }
+
+  private static boolean isLimitedInEveryContainer(ObjectValue spec, String resource) {
+    return Stream.of("containers", "initContainers", "ephemeralContainers")
+        .flatMap(list -> spec.objects(list).stream())
+        .allMatch(container -> container.at("resources", "limits", resource).isPresent());
+  }
+
+  private static boolean isSupported(String resource) {
+    return resource.equals("cpu") || resource.equals("memory") || resource.startsWith(HUGE_PAGES);
   }
 
   private static ObjectValue podLevelAmounts(ObjectValue spec, String kind) {

@@ -28,6 +28,9 @@ import java.util.List;
 /// @param allowInvalidDeletionCost whether the annotation `pod-deletion-cost` may be invalid
 /// @param allowRestartOnResize whether init containers other than sidecars may have the resize
 ///   policy `RestartContainer`
+/// @param allowEmptyImageReference whether image volumes may lack a reference
+/// @param allowSysAdminWithoutEscalation whether containers may add `CAP_SYS_ADMIN` although
+///   `allowPrivilegeEscalation` is false
 public record PodValidationOptions(
     boolean isPod,
     boolean allowInvalidSelectorValues,
@@ -41,7 +44,9 @@ public record PodValidationOptions(
     boolean allowBlockDevices,
     boolean allowHostNetwork,
     boolean allowInvalidDeletionCost,
-    boolean allowRestartOnResize) {
+    boolean allowRestartOnResize,
+    boolean allowEmptyImageReference,
+    boolean allowSysAdminWithoutEscalation) {
 
   /// Returns the options for a new pod.
   public static PodValidationOptions forNewPod() {
@@ -77,7 +82,9 @@ public record PodValidationOptions(
         /* allowBlockDevices= */ false,
         /* allowHostNetwork= */ false,
         /* allowInvalidDeletionCost= */ false,
-        /* allowRestartOnResize= */ false);
+        /* allowRestartOnResize= */ false,
+        /* allowEmptyImageReference= */ false,
+        /* allowSysAdminWithoutEscalation= */ false);
   }
 
   private static PodValidationOptions acceptingInvalidValuesOf(ValidatedField old, boolean isPod) {
@@ -116,7 +123,13 @@ public record PodValidationOptions(
         spec.field("initContainers").items().stream()
             .filter(container -> !container.field("restartPolicy").is("Always"))
             .flatMap(container -> container.field("resizePolicy").items().stream())
-            .anyMatch(policy -> policy.field("restartPolicy").is("RestartContainer")));
+            .anyMatch(policy -> policy.field("restartPolicy").is("RestartContainer")),
+        spec.field("volumes").items().stream()
+            .map(volume -> volume.field("image"))
+            .anyMatch(image -> image.isPresent() && image.field("reference").isEmpty()),
+        old.features().version().isAtLeast(1, 37)
+            && Containers.all(spec).stream()
+                .anyMatch(PodValidationOptions::hasSysAdminWithoutEscalation));
   }
 
   private static boolean hasInvalidSelectorValues(ValidatedField term) {
@@ -141,5 +154,11 @@ public record PodValidationOptions(
       }
     }
     return false;
+  }
+
+  private static boolean hasSysAdminWithoutEscalation(ValidatedField container) {
+    ValidatedField context = container.field("securityContext");
+    return !context.field("allowPrivilegeEscalation").isTrue()
+        && context.field("capabilities", "add").texts().contains("CAP_SYS_ADMIN");
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
@@ -16,9 +17,7 @@ final class SecurityContextRules {
   private SecurityContextRules() {}
 
   /// Validates the security context of a container.
-  ///
-  /// @param hostUsers whether the pod runs in the host's user namespace
-  static void checkContainer(ValidatedField context, boolean hostUsers) {
+  static void checkContainer(ValidatedField context, PodContext pod) {
     if (!context.isPresent()) {
       return;
     }
@@ -27,7 +26,7 @@ final class SecurityContextRules {
     ValidatedField mount = context.field("procMount");
     if (mount.isPresent()) {
       mount.requireOneOf(List.of("Default", "Unmasked"));
-      if (hostUsers && mount.is("Unmasked")) {
+      if (pod.hostUsers() && mount.is("Unmasked")) {
         mount.reportInvalid("`hostUsers` must be false to use `Unmasked`");
       }
     }
@@ -40,7 +39,7 @@ final class SecurityContextRules {
             GoPodStructs.toJson("SecurityContext", context));
       }
       for (ValidatedField capability : context.field("capabilities", "add").items()) {
-        if (capability.is("CAP_SYS_ADMIN")) {
+        if (capability.is("CAP_SYS_ADMIN") && !pod.options().allowSysAdminWithoutEscalation()) {
           context.reportInvalid(
               "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add`"
                   + " CAP_SYS_ADMIN",
@@ -59,12 +58,11 @@ final class SecurityContextRules {
     checkUserId(context.field("runAsUser"));
     checkUserId(context.field("runAsGroup"));
     context.field("supplementalGroups").items().forEach(SecurityContextRules::checkUserId);
+    // Before 1.37, the internal type has `shareProcessNamespace` in the security context.
     ValidatedField sharing = spec.field("shareProcessNamespace");
-    if (sharing.isTrue() && spec.field("hostPID").isTrue()) {
-      // In the internal type the field is in the security context.
-      sharing
-          .withPath(context.path() + ".shareProcessNamespace")
-          .reportInvalid("ShareProcessNamespace and HostPID cannot both be enabled");
+    boolean isSharingInSpec = spec.features().version().isAtLeast(1, 37);
+    if (!isSharingInSpec) {
+      checkProcessSharing(sharing.withPath(context.path() + ".shareProcessNamespace"), spec);
     }
     SysctlRules.check(spec, options);
     context.field("fsGroupChangePolicy").checkEnumIfPresent(List.of("Always", "OnRootMismatch"));
@@ -76,9 +74,18 @@ final class SecurityContextRules {
       context
           .field("seLinuxChangePolicy")
           .requireOneOf(
-              options.allowAnySelinuxPolicy()
+              context.isEnabled(FeatureGate.SELINUX_MOUNT) || options.allowAnySelinuxPolicy()
                   ? List.of("MountOption", "Recursive")
                   : List.of("Recursive"));
+    }
+    if (isSharingInSpec) {
+      checkProcessSharing(sharing, spec);
+    }
+  }
+
+  private static void checkProcessSharing(ValidatedField sharing, ValidatedField spec) {
+    if (sharing.isTrue() && spec.field("hostPID").isTrue()) {
+      sharing.reportInvalid("ShareProcessNamespace and HostPID cannot both be enabled");
     }
   }
 

@@ -151,7 +151,11 @@ final class VolumeRules {
         }
       }
       case "image" -> {
-        if (options.isPod()) {
+        boolean needsReference =
+            source.features().version().isAtLeast(1, 37)
+                ? !options.allowEmptyImageReference()
+                : options.isPod();
+        if (needsReference) {
           source.field("reference").requireNonEmpty();
         }
         ContainerRules.checkPullPolicy(source.field("pullPolicy"));

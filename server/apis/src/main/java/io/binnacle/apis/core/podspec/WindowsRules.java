@@ -146,17 +146,18 @@ final class WindowsRules {
   private static void checkWindows(ValidatedField spec) {
     ValidatedField context = spec.field("securityContext");
     forbid(context, NOT_ON_WINDOWS, "appArmorProfile", "seLinuxOptions");
-    forbid(spec, NOT_ON_WINDOWS, "hostUsers");
-    for (String name : List.of("hostPID", "hostIPC")) {
-      if (spec.field(name).isTrue()) {
-        spec.field(name).reportForbidden(NOT_ON_WINDOWS);
-      }
+    // Before 1.37, the internal type has the namespace fields among those of the security context.
+    boolean areNamespacesLast = spec.features().version().isAtLeast(1, 37);
+    if (!areNamespacesLast) {
+      forbidHostNamespaces(spec);
     }
     forbid(context, NOT_ON_WINDOWS, "seccompProfile", "fsGroup", "fsGroupChangePolicy");
     if (context.field("sysctls").size() > 0) {
       context.field("sysctls").reportForbidden(NOT_ON_WINDOWS);
     }
-    forbid(spec, NOT_ON_WINDOWS, "shareProcessNamespace");
+    if (!areNamespacesLast) {
+      forbid(spec, NOT_ON_WINDOWS, "shareProcessNamespace");
+    }
     forbid(
         context,
         NOT_ON_WINDOWS,
@@ -165,6 +166,10 @@ final class WindowsRules {
         "supplementalGroups",
         "supplementalGroupsPolicy",
         "seLinuxChangePolicy");
+    if (areNamespacesLast) {
+      forbidHostNamespaces(spec);
+      forbid(spec, NOT_ON_WINDOWS, "shareProcessNamespace");
+    }
     for (ValidatedField container : Containers.all(spec)) {
       forbid(
           container.field("securityContext"),
@@ -179,6 +184,15 @@ final class WindowsRules {
           "procMount",
           "runAsUser",
           "runAsGroup");
+    }
+  }
+
+  private static void forbidHostNamespaces(ValidatedField spec) {
+    forbid(spec, NOT_ON_WINDOWS, "hostUsers");
+    for (String name : List.of("hostPID", "hostIPC")) {
+      if (spec.field(name).isTrue()) {
+        spec.field(name).reportForbidden(NOT_ON_WINDOWS);
+      }
     }
   }
 

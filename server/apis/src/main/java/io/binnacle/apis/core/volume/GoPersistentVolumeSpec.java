@@ -1,7 +1,9 @@
 package io.binnacle.apis.core.volume;
 
+import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.apis.validation.GoNodeSelector;
 import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -69,7 +71,8 @@ public final class GoPersistentVolumeSpec {
               + "controllerPublishSecretRef?,nodeStageSecretRef?,nodePublishSecretRef?,"
               + "controllerExpandSecretRef?,nodeExpandSecretRef?");
 
-  /// The volume sources with their Go names, in Go's order.
+  /// The volume sources with their Go names, in Go's order. A source that has moved is listed once
+  /// for each [VersionRange].
   private static final List<String> SOURCES =
       List.of(
           "gcePersistentDisk=GCEPersistentDisk",
@@ -78,15 +81,17 @@ public final class GoPersistentVolumeSpec {
           "glusterfs=Glusterfs",
           "nfs=NFS",
           "rbd=RBD",
-          "quobyte=Quobyte",
+          "quobyte=Quobyte until=1.36",
           "iscsi=ISCSI",
-          "flexVolume=FlexVolume",
+          "flexVolume=FlexVolume until=1.36",
           "cinder=Cinder",
           "cephfs=CephFS",
           "fc=FC",
           "flocker=Flocker",
+          "flexVolume=FlexVolume since=1.37",
           "azureFile=AzureFile",
           "vsphereVolume=VsphereVolume",
+          "quobyte=Quobyte since=1.37",
           "azureDisk=AzureDisk",
           "photonPersistentDisk=PhotonPersistentDisk",
           "portworxVolume=PortworxVolume",
@@ -107,10 +112,10 @@ public final class GoPersistentVolumeSpec {
   }
 
   /// Converts the whole specification, in which Go prints the volume source between other fields.
-  public static ObjectValue spec(ObjectValue spec) {
+  public static ObjectValue spec(ObjectValue spec, KubernetesVersion version) {
     ObjectValue.Builder struct = ObjectValue.builder();
     struct.put("Capacity", GoStruct.fieldOrNull(spec, "capacity"));
-    addSources(spec, struct);
+    addSources(spec, version, struct);
     ObjectValue rest =
         GoStruct.of(
             spec,
@@ -131,16 +136,19 @@ public final class GoPersistentVolumeSpec {
                 GoNodeSelector.terms(GoStruct.fieldOrNull(r, "nodeSelectorTerms"))));
   }
 
-  static ObjectValue volumeSource(ObjectValue spec) {
+  static ObjectValue volumeSource(ObjectValue spec, KubernetesVersion version) {
     ObjectValue.Builder struct = ObjectValue.builder();
-    addSources(spec, struct);
+    addSources(spec, version, struct);
     return struct.build();
   }
 
-  private static void addSources(ObjectValue spec, ObjectValue.Builder struct) {
+  private static void addSources(
+      ObjectValue spec, KubernetesVersion version, ObjectValue.Builder struct) {
     for (String source : SOURCES) {
-      String[] names = source.split("=", -1);
-      struct.put(names[1], goSource(spec, names[0]));
+      if (VersionRange.includes(source, version)) {
+        String[] names = source.split("[= ]", -1);
+        struct.put(names[1], goSource(spec, names[0]));
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import io.binnacle.apis.validation.JsonDiff;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.NodeSelectorRules;
 import io.binnacle.apis.validation.ResourceRules;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,14 +165,15 @@ public final class PersistentVolumeRules implements KindRules {
       after = after.withoutAt("csi", secret);
       shown = shown.withoutAt("csi", secret);
     }
-    ObjectValue newSource = GoPersistentVolumeSpec.volumeSource(after);
-    ObjectValue oldSource = GoPersistentVolumeSpec.volumeSource(before.object());
+    KubernetesVersion version = spec.features().version();
+    ObjectValue newSource = GoPersistentVolumeSpec.volumeSource(after, version);
+    ObjectValue oldSource = GoPersistentVolumeSpec.volumeSource(before.object(), version);
     if (!newSource.equals(oldSource)) {
       spec.report(
           FieldError.forbidden(
               "spec.persistentvolumesource",
               "spec.persistentvolumesource is immutable after creation\n"
-                  + JsonDiff.of(oldSource, GoPersistentVolumeSpec.volumeSource(shown))));
+                  + JsonDiff.of(oldSource, GoPersistentVolumeSpec.volumeSource(shown, version))));
     }
   }
 }
