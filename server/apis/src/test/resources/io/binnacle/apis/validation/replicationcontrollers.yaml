@@ -41,6 +41,13 @@ create:
   errors:
   - "spec.template.spec.containers[0].name: Invalid value: \"A\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/template/spec/volumes: [{name: v, gcePersistentDisk: {pdName: p}}], /spec/replicas: 2}
+- kubernetes: "1.37"
+  change: {/spec: {replicas: -1, minReadySeconds: -1}}
+  errors:
+  - "spec.selector: Required value"
+  - "spec.template: Required value"
+  - "spec.replicas: Invalid value: -1: must be greater than or equal to 0"
+  - "spec.minReadySeconds: Invalid value: -1: must be greater than or equal to 0"
 update:
 - change: {/spec/replicas: -1}
   errors:

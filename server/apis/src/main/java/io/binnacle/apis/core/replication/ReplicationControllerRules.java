@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.replication;
 
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.PodTemplateRules;
@@ -7,6 +8,7 @@ import io.binnacle.apis.core.podspec.PodValidationOptions;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// Validates ReplicationControllers and their status, as upstream's `ValidateReplicationController`
 /// does.
@@ -24,6 +26,13 @@ final class ReplicationControllerRules implements KindRules {
         object.field("spec"),
         object.field("spec", "template"),
         PodValidationOptions.forTemplateUpdate(before));
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    object.field("metadata", "name").checkIfNotEmpty(NameRules::declaredSubdomain);
+    object.field("spec", "replicas").requireNotNegative();
+    object.field("spec", "minReadySeconds").requireNotNegative();
   }
 
   private static void checkSpec(
