@@ -165,4 +165,9 @@ public record CollectionOptions(
     }
     return revision == 0 ? new ListVersion.Any() : new ListVersion.NotOlderThan(revision);
   }
+
+  /// Whether a watch begins with all objects, and marks their end with a bookmark.
+  public boolean isStreamingList() {
+    return wantsInitialEvents() && allowWatchBookmarks;
+  }
 }

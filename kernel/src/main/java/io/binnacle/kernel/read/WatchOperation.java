@@ -69,7 +69,6 @@ public final class WatchOperation implements Operation {
               selection,
               start,
               target.request().deadline());
-      boolean markInitialEventsEnd = options.wantsInitialEvents() && options.allowWatchBookmarks();
       return response(
           encoder,
           new ActiveWatchBody(
@@ -78,7 +77,7 @@ public final class WatchOperation implements Operation {
               encoder,
               timeout,
               options.allowWatchBookmarks(),
-              markInitialEventsEnd));
+              options.isStreamingList()));
     } catch (ApiException refused) {
       if (refused.status().code() == UNAVAILABLE || refused.status().code() == TOO_MANY_REQUESTS) {
         throw refused;

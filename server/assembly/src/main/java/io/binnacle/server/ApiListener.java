@@ -1,9 +1,11 @@
 package io.binnacle.server;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.httpserver.HttpServer;
 import io.binnacle.httpserver.HttpSettings;
 import io.binnacle.httpserver.HttpTimeouts;
 import io.binnacle.httpserver.RequestHandler;
+import io.binnacle.httpserver.WatchListCompression;
 import io.binnacle.options.ServerNames;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.extension.Extensions;
@@ -23,6 +25,7 @@ final class ApiListener implements AutoCloseable {
 
   private final ServerNames names;
   private final HttpSettings settings;
+  private final boolean compressesWatchLists;
 
   /// Guarded by this.
   private boolean closed;
@@ -35,6 +38,8 @@ final class ApiListener implements AutoCloseable {
   ApiListener(ServerOptions options, ServerNames names, ServerKeys keys, Extensions extensions) {
     ServerCertificates certificates = keys.certificates();
     this.names = names;
+    this.compressesWatchLists =
+        FeatureGate.WATCH_LIST_COMPRESSION.isEnabledIn(options.kubernetes().features());
     this.address = names.url(options.securePort() == 0 ? DEFAULT_PORT : options.securePort());
     this.settings =
         new HttpSettings(
@@ -55,7 +60,9 @@ final class ApiListener implements AutoCloseable {
       throw StartException.stopped();
     }
     if (http == null) {
-      http = HttpServer.start(settings, handler);
+      http =
+          HttpServer.start(
+              settings, compressesWatchLists ? new WatchListCompression(handler) : handler);
       address = names.url(http.address().getPort());
     }
   }

@@ -154,9 +154,11 @@ final class ResponseWriter {
 
   private static boolean acceptsGzip(HttpServletRequest request) {
     String accepted = request.getHeader("Accept-Encoding");
-    if (accepted == null) {
-      return false;
-    }
+    return accepted != null && hasGzip(accepted);
+  }
+
+  /// @param accepted the value of `Accept-Encoding`
+  static boolean hasGzip(String accepted) {
     for (String coding : accepted.split(",", -1)) {
       // As upstream: codings with weights are ignored.
       if (coding.strip().equals("gzip")) {
