@@ -90,21 +90,19 @@ final class ConnectionPool {
   void release(OutboundResponse response, RequestCancellation cancellation) {
     if (!response.isConnectionReusable()) {
       cancellation.cancel();
-    } else if (cancellation.tryComplete() && !add(response.connection())) {
-      response.close();
+    } else if (cancellation.tryComplete()) {
+      add(response.connection()).ifPresent(OutboundConnection::close);
     }
   }
 
-  private synchronized boolean add(OutboundConnection connection) {
-    if (idle.size() >= MAX_IDLE) {
-      return false;
-    }
+  /// Returns the connection that no longer fits. That is the oldest, whose address may be gone.
+  private synchronized Optional<OutboundConnection> add(OutboundConnection connection) {
     idle.addFirst(new IdleConnection(connection, System.nanoTime()));
     if (!timerRuns) {
       timerRuns = true;
       Timeout.after(IDLE_TIMEOUT).thenRun(this::closeExpired);
     }
-    return true;
+    return idle.size() > MAX_IDLE ? Optional.of(idle.removeLast().connection()) : Optional.empty();
   }
 
   private void closeExpired() {

@@ -20,6 +20,7 @@ public final class PersistentClient {
   private final Optional<TlsParameters> tls;
   private final AddressResolver addresses;
   private final Optional<ProxyRoute> route;
+  private final boolean resolvesEachRequest;
   private final ConnectionPool pool = new ConnectionPool();
 
   /// Finds the address for a new connection.
@@ -45,10 +46,26 @@ public final class PersistentClient {
       Optional<TlsParameters> tls,
       AddressResolver addresses,
       Optional<ProxyRoute> route) {
+    this(authority, tls, addresses, route, /* resolvesEachRequest= */ false);
+  }
+
+  private PersistentClient(
+      String authority,
+      Optional<TlsParameters> tls,
+      AddressResolver addresses,
+      Optional<ProxyRoute> route,
+      boolean resolvesEachRequest) {
+    this.resolvesEachRequest = resolvesEachRequest;
     this.route = route;
     this.authority = authority;
     this.tls = tls;
     this.addresses = addresses;
+  }
+
+  /// Returns a client that finds an address for each request, not only for each new connection, and
+  /// so distributes the requests among the server's addresses.
+  public PersistentClient resolvingEachRequest() {
+    return new PersistentClient(authority, tls, addresses, route, /* resolvesEachRequest= */ true);
   }
 
   /// Sends a POST and reads the whole response. If the server closes a connection that was kept
@@ -93,8 +110,7 @@ public final class PersistentClient {
     RequestCancellation cancellation =
         new RequestCancellation(ClientConnection.permanent(), Optional.of(deadline));
     try {
-      OutboundResponse response =
-          pool.send(message, _ -> true, () -> open(cancellation), cancellation);
+      OutboundResponse response = send(message, cancellation);
       CompleteResponse complete = CompleteResponse.read(response, maxResponseBytes);
       pool.release(response, cancellation);
       return complete;
@@ -117,13 +133,29 @@ public final class PersistentClient {
     return new OutboundException(prefix + message, cause, cause.failedToConnect());
   }
 
-  private OutboundConnection open(RequestCancellation cancellation) throws OutboundException {
-    InetSocketAddress address;
+  private OutboundResponse send(Supplier<RequestMessage> message, RequestCancellation cancellation)
+      throws OutboundException {
+    if (!resolvesEachRequest) {
+      return pool.send(message, _ -> true, () -> open(address(), cancellation), cancellation);
+    }
+    InetSocketAddress address = address();
+    return pool.send(
+        message,
+        connection -> connection.isConnectedTo(address),
+        () -> open(address, cancellation),
+        cancellation);
+  }
+
+  private InetSocketAddress address() throws OutboundException {
     try {
-      address = route.isPresent() ? route.get().server() : addresses.resolve();
+      return route.isPresent() ? route.get().server() : addresses.resolve();
     } catch (SpiException e) {
       throw OutboundException.whileConnecting(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private OutboundConnection open(InetSocketAddress address, RequestCancellation cancellation)
+      throws OutboundException {
     return OutboundConnection.open(
         address, route, tls, cancellation.dialTimeout(), cancellation::setCloseAction);
   }

@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 @FunctionalInterface
 public interface ServiceResolver {
 
-  /// Returns the address for a new connection: a host, unresolved, and a port.
+  /// Returns the address for a call or a new connection: a host, unresolved, and a port.
   ///
   /// @param port a port of the Service
   /// @throws WebhookException if there is none at the moment

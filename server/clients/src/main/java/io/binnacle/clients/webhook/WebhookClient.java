@@ -2,6 +2,7 @@ package io.binnacle.clients.webhook;
 
 import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.clients.http.CertificateObserver;
 import io.binnacle.clients.http.CompleteResponse;
 import io.binnacle.clients.http.HttpProxies;
@@ -12,6 +13,7 @@ import io.binnacle.clients.webhook.WebhookClientConfig.Server;
 import io.binnacle.clients.webhook.WebhookClientConfig.Service;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.TlsClient;
@@ -52,6 +54,7 @@ public final class WebhookClient {
   private final WebhookUsers users;
   private final CertificateObserver certificates;
   private final HttpProxies proxies;
+  private final boolean balancesCalls;
 
   /// The clients of the most recently called servers.
   private final Map<Server, ServerClient> clients =
@@ -83,10 +86,31 @@ public final class WebhookClient {
       WebhookUsers users,
       CertificateObserver certificates,
       HttpProxies proxies) {
+    this(services, users, certificates, proxies, /* balancesCalls= */ false);
+  }
+
+  private WebhookClient(
+      ServiceResolver services,
+      WebhookUsers users,
+      CertificateObserver certificates,
+      HttpProxies proxies,
+      boolean balancesCalls) {
+    this.balancesCalls = balancesCalls;
     this.proxies = proxies;
     this.services = services;
     this.users = users;
     this.certificates = certificates;
+  }
+
+  /// Returns a client for a control plane with these features. They decide whether it chooses an
+  /// endpoint of a Service for each call, or only for each new connection.
+  public WebhookClient in(KubernetesFeatures features) {
+    return new WebhookClient(
+        services,
+        users,
+        certificates,
+        proxies,
+        FeatureGate.WEBHOOK_ROUND_TRIP_LOAD_BALANCING.isEnabledIn(features));
   }
 
   /// Sends a review, such as a ConversionReview, and returns the review in the response.
@@ -153,7 +177,8 @@ public final class WebhookClient {
             Optional.of(tls),
             () -> address(server),
             proxies.route(/* secure= */ true, server.address()));
-    ServerClient created = new ServerClient(client, user);
+    ServerClient created =
+        new ServerClient(balancesCalls ? client.resolvingEachRequest() : client, user);
     clients.put(server, created);
     return created;
   }

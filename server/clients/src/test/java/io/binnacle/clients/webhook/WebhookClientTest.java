@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.clients.webhook.TestWebhook.Handler;
 import io.binnacle.kernel.time.ShortTimeout;
 import io.binnacle.spi.storage.Deadline;
@@ -245,6 +247,35 @@ class WebhookClientTest {
           .hasMessage(
               "the server responded with the status code 307 but did not return more information");
       assertThat(other.connections()).isEqualTo(0);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 2", "false, 0"})
+  void theFeatureGateDistributesCallsAmongEndpoints(boolean isEnabled, int callsOfSecond)
+      throws Exception {
+    TestServerTls tls = TestServerTls.create(Clock.systemUTC(), List.of("hooks.team.svc"));
+    try (TestWebhook first = TestWebhook.start(tls, ECHO);
+        TestWebhook second = TestWebhook.start(tls, ECHO)) {
+      AtomicInteger lookups = new AtomicInteger();
+      WebhookClient balancing =
+          new WebhookClient(
+                  (_, _, _) ->
+                      InetSocketAddress.createUnresolved(
+                          "127.0.0.1",
+                          (lookups.getAndIncrement() % 2 == 0 ? first : second).port()))
+              .in(
+                  KubernetesRelease.of("1.37")
+                      .with(FeatureGate.WEBHOOK_ROUND_TRIP_LOAD_BALANCING, isEnabled));
+      ObjectValue service =
+          ObjectValue.of("namespace", Value.of("team")).with("name", Value.of("hooks"));
+      ObjectValue config =
+          ObjectValue.of("caBundle", Value.of(tls.caBundle())).with("service", service);
+      for (int i = 0; i < 4; i++) {
+        assertThat(balancing.call(config, REVIEW, soon())).isEqualTo(REVIEW);
+      }
+      assertThat(second.received).hasSize(callsOfSecond);
+      assertThat(first.connections()).isEqualTo(1);
     }
   }
 
