@@ -48,20 +48,7 @@ public final class AdmissionChain {
 
     static MeasuredPlugin of(OrderedPlugin entry) {
       return new MeasuredPlugin(
-          entry.name(), metricsName(entry.name()), entry.plugin(), entry.isActive());
-    }
-
-    /// Returns kube-apiserver's name: `NamespaceLifecycle` for `namespace-lifecycle`, and
-    /// `DenyServiceExternalIPs` for `deny-service-external-ips`.
-    private static String metricsName(String name) {
-      return Arrays.stream(name.split("-"))
-          .filter(word -> !word.isEmpty())
-          .map(
-              word ->
-                  word.equals("ips")
-                      ? "IPs"
-                      : Character.toUpperCase(word.charAt(0)) + word.substring(1))
-          .collect(Collectors.joining());
+          entry.name(), AdmissionChain.metricsName(entry.name()), entry.plugin(), entry.isActive());
     }
   }
 
@@ -75,6 +62,19 @@ public final class AdmissionChain {
             .toList();
     this.objects = objects;
     this.metrics = metrics;
+  }
+
+  /// Returns kube-apiserver's name: `NamespaceLifecycle` for `namespace-lifecycle`, and
+  /// `DenyServiceExternalIPs` for `deny-service-external-ips`.
+  public static String metricsName(String name) {
+    return Arrays.stream(name.split("-"))
+        .filter(word -> !word.isEmpty())
+        .map(
+            word ->
+                word.equals("ips")
+                    ? "IPs"
+                    : Character.toUpperCase(word.charAt(0)) + word.substring(1))
+        .collect(Collectors.joining());
   }
 
   /// Calls the mutating plugins and returns the object as they changed it; empty if the request has

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.engine;
 
 import io.binnacle.kernel.catalog.LiveCatalog;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.ResourceHandlers;
@@ -33,6 +34,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 import java.time.Clock;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// The generic operations of one server, and their parts. A resource builds its own operations from
@@ -62,10 +64,11 @@ public record ResourceEngine(
       AdmissionControl admission,
       CreateOnUpdateAuthorizer createAuthorizer,
       VerbAuthorizer verbAuthorizer,
+      Set<EngineOption> options,
       Clock clock,
       RandomGenerator random) {
-    WriteSteps steps = new WriteSteps(admission, clock, random);
-    ObjectDecoder decoder = new ObjectDecoder(catalog);
+    WriteSteps steps = new WriteSteps(admission, options, clock, random);
+    ObjectDecoder decoder = new ObjectDecoder(catalog, options);
     TableRendering tables = new TableRendering(clock);
     ProtobufRendering protobuf = new ProtobufRendering(catalog.get().schemas());
     Rendering rendering = new Rendering(tables, protobuf);
@@ -73,7 +76,7 @@ public record ResourceEngine(
     ObjectWriter writer = new ObjectWriter(store, steps);
     ObjectDeleter deleter = new ObjectDeleter(store, steps);
     WatchOperation watch = new WatchOperation(store, new WatchEncoding(tables, protobuf), random);
-    ListOperation list = new ListOperation(store, watch, lists);
+    ListOperation list = new ListOperation(store, watch, lists, options);
 
     Map<Verb, Operation> verbs = new EnumMap<>(Verb.class);
     verbs.put(Verb.GET, new GetOperation(store, rendering));
@@ -84,7 +87,8 @@ public record ResourceEngine(
     verbs.put(Verb.PATCH, new PatchOperation(decoder, writer, steps, rendering, createAuthorizer));
     verbs.put(
         Verb.DELETE,
-        new DeleteOperation(decoder, deleter, new UnsafeDeleter(store, verbAuthorizer), rendering));
+        new DeleteOperation(
+            decoder, deleter, new UnsafeDeleter(store, verbAuthorizer, options), rendering));
     verbs.put(Verb.DELETE_COLLECTION, new DeleteCollectionOperation(decoder, list, deleter, lists));
     return new ResourceEngine(catalog, store, admission, decoder, steps, deleter, rendering, verbs);
   }

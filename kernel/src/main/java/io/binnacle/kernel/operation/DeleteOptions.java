@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The options of a deletion: `meta/v1 DeleteOptions`.
@@ -39,7 +40,7 @@ public record DeleteOptions(
       new GroupVersionKind("meta.k8s.io", "v1", "DeleteOptions");
 
   /// The options in the query, which are used when there is no body.
-  public static DeleteOptions of(Query query) {
+  public static DeleteOptions of(Query query, Set<EngineOption> engine) {
     return validate(
         QueryParameters.integer(query, "gracePeriodSeconds"),
         query.first("uid").filter(v -> !v.isEmpty()),
@@ -47,11 +48,16 @@ public record DeleteOptions(
         QueryParameters.flag(query, "orphanDependents"),
         query.first("propagationPolicy"),
         query.all("dryRun"),
-        QueryParameters.flag(query, IGNORE_READ_ERROR).orElse(false));
+        QueryParameters.flag(query, IGNORE_READ_ERROR).orElse(false),
+        engine);
   }
 
   /// The options in a body.
   public static DeleteOptions of(ObjectValue body) {
+    return of(body, Set.of());
+  }
+
+  public static DeleteOptions of(ObjectValue body, Set<EngineOption> engine) {
     List<String> dryRun = new ArrayList<>();
     for (Value value : body.items("dryRun")) {
       dryRun.add(value instanceof TextValue text ? text.text() : value.toString());
@@ -65,7 +71,8 @@ public record DeleteOptions(
             .flatMap(v -> v instanceof BoolValue b ? Optional.of(b == BoolValue.TRUE) : none()),
         body.text("propagationPolicy"),
         dryRun,
-        body.flag(IGNORE_READ_ERROR));
+        body.flag(IGNORE_READ_ERROR),
+        engine);
   }
 
   private static Optional<Boolean> none() {
@@ -82,7 +89,9 @@ public record DeleteOptions(
       Optional<Boolean> orphan,
       Optional<String> policy,
       List<String> dryRun,
-      boolean ignoreReadError) {
+      boolean isUnsafe,
+      Set<EngineOption> engine) {
+    boolean ignoreReadError = isUnsafe && !engine.contains(EngineOption.IGNORES_UNSAFE_DELETION);
     List<FieldError> errors = new ArrayList<>();
     if (orphan.isPresent() && policy.isPresent()) {
       errors.add(
@@ -105,7 +114,7 @@ public record DeleteOptions(
         new DeleteOptions(
             grace, uid, resourceVersion, orphan, policy, !dryRun.isEmpty(), ignoreReadError);
     if (ignoreReadError) {
-      for (String field : options.fieldsThatNeedTheObject()) {
+      for (String field : options.fieldsThatNeedTheObject(engine)) {
         errors.add(ignoreReadErrorIsInvalid("cannot be set together with ." + field));
       }
     }
@@ -115,9 +124,9 @@ public record DeleteOptions(
     return options;
   }
 
-  private List<String> fieldsThatNeedTheObject() {
+  private List<String> fieldsThatNeedTheObject(Set<EngineOption> engine) {
     return Stream.of(
-            Map.entry("dryRun", dryRun),
+            Map.entry("dryRun", dryRun && !engine.contains(EngineOption.DRY_RUNS_UNSAFE_DELETION)),
             Map.entry("propagationPolicy", propagationPolicy.isPresent()),
             Map.entry("orphanDependents", orphanDependents.isPresent()),
             Map.entry("gracePeriodSeconds", gracePeriodSeconds.isPresent()),

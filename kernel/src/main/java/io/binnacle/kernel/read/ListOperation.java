@@ -2,9 +2,11 @@ package io.binnacle.kernel.read;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.CorruptObjectErrors;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.ListVersion;
@@ -21,6 +23,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /// GET of a collection.
 public final class ListOperation implements Operation {
@@ -37,12 +40,15 @@ public final class ListOperation implements Operation {
   private final ObjectStore store;
   private final Operation watch;
   private final ListRendering rendering;
+  private final boolean listsUnreadable;
 
   /// @param watch handles lists with `watch` in their options
-  public ListOperation(ObjectStore store, Operation watch, ListRendering rendering) {
+  public ListOperation(
+      ObjectStore store, Operation watch, ListRendering rendering, Set<EngineOption> options) {
     this.store = store;
     this.watch = watch;
     this.rendering = rendering;
+    this.listsUnreadable = options.contains(EngineOption.LISTS_UNREADABLE_OBJECTS);
   }
 
   @Override
@@ -67,7 +73,7 @@ public final class ListOperation implements Operation {
       Optional<ObjectKey> onlyKey = selection.onlyKey(target);
       return onlyKey.isPresent()
           ? pageOfOne(snapshot, onlyKey.get(), selection)
-          : page(snapshot, namespace, NO_PREVIOUS_PAGE, limit(target, options), selection);
+          : page(snapshot, target, NO_PREVIOUS_PAGE, limit(target, options), selection);
     }
     ContinueToken token = ContinueToken.decode(options.continueToken());
     String version = options.resourceVersion();
@@ -83,7 +89,7 @@ public final class ListOperation implements Operation {
             ? token.start().substring(0, token.start().length() - 1)
             : token.start();
     String after = namespace.isEmpty() ? last : namespace + "/" + last;
-    return page(snapshot, namespace, after, options.limit(), selection);
+    return page(snapshot, target, after, options.limit(), selection);
   }
 
   /// Returns the maximum number of objects; 0 for no maximum. Upstream's watch cache ignores
@@ -120,12 +126,13 @@ public final class ListOperation implements Operation {
 
   /// @param after the last key of the previous page
   /// @param limit the maximum number of objects; 0 for no maximum
-  private static ListPage page(
+  private ListPage page(
       ResourceSnapshot snapshot,
-      String namespace,
+      RequestTarget target,
       String after,
       long limit,
       SelectionPredicate selection) {
+    String namespace = target.key().namespace();
     List<ObjectVersion> objects = new ArrayList<>();
     int examined = 0;
     Iterator<ObjectVersion> remainingObjects =
@@ -139,12 +146,16 @@ public final class ListOperation implements Operation {
     }
     // Only a full page that ends before an object that cannot be decrypted is complete.
     Optional<UnreadableObject> unreadable =
-        snapshot.firstUnreadableAfter(namespace, after, selection);
+        snapshot.unreadableAfter(namespace, after, selection).findFirst();
     if (unreadable.isPresent()
         && (limit <= 0
             || objects.size() < limit
             || unreadable.get().isBefore(objects.getLast().key()))) {
-      throw unreadable.get().listError();
+      throw listsUnreadable
+          ? CorruptObjectErrors.ofList(
+              target.definition().address(),
+              snapshot.unreadableAfter(namespace, after, selection).map(UnreadableObject::cause))
+          : unreadable.get().listError();
     }
     if (unreadable.isEmpty() && (!remainingObjects.hasNext() || objects.isEmpty())) {
       return new ListPage(snapshot.revision(), objects, "", OptionalLong.empty(), examined);

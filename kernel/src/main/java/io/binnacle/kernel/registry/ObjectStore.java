@@ -452,22 +452,32 @@ public final class ObjectStore implements AutoCloseable {
 
   /// Deletes an object that cannot be decrypted, whatever finalizers it may have.
   ///
-  /// @return false, and deletes nothing, if the object can be decrypted or does not exist
-  public boolean deleteUnreadable(ResourceDefinition resource, ObjectKey key, Deadline deadline) {
+  /// @return what the key had; only an unreadable object is deleted
+  public Readability deleteUnreadable(
+      ResourceDefinition resource, ObjectKey key, boolean dryRun, Deadline deadline) {
     Optional<Entry> current = readNewestEntry(resource, key, deadline);
     while (current.flatMap(entry -> UnreadableValue.reasonOf(entry.value())).isPresent()) {
+      if (dryRun) {
+        return Readability.UNREADABLE;
+      }
       long expected = current.orElseThrow().modRevision();
       switch (committer.commitDeletion(resource, key, expected, List.of(), deadline)) {
         case CommitResult.Committed committed -> {
           // Updates start from the cache, where the object must no longer be unreadable.
           catchUp(deadline);
           reportWrite(resource.address(), committed.revision());
-          return true;
+          return Readability.UNREADABLE;
         }
         case CommitResult.Conflict conflict -> current = conflict.current().getFirst();
       }
     }
-    return false;
+    return current.isPresent() ? Readability.READABLE : Readability.ABSENT;
+  }
+
+  public enum Readability {
+    ABSENT,
+    READABLE,
+    UNREADABLE
   }
 
   /// Loads the objects of a resource again if one that could not be decrypted can be decrypted now.

@@ -2,6 +2,7 @@ package io.binnacle.kernel.registry;
 
 import io.binnacle.spi.model.ObjectKey;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /// All objects of a resource at one revision. Only reads that include an object that cannot be
@@ -46,7 +47,7 @@ public final class ResourceSnapshot {
 
   /// @throws ApiException if the filter may select an object that cannot be decrypted
   void requireReadable(String namespace, ObjectFilter filter) {
-    Optional<UnreadableObject> first = firstUnreadableAfter(namespace, "", filter);
+    Optional<UnreadableObject> first = unreadableAfter(namespace, "", filter).findFirst();
     if (first.isPresent()) {
       throw first.get().listError();
     }
@@ -79,15 +80,12 @@ public final class ResourceSnapshot {
             .iterator();
   }
 
-  /// Returns the first object after `key` that cannot be decrypted and that the filter may select.
-  public Optional<UnreadableObject> firstUnreadableAfter(
+  /// Returns the objects after `key` that cannot be decrypted and that the filter may select.
+  public Stream<UnreadableObject> unreadableAfter(
       String namespace, String key, ObjectFilter filter) {
-    for (UnreadableObject object : unreadable.range(namespace, firstAfter(key))) {
-      if (filter.maySelect(object.key())) {
-        return Optional.of(object);
-      }
-    }
-    return Optional.empty();
+    return StreamSupport.stream(
+            unreadable.range(namespace, firstAfter(key)).spliterator(), /* parallel= */ false)
+        .filter(object -> filter.maySelect(object.key()));
   }
 
   /// @throws ApiException if the object cannot be decrypted

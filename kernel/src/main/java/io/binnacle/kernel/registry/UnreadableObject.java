@@ -2,7 +2,9 @@ package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.CorruptObjectErrors;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.Status;
 
 /// An object that this server cannot decrypt.
 ///
@@ -17,5 +19,10 @@ public record UnreadableObject(String prefix, ObjectKey key, String reason) {
   public ApiException listError() {
     return ApiErrors.undecryptable(
         "unable to transform key \"" + prefix + StorageKeys.relative(key) + "\": " + reason);
+  }
+
+  /// Returns the entry for the object in an error that names several.
+  public Status.Cause cause() {
+    return CorruptObjectErrors.cause(prefix + StorageKeys.relative(key), reason);
   }
 }

@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.schema.JsonTypeName;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.OutputFormat;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.RequestTarget;
@@ -45,10 +46,11 @@ public final class ApplyOperation {
 
   Response execute(RequestTarget target, OutputFormat format, byte[] body) {
     WriteOptions options = WriteOptions.ofApply(target.request().query());
+    ApplyConfiguration configuration =
+        new ApplyConfiguration(body, steps.has(EngineOption.CHECKS_PATCH_SYNTAX_FIRST));
     target.request().audit().patched(body);
     ObjectView view = target.view();
     String subresource = target.request().subresource();
-    ApplyConfiguration configuration = new ApplyConfiguration(body);
     ObjectWriter.Update update =
         new ObjectWriter.Update(
             old -> {
@@ -119,11 +121,29 @@ public final class ApplyOperation {
   /// before a malformed body. Confined to the request's thread.
   private static final class ApplyConfiguration {
     private final byte[] body;
+
+    /// What error messages call the body.
+    private final String subject;
+
+    private Optional<ParsedDocument> checked = Optional.empty();
     private Optional<Content> content = Optional.empty();
     private boolean strictErrorReported;
 
-    ApplyConfiguration(byte[] body) {
+    /// @param checksSyntax whether to reject malformed YAML now, unless it may be JSON
+    ApplyConfiguration(byte[] body, boolean checksSyntax) {
       this.body = body;
+      this.subject = checksSyntax ? "patch" : "YAML";
+      if (checksSyntax && !beginsWithBrace(body)) {
+        checked = Optional.of(parseYaml("error encoding patch: "));
+      }
+    }
+
+    private static boolean beginsWithBrace(byte[] body) {
+      int first = 0;
+      while (first < body.length && Character.isWhitespace(body[first])) {
+        first++;
+      }
+      return first < body.length && body[first] == '{';
     }
 
     /// @param object the configuration
@@ -138,14 +158,15 @@ public final class ApplyOperation {
     }
 
     private Content decode() {
-      ParsedDocument parsed = parse();
+      ParsedDocument parsed = checked.orElseGet(this::parse);
       return switch (NumberNormalizer.normalize(parsed.value())) {
         case ObjectValue object -> new Content(object, String.join(", ", parsed.strictErrors()));
         case NullValue _ -> new Content(ObjectValue.empty(), "");
         default ->
             throw ApiErrors.badRequest(
-                "error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot"
-                    + " unmarshal "
+                "error decoding "
+                    + subject
+                    + ": error unmarshaling JSON: while decoding JSON: json: cannot unmarshal "
                     + JsonTypeName.of(parsed.value())
                     + " into Go value of type map[string]interface {}");
       };
@@ -164,11 +185,14 @@ public final class ApplyOperation {
           // Not JSON, but perhaps YAML that begins with a brace.
         }
       }
+      return parseYaml("error decoding " + subject + ": error converting YAML to JSON: ");
+    }
+
+    private ParsedDocument parseYaml(String errorPrefix) {
       try {
         return BodyParser.yaml(body);
       } catch (MalformedException malformed) {
-        throw ApiErrors.badRequest(
-            "error decoding YAML: error converting YAML to JSON: " + malformed.getMessage());
+        throw ApiErrors.badRequest(errorPrefix + malformed.getMessage());
       }
     }
 
@@ -181,7 +205,8 @@ public final class ApplyOperation {
       }
       String error = "error converting YAML to JSON: " + strictError;
       switch (options.fieldValidation()) {
-        case STRICT -> throw ApiErrors.badRequest("error strict decoding YAML: " + error);
+        case STRICT ->
+            throw ApiErrors.badRequest("error strict decoding " + subject + ": " + error);
         case WARN -> target.warnings().addDecodingErrors(List.of(error));
         case IGNORE -> {}
       }

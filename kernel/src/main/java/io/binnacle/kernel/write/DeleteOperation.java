@@ -36,7 +36,7 @@ public final class DeleteOperation implements Operation {
     OutputFormat format = Negotiation.outputOfWrite(target);
     DeleteOptions options = decoder.deleteOptions(target.request());
     if (options.ignoreReadError()) {
-      return rendering.status(format, 200, unsafeDeleter.delete(target));
+      return rendering.status(format, 200, unsafeDeleter.delete(target, options.dryRun()));
     }
     target.warnings().addAll(target.strategy().deletionWarnings(options.hasPropagationPolicy()));
     DeletionResult result = deleter.delete(target, options);

@@ -19,6 +19,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
 import io.binnacle.kernel.operation.DeleteOptions;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -69,9 +70,11 @@ public final class ObjectDecoder {
   private static final String DELETE_OPTIONS = "io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions";
 
   private final Supplier<ResourceCatalog> catalog;
+  private final Set<EngineOption> engineOptions;
 
-  public ObjectDecoder(Supplier<ResourceCatalog> catalog) {
+  public ObjectDecoder(Supplier<ResourceCatalog> catalog, Set<EngineOption> engineOptions) {
     this.catalog = catalog;
+    this.engineOptions = Set.copyOf(engineOptions);
   }
 
   /// Decodes the object in a body. It must have the type that the view shows.
@@ -461,7 +464,7 @@ public final class ObjectDecoder {
   DeleteOptions deleteOptions(OperationRequest request) {
     byte[] body = request.body().read();
     if (body.length == 0) {
-      return DeleteOptions.of(request.query());
+      return DeleteOptions.of(request.query(), engineOptions);
     }
     Encoding encoding = Negotiation.bodyEncoding(request);
     try {
@@ -475,7 +478,7 @@ public final class ObjectDecoder {
             ObjectNormalizer.normalize(object, catalog.get().schemas().get(DELETE_OPTIONS))
                 .object();
         request.audit().submitted(options, () -> withType(options, RECORDED_DELETE_OPTIONS));
-        return DeleteOptions.of(options);
+        return DeleteOptions.of(options, engineOptions);
       }
       if (parsed.value() == NullValue.NULL) {
         return DeleteOptions.of(ObjectValue.empty());

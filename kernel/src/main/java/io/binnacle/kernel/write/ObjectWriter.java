@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.LargeStackRunner;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.PreconditionErrors;
@@ -244,7 +245,9 @@ public final class ObjectWriter {
       if (write.creates()) {
         // A plugin must not rename the object: it is stored under the name in the path.
         Metadata.checkName(object, target.key().name());
-        // Unlike a POST, this keeps deletionTimestamp and the like, as upstream does.
+        if (steps.has(EngineOption.CREATES_WITHOUT_DELETION)) {
+          object = Metadata.withoutSystemFields(object);
+        }
         object = steps.prepareForCreate(write, steps.withIdentity(write, object));
         steps.validateCreate(write, object);
       } else {

@@ -19,6 +19,7 @@ import io.binnacle.apimachinery.schema.TypeMetaErrors;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.Operation;
@@ -52,6 +53,7 @@ public final class PatchOperation implements Operation {
   private final ObjectDecoder decoder;
   private final ObjectWriter writer;
   private final Rendering rendering;
+  private final boolean checksSyntaxFirst;
   private final ApplyOperation apply;
 
   public PatchOperation(
@@ -63,6 +65,7 @@ public final class PatchOperation implements Operation {
     this.decoder = decoder;
     this.writer = writer;
     this.rendering = rendering;
+    this.checksSyntaxFirst = steps.has(EngineOption.CHECKS_PATCH_SYNTAX_FIRST);
     this.apply = new ApplyOperation(decoder, writer, steps, rendering, createAuthorizer);
   }
 
@@ -78,6 +81,8 @@ public final class PatchOperation implements Operation {
       return apply.execute(target, format, body);
     }
     WriteOptions options = WriteOptions.of(WriteOptions.Kind.PATCH, target.request().query());
+    Optional<ParsedDocument> checked =
+        checksSyntaxFirst ? Optional.of(checkSyntax(body)) : Optional.empty();
     target.request().audit().patched(body);
     // Parsed on first use: a missing object is reported before errors of the patch.
     AtomicReference<Optional<Patch>> patch = new AtomicReference<>(Optional.empty());
@@ -86,7 +91,9 @@ public final class PatchOperation implements Operation {
         ObjectWriter.Update.ofExisting(
             old -> {
               Patch parsedPatch =
-                  patch.get().orElseGet(() -> Patch.of(type, body, options.fieldValidation()));
+                  patch
+                      .get()
+                      .orElseGet(() -> Patch.of(type, checked, body, options.fieldValidation()));
               patch.set(Optional.of(parsedPatch));
               return withCheckedKey(
                   target,
@@ -94,6 +101,14 @@ public final class PatchOperation implements Operation {
             });
     WriteResult written = writer.update(target, options.as(WriteOptions.Kind.UPDATE), update);
     return rendering.writeResult(target, view, format, written);
+  }
+
+  private static ParsedDocument checkSyntax(byte[] body) {
+    try {
+      return BodyParser.json(body);
+    } catch (MalformedException _) {
+      throw ApiErrors.badRequest("invalid JSON patch");
+    }
   }
 
   /// A parsed patch.
@@ -113,9 +128,11 @@ public final class PatchOperation implements Operation {
       return !quoted.isEmpty();
     }
 
-    static Patch of(String type, byte[] body, FieldValidation validation) {
+    /// @param checked the body, if it is already parsed
+    static Patch of(
+        String type, Optional<ParsedDocument> checked, byte[] body, FieldValidation validation) {
       boolean unvalidated = validation == FieldValidation.IGNORE;
-      ParsedDocument parsed = parse(type, body, unvalidated);
+      ParsedDocument parsed = checked.orElseGet(() -> parse(type, body, unvalidated));
       List<String> strictErrors = new ArrayList<>();
       String prefix = type.equals(JSON_PATCH) ? "json patch " : "";
       for (String duplicate : parsed.duplicates()) {

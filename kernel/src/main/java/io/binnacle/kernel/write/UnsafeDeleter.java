@@ -1,15 +1,19 @@
 package io.binnacle.kernel.write;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.CorruptObjectErrors;
 import io.binnacle.kernel.operation.DeleteOptions;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectStore.Readability;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,14 +27,16 @@ public final class UnsafeDeleter {
 
   private final ObjectStore store;
   private final VerbAuthorizer authorizer;
+  private final Set<EngineOption> options;
 
-  public UnsafeDeleter(ObjectStore store, VerbAuthorizer authorizer) {
+  public UnsafeDeleter(ObjectStore store, VerbAuthorizer authorizer, Set<EngineOption> options) {
     this.store = store;
     this.authorizer = authorizer;
+    this.options = Set.copyOf(options);
   }
 
   /// Returns the Status for the response.
-  ObjectValue delete(RequestTarget target) {
+  ObjectValue delete(RequestTarget target, boolean dryRun) {
     OperationRequest request = target.request();
     GroupVersionResource resource = target.definition().address();
     String name = target.key().name();
@@ -40,7 +46,15 @@ public final class UnsafeDeleter {
       throw ApiErrors.forbidden(
           resource, name, "not permitted to do \"" + VERB + "\", reason: " + refusal.get());
     }
-    if (!store.deleteUnreadable(target.definition(), target.key(), request.deadline())) {
+    String key = ObjectStore.keyOf(target.definition(), target.key());
+    Readability found =
+        store.deleteUnreadable(target.definition(), target.key(), dryRun, request.deadline());
+    if (found != Readability.UNREADABLE) {
+      if (options.contains(EngineOption.DRY_RUNS_UNSAFE_DELETION)) {
+        throw found == Readability.ABSENT
+            ? ApiErrors.notFound(resource, name)
+            : CorruptObjectErrors.notCorrupt(resource, name, key);
+      }
       // Upstream puts the resource in place of the kind.
       throw ApiErrors.invalid(
           new GroupVersionKind(resource.group(), resource.version(), resource.resource()),
@@ -50,10 +64,12 @@ public final class UnsafeDeleter {
                   "is exclusively used to delete corrupt object(s), try again by removing this"
                       + " option")));
     }
-    LOG.atWarn()
-        .addKeyValue("key", ObjectStore.keyOf(target.definition(), target.key()))
-        .addKeyValue("user", request.user().name())
-        .log("deleted an object that cannot be decrypted");
+    if (!dryRun) {
+      LOG.atWarn()
+          .addKeyValue("key", key)
+          .addKeyValue("user", request.user().name())
+          .log("deleted an object that cannot be decrypted");
+    }
     return ObjectValue.builder()
         .put("kind", "Status")
         .put("apiVersion", "v1")

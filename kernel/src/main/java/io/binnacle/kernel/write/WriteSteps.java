@@ -10,6 +10,7 @@ import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.DeleteOptions;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// The steps of a write between decoding and the store. [ObjectWriter] calls them in the order of
@@ -39,13 +41,23 @@ public final class WriteSteps {
   private static final int MAX_LABELS = 5000;
 
   private final AdmissionControl admission;
+  private final Set<EngineOption> engineOptions;
   private final Clock clock;
   private final RandomGenerator random;
 
-  public WriteSteps(AdmissionControl admission, Clock clock, RandomGenerator random) {
+  public WriteSteps(
+      AdmissionControl admission,
+      Set<EngineOption> engineOptions,
+      Clock clock,
+      RandomGenerator random) {
     this.admission = admission;
+    this.engineOptions = Set.copyOf(engineOptions);
     this.clock = clock;
     this.random = random;
+  }
+
+  boolean has(EngineOption option) {
+    return engineOptions.contains(option);
   }
 
   /// Returns the current time, truncated to seconds like the timestamps of objects.
@@ -104,12 +116,14 @@ public final class WriteSteps {
     RequestTarget target = write.target();
     FieldManager manager =
         target.view().fieldManager(target.resource(), target.request().subresource());
-    return manager.update(
-        write.creates() ? manager.zero() : target.view().showWithFieldManagers(write.old()),
-        shown,
-        write.submitted().emptyFields(),
-        write.options().effectiveFieldManager(target.request().headers()),
-        write.now());
+    ObjectValue live =
+        write.creates() ? manager.zero() : target.view().showWithFieldManagers(write.old());
+    String name = write.options().effectiveFieldManager(target.request().headers());
+    List<Value> afterFailure =
+        has(EngineOption.KEEPS_MANAGERS_AFTER_FAILURE) ? ManagedFields.entries(live) : List.of();
+    return manager
+        .tryUpdate(live, shown, write.submitted().emptyFields(), name, write.now())
+        .orElseGet(() -> ManagedFields.withEntries(shown, new ListValue(afterFailure)));
   }
 
   /// Performs a server-side apply: merges the applied configuration into the object as the path

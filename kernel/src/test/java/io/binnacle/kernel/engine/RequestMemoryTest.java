@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -66,6 +67,7 @@ class RequestMemoryTest extends EngineClient {
               new OpenAdmission(),
               _ -> {},
               (_, _) -> Optional.empty(),
+              Set.of(),
               Clock.systemUTC(),
               new Random(1))
           .dispatcher(Map.of());

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,7 @@ class ResourceEngineTest extends EngineClient {
           new OpenAdmission(),
           _ -> {},
           (_, _) -> Optional.empty(),
+          Set.of(),
           Clock.systemUTC(),
           new Random(1));
 

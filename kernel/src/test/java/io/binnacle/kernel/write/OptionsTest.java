@@ -9,6 +9,7 @@ import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.read.CollectionOptions;
 import io.binnacle.kernel.read.ContinueToken;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,7 @@ class OptionsTest {
   static final Function<Query, Object> LIST = CollectionOptions::of;
   static final Function<Query, Object> CREATE = q -> WriteOptions.of(WriteOptions.Kind.CREATE, q);
   static final Function<Query, Object> PATCH = q -> WriteOptions.of(WriteOptions.Kind.PATCH, q);
-  static final Function<Query, Object> DELETE = DeleteOptions::of;
+  static final Function<Query, Object> DELETE = query -> DeleteOptions.of(query, Set.of());
 
   record Bad(Function<Query, Object> options, String query, String message) {
     @Override

@@ -147,9 +147,11 @@ class UnreadableObjectsTest {
     try (ObjectStore store = open()) {
       WatchStart before =
           new WatchStart.After(store.snapshot(MAPS, new ListVersion.Latest(), soon()).revision());
-      assertThat(store.deleteUnreadable(MAPS, key("a/lost"), soon())).isTrue();
+      assertThat(store.deleteUnreadable(MAPS, key("a/lost"), /* dryRun= */ false, soon()))
+          .isEqualTo(ObjectStore.Readability.UNREADABLE);
       create(store, MAPS, "a/later");
-      assertThat(store.deleteUnreadable(MAPS, key("a/later"), soon())).isFalse();
+      assertThat(store.deleteUnreadable(MAPS, key("a/later"), /* dryRun= */ false, soon()))
+          .isEqualTo(ObjectStore.Readability.READABLE);
 
       assertThat(failure(() -> store.watch(MAPS, "a", _ -> true, before, soon())).code())
           .isEqualTo(500);

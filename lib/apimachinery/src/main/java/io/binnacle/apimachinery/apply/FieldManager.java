@@ -63,12 +63,15 @@ public final class FieldManager {
   /// @param updated the object after the update, in which the client may have set `managedFields`
   /// @param manager the field manager
   public ObjectValue update(ObjectValue live, ObjectValue updated, String manager, Instant now) {
-    return update(live, updated, OmittedEmptyFields.none(), manager, now);
+    return tryUpdate(live, updated, OmittedEmptyFields.none(), manager, now)
+        .orElseGet(() -> ManagedFields.withoutEntries(updated));
   }
 
-  /// Like the other `update`, for an object from which decoding has dropped empty lists or maps.
-  /// Inside an atomic list, upstream takes one of them for a change of that list.
-  public ObjectValue update(
+  /// Like [#update], for an object from which decoding has dropped empty lists or maps. Inside an
+  /// atomic list, upstream takes one of them for a change of that list.
+  ///
+  /// @return empty if the managers cannot be computed
+  public Optional<ObjectValue> tryUpdate(
       ObjectValue live,
       ObjectValue updated,
       OmittedEmptyFields emptyFields,
@@ -86,7 +89,7 @@ public final class FieldManager {
     ObjectValue content = ManagedFields.withoutEntries(updated);
     // Existing objects are not tracked before the first apply.
     if (entries.isEmpty() && !uid(live).isEmpty()) {
-      return content;
+      return Optional.of(content);
     }
     try {
       TypedObject before = toTyped(ManagedFields.withoutEntries(live));
@@ -102,26 +105,26 @@ public final class FieldManager {
           && areStored
           && isNormalized(live, entries)
           && !othersMaySeeChanges(entries)) {
-        return ManagedFields.withEntries(content, new ListValue(entries));
+        return Optional.of(ManagedFields.withEntries(content, new ListValue(entries)));
       }
       ManagedFields managed = ManagedFields.decodeOrEmpty(entries);
       if (versionError(managed).isPresent()) {
-        // As upstream, the object loses all its managers, after which an apply succeeds again.
-        return content;
+        return Optional.empty();
       }
       if (!areStored) {
         managed.dropEncodedForms();
       }
       ownership.update(managed, new Write(before, after, changes), updater(manager), now);
-      return ManagedFields.withEntries(content, managed.encode());
+      return Optional.of(ManagedFields.withEntries(content, managed.encode()));
     } catch (SchemaMismatchException _) {
       // The object does not match its schema. Validation will report that.
-      return content;
+      return Optional.empty();
     } catch (ApiException _) {
       // A conversion webhook does not answer. The update needs it only to find which managers of
       // other versions own the changed fields, so the managers stay as they were. Upstream removes
       // all managers in this case, until 1.37.
-      return ManagedFields.withEntries(content, new ListValue(ManagedFields.entries(live)));
+      return Optional.of(
+          ManagedFields.withEntries(content, new ListValue(ManagedFields.entries(live))));
     }
   }
 

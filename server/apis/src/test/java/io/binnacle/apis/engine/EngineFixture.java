@@ -1,6 +1,7 @@
 package io.binnacle.apis.engine;
 
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.EngineOptions;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.apis.allocation.NodePortRange;
@@ -87,7 +88,14 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
         kubernetes.dispatcher(
             new ApiDependencies(
                 ResourceEngine.of(
-                    catalog, store, admission, _ -> {}, (_, _) -> Optional.empty(), clock, random),
+                    catalog,
+                    store,
+                    admission,
+                    _ -> {},
+                    (_, _) -> Optional.empty(),
+                    EngineOptions.of(kubernetes.features()),
+                    clock,
+                    random),
                 List.of(IpFamily.IPV4),
                 NodePortRange.DEFAULT,
                 _ -> Optional.empty(),

@@ -1,5 +1,6 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.apis.EngineOptions;
 import io.binnacle.apis.admissionregistration.PolicyParameterCheck;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.kind.ApiDependencies;
@@ -123,9 +124,10 @@ public record StoreLoader(
             objects,
             new CustomResourceConverterFactory(
                 new WebhookClient(
-                    new EndpointServiceResolver(services, runtime.random()),
-                    WebhookUsers.none(),
-                    CertificateDefectReporter.ofWebhooks(runtime.metrics().kubernetesMeters()))));
+                        new EndpointServiceResolver(services, runtime.random()),
+                        WebhookUsers.none(),
+                        CertificateDefectReporter.ofWebhooks(runtime.metrics().kubernetesMeters()))
+                    .in(options.kubernetes().features())));
     return StoreRetries.whileUnavailable(
         () -> {
           crds.start();
@@ -152,6 +154,7 @@ public record StoreLoader(
                 List.of(new JoinTokenWriteCheck(authorization)::check, policyParameters::check)),
             request -> DispatcherAdapters.requireCreatePermission(authorization, request),
             (request, verb) -> DispatcherAdapters.refusal(authorization, request, verb),
+            EngineOptions.of(options.kubernetes().features()),
             runtime.clock(),
             runtime.random());
     return options

@@ -1,0 +1,22 @@
+package io.binnacle.kernel.operation;
+
+/// A deviation from the default behavior of the generic operations, for all resources of a server.
+public enum EngineOption {
+  /// The syntax of a patch is checked before the object is read.
+  CHECKS_PATCH_SYNTAX_FIRST,
+
+  /// An update that creates an object drops the client's deletion metadata, as a POST does.
+  CREATES_WITHOUT_DELETION,
+
+  /// An update whose field managers cannot be computed keeps the stored ones.
+  KEEPS_MANAGERS_AFTER_FAILURE,
+
+  /// A deletion ignores [DeleteOptions#IGNORE_READ_ERROR].
+  IGNORES_UNSAFE_DELETION,
+
+  /// An unsafe deletion can be a dry run, and fails with 404 or 409 instead of 422.
+  DRY_RUNS_UNSAFE_DELETION,
+
+  /// The error of a list names all its unreadable objects, not only the first.
+  LISTS_UNREADABLE_OBJECTS
+}
