@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -178,6 +179,30 @@ public interface PluginContext {
   /// @since 1.1
   default MatchConditions matchConditions(ObjectValue webhook) {
     throw new UnsupportedOperationException("only admission plugins can evaluate matchConditions");
+  }
+
+  /// Loads webhook configurations, or admission policies and their bindings, from the YAML and JSON
+  /// files of a directory, for admission plugins: kube-apiserver's `staticManifestsDir`. The
+  /// objects must be valid for the API, have names that end with `.static.k8s.io`, and refer to no
+  /// Service and no parameters. To be called in [Lifecycle#start]:
+  ///
+  /// ```java
+  /// List<String> kinds = List.of("ValidatingWebhookConfiguration");
+  /// context.watchAdmissionManifests(directory, kinds, all -> configurations = all);
+  /// ```
+  ///
+  /// @param kinds the kinds of `admissionregistration.k8s.io/v1` that the directory may have
+  /// @param listener gets all objects with their defaults, sorted by name: before this method
+  ///   returns, and within seconds of each change that leaves all files valid. Called by one thread
+  ///   at a time
+  /// @throws SpiException when a file cannot be used now, with its name and line, or when the
+  ///   feature gate `ManifestBasedAdmissionControlConfig` is disabled
+  /// @throws UnsupportedOperationException for other extensions
+  /// @since 1.4
+  default void watchAdmissionManifests(
+      Path directory, List<String> kinds, Consumer<List<ObjectValue>> listener)
+      throws SpiException {
+    throw new UnsupportedOperationException("only admission plugins can load admission manifests");
   }
 
   /// Returns a compiler for CEL expressions, for extensions whose configuration has some.

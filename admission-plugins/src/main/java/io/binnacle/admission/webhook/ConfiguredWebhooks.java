@@ -2,6 +2,8 @@ package io.binnacle.admission.webhook;
 
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.admission.webhook.WebhookIndex.Match;
+import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.kinds.admission.ReviewResources;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.ObjectReader.Following;
@@ -12,42 +14,57 @@ import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Finds and calls the webhooks of all MutatingWebhookConfigurations or of all
-/// ValidatingWebhookConfigurations. Thread-safe after [#start].
+/// ValidatingWebhookConfigurations, from files and from the API. Thread-safe after [#start].
 final class ConfiguredWebhooks implements Lifecycle, Checkable {
   private final GroupVersionResource resource;
   private final boolean mutating;
-  private final Optional<Path> kubeconfig;
+  private final String kind;
+  private final WebhookSettings settings;
+  private final boolean skipsReviews;
   private final PluginContext context;
   private final WebhookConfigurationInformer configurations;
   private @Nullable WebhookCaller caller;
   private @Nullable Following following;
 
-  /// @param resource the resource of the configurations, in the group
-  ///   `admissionregistration.k8s.io`
   /// @param mutating whether the webhooks may change objects
-  /// @param kubeconfig the file with the credentials for webhooks; empty for none
-  ConfiguredWebhooks(
-      String resource, boolean mutating, Optional<Path> kubeconfig, PluginContext context) {
-    this.resource = new GroupVersionResource(WebhookExemptions.REGISTRATION, "v1", resource);
+  ConfiguredWebhooks(boolean mutating, WebhookSettings settings, PluginContext context) {
+    this.kind = mutating ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
+    this.resource =
+        new GroupVersionResource(
+            WebhookExemptions.REGISTRATION, "v1", kind.toLowerCase(Locale.ROOT) + "s");
     this.mutating = mutating;
-    this.kubeconfig = kubeconfig;
+    this.settings = settings;
+    this.skipsReviews =
+        FeatureGate.EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES.isEnabledIn(
+            context.kubernetesFeatures());
     this.context = context;
     this.configurations = new WebhookConfigurationInformer(context::matchConditions);
   }
 
   @Override
   public void check() throws SpiException {
-    var _ = context.webhookClient(kubeconfig);
+    var _ = context.webhookClient(settings.kubeConfigFile());
+    watchManifests();
   }
 
   @Override
   public void start() throws SpiException {
-    caller = new WebhookCaller(context.webhookClient(kubeconfig), mutating);
+    caller = new WebhookCaller(context.webhookClient(settings.kubeConfigFile()), mutating);
+    watchManifests();
     following = context.objects().follow(resource, configurations);
+  }
+
+  private void watchManifests() throws SpiException {
+    Optional<Path> directory = settings.staticManifestsDir();
+    if (directory.isPresent()) {
+      context.watchAdmissionManifests(
+          directory.get(), List.of(kind), configurations::replaceStatic);
+    }
   }
 
   @Override
@@ -57,13 +74,24 @@ final class ConfiguredWebhooks implements Lifecycle, Checkable {
     }
   }
 
+  /// Returns whether any webhook can be called for a resource.
+  boolean mayIntercept(GroupVersionResource requested) {
+    if (skipsReviews && ReviewResources.contains(requested.group(), requested.resource())) {
+      return false;
+    }
+    return settings.staticManifestsDir().isPresent() || !WebhookExemptions.isExempt(requested);
+  }
+
   /// Returns the webhooks with a rule that matches a request, in the order in which they are
   /// called.
   ///
   /// @throws RequestRefused when the configurations are not loaded yet
   List<Match> find(AdmissionRequest request, AdmissionContext admission) throws RequestRefused {
-    if (WebhookExemptions.isExempt(request)) {
+    if (WebhookExemptions.isExemptFromStaticWebhooks(request)) {
       return List.of();
+    }
+    if (WebhookExemptions.isExempt(request.resource()) || WebhookExemptions.isExempt(request)) {
+      return configurations.staticWebhooks().find(request, admission);
     }
     return configurations
         .webhooks()

@@ -40,11 +40,7 @@ public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecy
 
   public static MutatingAdmissionWebhook of(WebhookSettings settings, PluginContext context) {
     return new MutatingAdmissionWebhook(
-        new ConfiguredWebhooks(
-            "mutatingwebhookconfigurations",
-            /* mutating= */ true,
-            settings.kubeConfigFile(),
-            context));
+        new ConfiguredWebhooks(/* mutating= */ true, settings, context));
   }
 
   MutatingAdmissionWebhook(ConfiguredWebhooks webhooks) {
@@ -68,7 +64,7 @@ public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecy
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return !WebhookExemptions.isExempt(resource);
+    return webhooks.mayIntercept(resource);
   }
 
   @Override

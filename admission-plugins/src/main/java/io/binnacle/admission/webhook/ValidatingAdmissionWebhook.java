@@ -28,11 +28,7 @@ public final class ValidatingAdmissionWebhook implements ValidatingAdmission, Li
 
   public static ValidatingAdmissionWebhook of(WebhookSettings settings, PluginContext context) {
     return new ValidatingAdmissionWebhook(
-        new ConfiguredWebhooks(
-            "validatingwebhookconfigurations",
-            /* mutating= */ false,
-            settings.kubeConfigFile(),
-            context));
+        new ConfiguredWebhooks(/* mutating= */ false, settings, context));
   }
 
   ValidatingAdmissionWebhook(ConfiguredWebhooks webhooks) {
@@ -56,7 +52,7 @@ public final class ValidatingAdmissionWebhook implements ValidatingAdmission, Li
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return !WebhookExemptions.isExempt(resource);
+    return webhooks.mayIntercept(resource);
   }
 
   @Override

@@ -50,6 +50,17 @@ record Webhook(
   /// @param compiler compiles `matchConditions`
   static List<Webhook> of(
       ObjectValue configuration, Function<ObjectValue, MatchConditions> compiler) {
+    return of("", configuration, compiler);
+  }
+
+  /// As [#of], for a configuration from a file. The API may have one with the same name.
+  static List<Webhook> ofStatic(
+      ObjectValue configuration, Function<ObjectValue, MatchConditions> compiler) {
+    return of("manifest/", configuration, compiler);
+  }
+
+  private static List<Webhook> of(
+      String idPrefix, ObjectValue configuration, Function<ObjectValue, MatchConditions> compiler) {
     // A mutating webhook has all the fields of a validating one.
     var view = MutatingWebhookConfiguration.of(configuration);
     String configurationName = view.name();
@@ -59,7 +70,7 @@ record Webhook(
     for (MutatingWebhook webhook : view.webhooks()) {
       String name = webhook.name();
       int seen = timesSeen.merge(name, 1, Integer::sum) - 1;
-      String id = configurationName + "/" + name + "/" + seen;
+      String id = idPrefix + configurationName + "/" + name + "/" + seen;
       webhooks.add(of(webhook, id, configurationName, name, compiler));
     }
     return List.copyOf(webhooks);

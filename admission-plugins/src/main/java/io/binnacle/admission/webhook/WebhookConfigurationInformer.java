@@ -12,11 +12,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the webhooks of all stored configurations of one kind. The server reports changes from one
-/// thread; any thread may ask for the current webhooks.
+/// Keeps the webhooks of all configurations of one kind: those from files, and then the stored
+/// ones. The server reports changes of the stored ones from one thread; any thread may call the
+/// other methods.
 final class WebhookConfigurationInformer implements ObjectReader.Observer {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookConfigurationInformer.class);
 
@@ -30,6 +32,14 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
   private final SortedMap<String, List<Webhook>> byConfiguration = new TreeMap<>();
 
   private boolean isComplete;
+
+  /// Guarded by this.
+  private List<Webhook> fromFiles = List.of();
+
+  /// The stored webhooks when they were last complete. Guarded by this.
+  private List<Webhook> stored = List.of();
+
+  private volatile WebhookIndex currentStatic = new WebhookIndex(List.of());
   private volatile WebhookIndex current = new WebhookIndex(List.of());
 
   /// @param compiler compiles `matchConditions`
@@ -43,6 +53,21 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
       return Optional.empty();
     }
     return Optional.of(current);
+  }
+
+  /// Returns the current webhooks from files.
+  WebhookIndex staticWebhooks() {
+    return currentStatic;
+  }
+
+  /// Replaces the configurations from files.
+  synchronized void replaceStatic(List<ObjectValue> configurations) {
+    fromFiles =
+        configurations.stream()
+            .flatMap(configuration -> Webhook.ofStatic(configuration, compiler).stream())
+            .toList();
+    currentStatic = new WebhookIndex(fromFiles);
+    publish();
   }
 
   private boolean awaitLoaded() {
@@ -87,9 +112,14 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
     loaded.countDown();
   }
 
-  private void publishIfComplete() {
+  private synchronized void publishIfComplete() {
     if (isComplete) {
-      current = new WebhookIndex(byConfiguration.values().stream().flatMap(List::stream).toList());
+      stored = byConfiguration.values().stream().flatMap(List::stream).toList();
+      publish();
     }
+  }
+
+  private synchronized void publish() {
+    current = new WebhookIndex(Stream.concat(fromFiles.stream(), stored.stream()).toList());
   }
 }

@@ -5,8 +5,8 @@ import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 
-/// The requests for which no webhook is called, so that a broken webhook cannot prevent the repair
-/// of the cluster.
+/// The requests for which no webhook of the API is called, so that a broken webhook cannot prevent
+/// the repair of the cluster.
 final class WebhookExemptions {
   static final String REGISTRATION = "admissionregistration.k8s.io";
 
@@ -29,6 +29,11 @@ final class WebhookExemptions {
     return request.user().groups().contains(UserInfo.MASTERS)
         && request.key().namespace().equals(BootstrapTokenSecret.NAMESPACE)
         && (isServerLease(request) || isJoinToken(request));
+  }
+
+  /// Webhooks from files also restrict `system:masters`, so only the servers themselves are exempt.
+  static boolean isExemptFromStaticWebhooks(AdmissionRequest request) {
+    return request.user().name().equals(SERVER_USER) && isExempt(request);
   }
 
   private static boolean isServerLease(AdmissionRequest request) {

@@ -6,4 +6,10 @@ import java.util.Optional;
 /// The configuration of either plugin.
 ///
 /// @param kubeConfigFile a kubeconfig whose users provide the credentials for calling webhooks
-public record WebhookSettings(Optional<Path> kubeConfigFile) {}
+/// @param staticManifestsDir a directory with webhook configurations that apply before those of the
+///   API (Kubernetes 1.37)
+public record WebhookSettings(Optional<Path> kubeConfigFile, Optional<Path> staticManifestsDir) {
+  public WebhookSettings {
+    staticManifestsDir = staticManifestsDir.filter(path -> !path.toString().isEmpty());
+  }
+}

@@ -2,10 +2,12 @@ package io.binnacle.admission.webhook;
 
 import io.binnacle.admission.Notation;
 import io.binnacle.apimachinery.FakePluginContext;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.MatchConditions;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Stored configurations, and the webhooks that they name: each is found by its `url` and answers
 /// what a test has it answer.
@@ -36,6 +39,10 @@ final class FakeWebhooks implements FakePluginContext, ObjectReader, WebhookClie
 
   /// What `matchConditions` come to; each is asked by the text of its first expression.
   final Map<String, MatchConditions> conditions = new HashMap<>();
+
+  KubernetesFeatures features = KubernetesRelease.DEFAULT.defaults();
+
+  private Consumer<List<ObjectValue>> manifests = _ -> {};
 
   /// Answers a review.
   @FunctionalInterface
@@ -72,6 +79,15 @@ final class FakeWebhooks implements FakePluginContext, ObjectReader, WebhookClie
   ///
   /// @param webhooks each with what differs from a webhook for all configmaps
   void store(String name, String... webhooks) {
+    observer.orElseThrow().changed(new ObjectKey("", name), configuration(name, webhooks));
+  }
+
+  /// As [#store], for the only configuration in the directory of static manifests.
+  void storeInFile(String name, String... webhooks) {
+    manifests.accept(List.of(configuration(name, webhooks)));
+  }
+
+  private static ObjectValue configuration(String name, String... webhooks) {
     ObjectValue.Builder configuration =
         ObjectValue.builder().put("metadata", ObjectValue.of("name", Value.of(name)));
     List<Value> items = new ArrayList<>();
@@ -91,8 +107,7 @@ final class FakeWebhooks implements FakePluginContext, ObjectReader, WebhookClie
               .put("clientConfig", ObjectValue.of("url", given.get("url").orElseThrow()))
               .build());
     }
-    ObjectValue stored = configuration.put("webhooks", new ListValue(items)).build();
-    observer.orElseThrow().changed(new ObjectKey("", name), stored);
+    return configuration.put("webhooks", new ListValue(items)).build();
   }
 
   Observer observer() {
@@ -124,6 +139,17 @@ final class FakeWebhooks implements FakePluginContext, ObjectReader, WebhookClie
             .text("expression")
             .orElseThrow();
     return Optional.ofNullable(conditions.get(expression)).orElseThrow();
+  }
+
+  @Override
+  public KubernetesFeatures kubernetesFeatures() {
+    return features;
+  }
+
+  @Override
+  public void watchAdmissionManifests(
+      Path directory, List<String> kinds, Consumer<List<ObjectValue>> listener) {
+    manifests = listener;
   }
 
   @Override

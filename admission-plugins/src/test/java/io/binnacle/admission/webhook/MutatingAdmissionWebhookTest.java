@@ -40,7 +40,7 @@ class MutatingAdmissionWebhookTest {
   private final MutatingAdmissionWebhook plugin =
       new MutatingAdmissionWebhook(
           new ConfiguredWebhooks(
-              "mutatingwebhookconfigurations", true, Optional.empty(), webhooks));
+              true, new WebhookSettings(Optional.empty(), Optional.empty()), webhooks));
 
   @BeforeEach
   void start() throws Exception {
@@ -453,7 +453,10 @@ class MutatingAdmissionWebhookTest {
   void aKubeconfigThatCannotBeUsedIsFoundBeforeTheStart() {
     MutatingAdmissionWebhook misconfigured =
         new MutatingAdmissionWebhook(
-            new ConfiguredWebhooks("any", true, Optional.of(Path.of("none")), webhooks));
+            new ConfiguredWebhooks(
+                true,
+                new WebhookSettings(Optional.of(Path.of("none")), Optional.empty()),
+                webhooks));
     assertThatThrownBy(misconfigured::check).hasMessage("none: cannot be read");
   }
 }

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.admission.FakeAdmission;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
+import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.webhook.WebhookClient;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +33,7 @@ class ValidatingAdmissionWebhookTest {
   private final ValidatingAdmissionWebhook plugin =
       new ValidatingAdmissionWebhook(
           new ConfiguredWebhooks(
-              "validatingwebhookconfigurations", false, Optional.empty(), webhooks));
+              false, new WebhookSettings(Optional.empty(), Optional.empty()), webhooks));
 
   @BeforeEach
   void start() throws Exception {
@@ -146,5 +151,48 @@ class ValidatingAdmissionWebhookTest {
     webhooks.answer("it", "{allowed: true, auditAnnotations: {why: because, 'a/b': dropped}}");
     assertThat(validate()).isEqualTo(Verdict.allowed());
     assertThat(admission.annotations).isEqualTo(Map.of("it.example.com/why", "because"));
+  }
+
+  private ValidatingAdmissionWebhook startWithManifests() throws Exception {
+    var started =
+        ValidatingAdmissionWebhook.of(
+            new WebhookSettings(Optional.empty(), Optional.of(Path.of("manifests"))), webhooks);
+    started.start();
+    webhooks.observer().synced();
+    return started;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void theFeatureGateExemptsReviews(boolean isEnabled) throws Exception {
+    webhooks.features =
+        KubernetesRelease.of("1.37")
+            .with(FeatureGate.EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES, isEnabled);
+    var reviews = new GroupVersionResource("authentication.k8s.io", "v1", "tokenreviews");
+    assertThat(startWithManifests().handles(Operation.CREATE, reviews, "")).isEqualTo(!isEnabled);
+  }
+
+  @Test
+  void staticWebhooksComeFirstAndOnlyTheyInterceptConfigurations() throws Exception {
+    ValidatingAdmissionWebhook started = startWithManifests();
+    String rules =
+        "rules: [{operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*']}]";
+    webhooks.store("a", "{url: api, " + rules + "}");
+    webhooks.storeInFile("z", "{url: file, " + rules + "}");
+    webhooks.answer("api", "{allowed: false}").answer("file", "{allowed: false}");
+    ObjectValue object = Notation.object("{metadata: {name: m}}");
+    var configurations =
+        new GroupVersionResource(
+            WebhookExemptions.REGISTRATION, "v1", "validatingwebhookconfigurations");
+
+    assertThat(started.handles(Operation.CREATE, configurations, "")).isTrue();
+    assertThat(started.validate(Requests.create(configurations, object), admission))
+        .isInstanceOf(Verdict.Denied.class);
+    assertThat(webhooks.called).containsExactly("file");
+
+    Verdict ofNode =
+        started.validate(Requests.create(GroupVersionResource.core("nodes"), object), admission);
+    assertThat(denied(ofNode).message()).contains("file.example.com");
+    assertThat(webhooks.called).containsExactlyInAnyOrder("file", "file", "api");
   }
 }

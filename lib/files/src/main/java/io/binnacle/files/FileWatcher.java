@@ -36,8 +36,20 @@ public final class FileWatcher {
       T value = loader.load();
       return () -> value;
     }
-    WatchedFiles<T> added = new WatchedFiles<>(files, loader, meters);
-    Path name = files.getFirst();
+    List<Path> fixed = List.copyOf(files);
+    return add(new WatchedFiles<>(fixed, () -> fixed, loader, meters));
+  }
+
+  /// As [#watch], for files that come and go.
+  ///
+  /// @param files lists the files of the directory whose changes lead to a reload
+  public <T> Supplier<T> watchDirectory(
+      Path directory, FileLoader<List<Path>> files, FileLoader<T> loader) throws SpiException {
+    return add(new WatchedFiles<>(List.of(directory), files, loader, meters));
+  }
+
+  private <T> Supplier<T> add(WatchedFiles<T> added) {
+    Path name = added.firstFile();
     // Several values may come from one file, which has one gauge.
     boolean hasGauge = watched.stream().anyMatch(entry -> entry.firstFile().equals(name));
     watched.add(added);

@@ -22,6 +22,10 @@ final class WatchedFiles<T> implements Supplier<T> {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedFiles.class);
 
   private final List<Path> files;
+
+  /// Returns the files whose content counts.
+  private final FileLoader<List<Path>> sources;
+
   private final FileLoader<T> loader;
 
   /// The class loader of the plugin that the loader belongs to.
@@ -41,8 +45,11 @@ final class WatchedFiles<T> implements Supplier<T> {
   /// The hash of the content at the last check.
   private String seenHash;
 
-  WatchedFiles(List<Path> files, FileLoader<T> loader, Meters meters) throws SpiException {
+  WatchedFiles(
+      List<Path> files, FileLoader<List<Path>> sources, FileLoader<T> loader, Meters meters)
+      throws SpiException {
     this.files = List.copyOf(files);
+    this.sources = sources;
     this.loader = loader;
     // Computed before the files are loaded, so that changes during the load lead to another one.
     this.loadedHash = hash();
@@ -133,8 +140,14 @@ final class WatchedFiles<T> implements Supplier<T> {
   }
 
   private String hash() {
+    List<Path> current;
+    try {
+      current = sources.load();
+    } catch (SpiException e) {
+      return String.valueOf(e.getMessage());
+    }
     MessageDigest digest = Sha256.newDigest();
-    for (Path file : files) {
+    for (Path file : current) {
       byte[] content = content(file);
       digest.update((content.length + ":").getBytes(StandardCharsets.US_ASCII));
       digest.update(content);

@@ -5,16 +5,13 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.admission.AdmissionFactory;
 import io.binnacle.spi.admission.AdmissionPlugin;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /// Provides the admission plugins that evaluate MutatingAdmissionPolicies and
 /// ValidatingAdmissionPolicies.
 public final class AdmissionPolicyPlugin implements Plugin {
   private static final int MUTATING_ORDER = 6_100;
   private static final int VALIDATING_ORDER = 6_300;
-
-  /// An empty configuration.
-  public record NoConfiguration() {}
 
   @Override
   public List<AdmissionFactory<?>> admission() {
@@ -24,16 +21,18 @@ public final class AdmissionPolicyPlugin implements Plugin {
   }
 
   private record Factory(
-      String name, int order, Function<PluginContext, AdmissionPlugin> constructor)
-      implements AdmissionFactory<NoConfiguration> {
+      String name,
+      int order,
+      BiFunction<PolicySettings, PluginContext, AdmissionPlugin> constructor)
+      implements AdmissionFactory<PolicySettings> {
     @Override
-    public Class<NoConfiguration> configType() {
-      return NoConfiguration.class;
+    public Class<PolicySettings> configType() {
+      return PolicySettings.class;
     }
 
     @Override
-    public AdmissionPlugin create(NoConfiguration none, PluginContext context) {
-      return constructor.apply(context);
+    public AdmissionPlugin create(PolicySettings settings, PluginContext context) {
+      return constructor.apply(settings, context);
     }
   }
 }

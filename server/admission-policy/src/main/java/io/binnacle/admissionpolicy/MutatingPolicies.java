@@ -16,10 +16,12 @@ import java.util.Optional;
 final class MutatingPolicies extends PolicyAdmission<MutatingExpressions>
     implements MutatingAdmission {
 
-  MutatingPolicies(PluginContext context) {
+  MutatingPolicies(PolicySettings settings, PluginContext context) {
     super(
+        settings,
         context,
         new PolicySource<>(
+            "MutatingAdmissionPolicy",
             "mutatingadmissionpolicies",
             "mutatingadmissionpolicybindings",
             MutatingExpressions::of));

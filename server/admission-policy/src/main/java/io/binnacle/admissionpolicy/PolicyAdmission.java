@@ -1,6 +1,8 @@
 package io.binnacle.admissionpolicy;
 
 import io.binnacle.kernel.admission.KernelAdmissionContext;
+import io.binnacle.kinds.admission.ReviewResources;
+import io.binnacle.spi.Checkable;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -10,51 +12,54 @@ import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /// The common part of the two admission plugins that evaluate policies. Thread-safe.
 ///
 /// @param <E> the type of the policies' compiled expressions
-abstract sealed class PolicyAdmission<E> implements Lifecycle
+abstract sealed class PolicyAdmission<E> implements Lifecycle, Checkable
     permits ValidatingPolicies, MutatingPolicies {
   /// How long a request waits for the policies after the start of the server.
   private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
-  /// The resources that no policy can match, so that a policy can always be changed and permissions
-  /// can always be checked.
-  private static final Map<String, Set<String>> EXEMPT_RESOURCES =
-      Map.of(
-          "admissionregistration.k8s.io",
-          Set.of(
-              "validatingadmissionpolicies",
-              "validatingadmissionpolicybindings",
-              "mutatingadmissionpolicies",
-              "mutatingadmissionpolicybindings"),
-          "authentication.k8s.io",
-          Set.of("selfsubjectreviews", "tokenreviews"),
-          "authorization.k8s.io",
-          Set.of(
-              "localsubjectaccessreviews",
-              "selfsubjectaccessreviews",
-              "selfsubjectrulesreviews",
-              "subjectaccessreviews"));
+  /// The resources that no policy of the API can match, so that a policy can always be changed.
+  private static final Set<String> POLICY_RESOURCES =
+      Set.of(
+          "validatingadmissionpolicies",
+          "validatingadmissionpolicybindings",
+          "mutatingadmissionpolicies",
+          "mutatingadmissionpolicybindings");
 
+  private final Optional<Path> manifests;
   private final PluginContext context;
   private final PolicySource<E> policies;
 
-  PolicyAdmission(PluginContext context, PolicySource<E> policies) {
+  PolicyAdmission(PolicySettings settings, PluginContext context, PolicySource<E> policies) {
+    this.manifests = settings.staticManifestsDir();
     this.context = context;
     this.policies = policies;
   }
 
   @Override
+  public void check() throws SpiException {
+    watchManifests();
+  }
+
+  @Override
   public void start() throws SpiException {
+    watchManifests();
     policies.start(context.objects());
+  }
+
+  private void watchManifests() throws SpiException {
+    if (manifests.isPresent()) {
+      context.watchAdmissionManifests(manifests.get(), policies.kinds(), policies::replaceStatic);
+    }
   }
 
   @Override
@@ -62,8 +67,14 @@ abstract sealed class PolicyAdmission<E> implements Lifecycle
     policies.close();
   }
 
-  static boolean isSubjectToPolicies(GroupVersionResource resource) {
-    return !EXEMPT_RESOURCES.getOrDefault(resource.group(), Set.of()).contains(resource.resource());
+  boolean isSubjectToPolicies(GroupVersionResource resource) {
+    return !ReviewResources.contains(resource.group(), resource.resource())
+        && (manifests.isPresent() || !isPolicyResource(resource));
+  }
+
+  private static boolean isPolicyResource(GroupVersionResource resource) {
+    return resource.group().equals(PolicySource.GROUP)
+        && POLICY_RESOURCES.contains(resource.resource());
   }
 
   static PolicyRequest request(AdmissionRequest request, AdmissionContext context)
@@ -90,7 +101,9 @@ abstract sealed class PolicyAdmission<E> implements Lifecycle
 
   /// Returns the policies that apply to a request.
   List<SelectedPolicy<E>> select(PolicyRequest request) throws SpiException {
-    return SelectedPolicy.select(policies.index(), request, context.objects());
+    PolicyIndex<E> index =
+        isPolicyResource(request.request().resource()) ? policies.staticIndex() : policies.index();
+    return SelectedPolicy.select(index, request, context.objects());
   }
 
   Authorizer cachingAuthorizer() {

@@ -17,14 +17,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Watches the policies of one kind and their bindings, and compiles each policy when it is created
-/// or changed. Thread-safe.
+/// or changed. Policies from files come before those of the API. Thread-safe.
 ///
 /// @param <E> the type of the compiled expressions
 final class PolicySource<E> implements AutoCloseable {
-  private static final String GROUP = "admissionregistration.k8s.io";
+  static final String GROUP = "admissionregistration.k8s.io";
 
+  private final String kind;
   private final GroupVersionResource policyResource;
   private final GroupVersionResource bindingResource;
   private final Function<ObjectValue, E> compiler;
@@ -39,15 +41,21 @@ final class PolicySource<E> implements AutoCloseable {
   /// The policies that have bindings, by name.
   private Map<String, ActivePolicy<E>> active = new HashMap<>();
 
+  private List<BoundPolicy<E>> fromFiles = List.of();
+  private List<BoundPolicy<E>> stored = List.of();
+
+  private volatile PolicyIndex<E> staticIndex = new PolicyIndex<>(List.of());
   private volatile PolicyIndex<E> index = new PolicyIndex<>(List.of());
 
   /// @param policy the object that `bound` was made from
   private record ActivePolicy<E>(ObjectValue policy, BoundPolicy<E> bound) {}
 
+  /// @param kind the kind of the policies
   /// @param policies the plural name of the policies
   /// @param bindings the plural name of the bindings
   /// @param compiler compiles the `spec` of a policy
-  PolicySource(String policies, String bindings, Function<ObjectValue, E> compiler) {
+  PolicySource(String kind, String policies, String bindings, Function<ObjectValue, E> compiler) {
+    this.kind = kind;
     this.policyResource = new GroupVersionResource(GROUP, "v1", policies);
     this.bindingResource = new GroupVersionResource(GROUP, "v1", bindings);
     this.compiler = compiler;
@@ -68,6 +76,39 @@ final class PolicySource<E> implements AutoCloseable {
   /// Returns the current policies.
   PolicyIndex<E> index() {
     return index;
+  }
+
+  /// Returns the current policies from files.
+  PolicyIndex<E> staticIndex() {
+    return staticIndex;
+  }
+
+  /// Returns the kinds of the policies and of the bindings.
+  List<String> kinds() {
+    return List.of(kind, kind + "Binding");
+  }
+
+  /// Replaces the policies and bindings from files.
+  synchronized void replaceStatic(List<ObjectValue> objects) {
+    Map<String, List<PolicyBinding>> byPolicy =
+        objects.stream()
+            .filter(object -> !object.hasTextAt(kind, "kind"))
+            .map(PolicyBinding::of)
+            .collect(Collectors.groupingBy(PolicyBinding::policy));
+    List<BoundPolicy<E>> bound = new ArrayList<>();
+    for (ObjectValue object : objects) {
+      List<PolicyBinding> policyBindings = byPolicy.get(object.text("metadata", "name").orElse(""));
+      if (object.hasTextAt(kind, "kind") && policyBindings != null) {
+        bound.add(BoundPolicy.of(object, compiler.apply(spec(object)), policyBindings));
+      }
+    }
+    fromFiles = List.copyOf(bound);
+    staticIndex = new PolicyIndex<>(fromFiles);
+    publish();
+  }
+
+  private synchronized void publish() {
+    index = new PolicyIndex<>(Stream.concat(fromFiles.stream(), stored.stream()).toList());
   }
 
   /// A local copy of the objects of one resource, by name. While all objects are being read again,
@@ -141,7 +182,8 @@ final class PolicySource<E> implements AutoCloseable {
           }
         });
     active = nowActive;
-    index = new PolicyIndex<>(List.copyOf(bound));
+    stored = bound;
+    publish();
     loaded.countDown();
   }
 

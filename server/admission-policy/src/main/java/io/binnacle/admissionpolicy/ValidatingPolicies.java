@@ -20,7 +20,6 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,13 +35,19 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
   private static final String FAILURE_ANNOTATION =
       "validation.policy.admission.k8s.io/validation_failure";
 
-  ValidatingPolicies(PluginContext context) {
+  /// How many failed validations the audit annotation lists.
+  private final int maxAudited;
+
+  ValidatingPolicies(PolicySettings settings, PluginContext context) {
     super(
+        settings,
         context,
         new PolicySource<>(
+            "ValidatingAdmissionPolicy",
             "validatingadmissionpolicies",
             "validatingadmissionpolicybindings",
             ValidatingExpressions::of));
+    this.maxAudited = context.kubernetesFeatures().version().isAtLeast(1, 37) ? 50 : 1;
   }
 
   @Override
@@ -71,6 +76,7 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
     /// The values of audit annotations by key.
     private final Map<String, Set<String>> annotations = new LinkedHashMap<>();
 
+    private final List<Value> audited = new ArrayList<>();
     private final List<Refusal> refusals = new ArrayList<>();
 
     RequestValidation(PolicyRequest request) {
@@ -94,6 +100,11 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
           }
           case Applicable<ValidatingExpressions> applicable -> evaluate(applicable);
         }
+      }
+      if (!audited.isEmpty()) {
+        request
+            .context()
+            .annotateAudit(FAILURE_ANNOTATION, JsonWriter.text(new ListValue(audited)));
       }
       annotations.forEach(
           (key, values) -> request.context().annotateAudit(key, String.join(", ", values)));
@@ -172,8 +183,11 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
                           + binding.name()
                           + "': "
                           + denial.message());
-          case "Audit" ->
-              request.context().annotateAudit(FAILURE_ANNOTATION, auditText(binding, denial));
+          case "Audit" -> {
+            if (audited.size() < maxAudited) {
+              audited.add(auditEntry(binding, denial));
+            }
+          }
           default -> {}
         }
       }
@@ -198,17 +212,15 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
     }
   }
 
-  private static String auditText(PolicyBinding binding, Denial denial) {
-    ObjectValue failure =
-        ObjectValue.builder()
-            .put("message", denial.message())
-            .put("policy", binding.policy())
-            .put("binding", binding.name())
-            .put("expressionIndex", denial.index())
-            .put(
-                "validationActions",
-                new ListValue(binding.actions().stream().<Value>map(TextValue::new).toList()))
-            .build();
-    return new String(JsonWriter.write(ListValue.of(failure)), StandardCharsets.UTF_8);
+  private static ObjectValue auditEntry(PolicyBinding binding, Denial denial) {
+    return ObjectValue.builder()
+        .put("message", denial.message())
+        .put("policy", binding.policy())
+        .put("binding", binding.name())
+        .put("expressionIndex", denial.index())
+        .put(
+            "validationActions",
+            new ListValue(binding.actions().stream().<Value>map(TextValue::new).toList()))
+        .build();
   }
 }

@@ -1,10 +1,12 @@
 package io.binnacle.admissionpolicy;
 
 import io.binnacle.apimachinery.FakePluginContext;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -18,6 +20,13 @@ import java.util.TreeMap;
 final class FakeContext implements FakePluginContext, ObjectReader {
   private final Map<GroupVersionResource, Map<ObjectKey, ObjectValue>> objects = new HashMap<>();
   private final Map<GroupVersionResource, List<Observer>> observers = new HashMap<>();
+
+  KubernetesFeatures features = KubernetesRelease.DEFAULT.defaults();
+
+  @Override
+  public KubernetesFeatures kubernetesFeatures() {
+    return features;
+  }
 
   void put(GroupVersionResource resource, ObjectValue object) {
     ObjectKey key =

@@ -53,7 +53,7 @@ class MutatingPoliciesTest {
   void wrongConfigurationIsToldBeforeMutationsThatFail() throws Exception {
     put("a", "");
     put("b", "paramKind: {apiVersion: example.com/v1, kind: None}");
-    MutatingPolicies plugin = new MutatingPolicies(context);
+    MutatingPolicies plugin = new MutatingPolicies(PolicySettings.NONE, context);
     plugin.start();
     AdmissionChain chain =
         new AdmissionChain(

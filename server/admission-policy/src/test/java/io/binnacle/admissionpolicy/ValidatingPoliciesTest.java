@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.AdmissionObjectConverter;
@@ -27,6 +28,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ValidatingPoliciesTest {
   private static final String GROUP = "admissionregistration.k8s.io";
@@ -46,7 +49,7 @@ class ValidatingPoliciesTest {
 
   @BeforeEach
   void start() throws Exception {
-    ValidatingPolicies plugin = new ValidatingPolicies(context);
+    ValidatingPolicies plugin = new ValidatingPolicies(PolicySettings.NONE, context);
     plugin.start();
     chain =
         new AdmissionChain(
@@ -131,6 +134,21 @@ class ValidatingPoliciesTest {
     bind("one");
     context.remove(POLICIES, new ObjectKey("", "one"));
     assertThat(refusal()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.36, 1", "1.37, 50"})
+  void auditAnnotationListsTheFailuresOfAllPolicies(String version, int listed) throws Exception {
+    context.features = KubernetesRelease.of(version).defaults();
+    start();
+    for (String name : List.of("one", "two")) {
+      putPolicy(name, "pods", "{expression: 'false'},".repeat(30));
+      bind(name, "Audit");
+    }
+    assertThat(refusal()).isEmpty();
+    String failures =
+        annotations.getOrDefault("validation.policy.admission.k8s.io/validation_failure", "");
+    assertThat(yaml("all: " + failures).items("all")).hasSize(listed);
   }
 
   @Test

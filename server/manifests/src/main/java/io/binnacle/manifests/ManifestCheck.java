@@ -128,7 +128,7 @@ final class ManifestCheck {
     }
   }
 
-  private static ManifestException illTyped(ManifestObject object, String message) {
+  static ManifestException illTyped(ManifestObject object, String message) {
     Matcher found = ILL_TYPED_FIELD.matcher(message);
     String field = found.find() ? found.group(1) : "";
     Optional<String> unquoted =
@@ -194,8 +194,7 @@ final class ManifestCheck {
     return isIllTyped ? value : value.withAt(Value.of(object.namespace()), "metadata", "namespace");
   }
 
-  private static void throwIfAny(ManifestObject object, List<FieldError> errors)
-      throws ManifestException {
+  static void throwIfAny(ManifestObject object, List<FieldError> errors) throws ManifestException {
     if (!errors.isEmpty()) {
       throw object.error(errors.getFirst().path(), FieldError.aggregate(errors));
     }

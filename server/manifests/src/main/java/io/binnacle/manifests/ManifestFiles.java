@@ -64,11 +64,15 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
       }
       if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
         files.addAll(filesBelow(entry));
-      } else if (EXTENSION.matcher(name).matches()) {
+      } else if (hasManifestExtension(entry)) {
         files.add(entry);
       }
     }
     return files;
+  }
+
+  static boolean hasManifestExtension(Path file) {
+    return EXTENSION.matcher(String.valueOf(file.getFileName())).matches();
   }
 
   private static void requirePlainFiles(Path directory) throws ManifestException {
@@ -98,7 +102,7 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
     }
   }
 
-  private static ManifestException unreadable(String name, IOException failure) {
+  static ManifestException unreadable(String name, IOException failure) {
     return new ManifestException(name, "cannot read the manifests: " + FileErrors.reason(failure));
   }
 }

@@ -5,8 +5,10 @@ import io.binnacle.spi.Meters;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// Which content of a configuration file is in force, and how often it was loaded again, by
 /// kube-apiserver's names. Thread-safe.
@@ -16,18 +18,24 @@ public final class ConfigurationMetrics {
   private final Meters meters;
   private final Clock clock;
   private final String prefix;
-  private final String server;
+  private final List<String> tags;
   private final Meters.InfoMetric configuration;
   private final Map<String, Instant> reloads = new ConcurrentHashMap<>();
 
   /// @param subject what is configured, such as `authorization`
   /// @param server the server's id
-  public ConfigurationMetrics(Meters meters, Clock clock, String subject, String server) {
+  /// @param more the names and values of further labels
+  public ConfigurationMetrics(
+      Meters meters, Clock clock, String subject, String server, String... more) {
     this.meters = meters;
     this.clock = clock;
     this.prefix = "apiserver_" + subject + "_config_controller_";
-    this.server = hash(server.getBytes(StandardCharsets.UTF_8));
-    this.configuration = meters.info(prefix + "last_config", "hash", SERVER_LABEL, this.server);
+    this.tags =
+        Stream.concat(
+                Stream.of(SERVER_LABEL, hash(server.getBytes(StandardCharsets.UTF_8))),
+                Stream.of(more))
+            .toList();
+    this.configuration = meters.info(prefix + "last_config", "hash", tags.toArray(String[]::new));
   }
 
   private static String hash(byte[] content) {
@@ -37,18 +45,15 @@ public final class ConfigurationMetrics {
   /// Counts that a changed file was loaded, or refused.
   public void countReload(boolean success) {
     String status = success ? "success" : "failure";
-    meters
-        .counter(prefix + "automatic_reloads", "status", status, SERVER_LABEL, server)
-        .increment();
+    String[] labels =
+        Stream.concat(Stream.of("status", status), tags.stream()).toArray(String[]::new);
+    meters.counter(prefix + "automatic_reloads", labels).increment();
     boolean isFirst = reloads.put(status, clock.instant()) == null;
     if (isFirst) {
       meters.gauge(
           prefix + "automatic_reload_last_timestamp_seconds",
           () -> reloads.getOrDefault(status, Instant.EPOCH).toEpochMilli() / 1e3,
-          "status",
-          status,
-          SERVER_LABEL,
-          server);
+          labels);
     }
   }
 

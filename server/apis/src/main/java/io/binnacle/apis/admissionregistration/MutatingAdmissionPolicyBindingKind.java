@@ -19,7 +19,8 @@ public final class MutatingAdmissionPolicyBindingKind {
         .traits(KindTraits.plain().withGeneration("spec").withResourceVersionRequired())
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(PolicyBindingRules.MUTATING)
+        .rules(StaticNames.reservedIn(PolicyBindingRules.MUTATING))
+        .warnings(StaticNames.WARNINGS)
         .table(MutatingAdmissionPolicyBindingKind.class, AdmissionCells::policyBinding);
   }
 }

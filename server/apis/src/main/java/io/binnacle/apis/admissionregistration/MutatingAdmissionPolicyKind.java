@@ -23,7 +23,8 @@ public final class MutatingAdmissionPolicyKind {
                 "admissionregistration.v1.MutatingAdmissionPolicySpec", "failurePolicy", "Fail"))
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(AdmissionPolicyRules.MUTATING)
+        .rules(StaticNames.reservedIn(AdmissionPolicyRules.MUTATING))
+        .warnings(StaticNames.WARNINGS)
         .table(
             MutatingAdmissionPolicyKind.class, o -> AdmissionCells.admissionPolicy(o, "mutations"));
   }

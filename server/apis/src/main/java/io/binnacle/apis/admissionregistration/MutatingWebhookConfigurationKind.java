@@ -36,7 +36,8 @@ public final class MutatingWebhookConfigurationKind {
             constant("admissionregistration.v1.MutatingWebhook", "reinvocationPolicy", "Never"))
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(new WebhookRules())
+        .rules(StaticNames.reservedIn(new WebhookRules()))
+        .warnings(WebhookWarnings.ALL)
         .table(MutatingWebhookConfigurationKind.class, AdmissionCells::webhooks);
   }
 }

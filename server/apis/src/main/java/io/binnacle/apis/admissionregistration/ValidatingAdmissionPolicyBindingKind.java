@@ -19,7 +19,8 @@ public final class ValidatingAdmissionPolicyBindingKind {
         .traits(KindTraits.plain().withGeneration("spec").withResourceVersionRequired())
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(PolicyBindingRules.VALIDATING)
+        .rules(StaticNames.reservedIn(PolicyBindingRules.VALIDATING))
+        .warnings(StaticNames.WARNINGS)
         .table(ValidatingAdmissionPolicyBindingKind.class, AdmissionCells::policyBinding);
   }
 }

@@ -40,7 +40,8 @@ public final class ValidatingAdmissionPolicyKind {
                 "admissionregistration.v1.MatchResources", "objectSelector", ObjectValue.empty()))
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(AdmissionPolicyRules.VALIDATING)
+        .rules(StaticNames.reservedIn(AdmissionPolicyRules.VALIDATING))
+        .warnings(StaticNames.WARNINGS)
         .table(
             ValidatingAdmissionPolicyKind.class,
             o -> AdmissionCells.admissionPolicy(o, "validations"));

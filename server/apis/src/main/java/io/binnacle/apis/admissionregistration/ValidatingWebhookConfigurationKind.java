@@ -39,7 +39,8 @@ public final class ValidatingWebhookConfigurationKind {
             constant("admissionregistration.v1.ServiceReference", "port", 443))
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(new WebhookRules())
+        .rules(StaticNames.reservedIn(new WebhookRules()))
+        .warnings(WebhookWarnings.ALL)
         .table(ValidatingWebhookConfigurationKind.class, AdmissionCells::webhooks);
   }
 }

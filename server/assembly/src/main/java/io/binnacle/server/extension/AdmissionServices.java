@@ -1,5 +1,6 @@
 package io.binnacle.server.extension;
 
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.MatchConditions;
 import io.binnacle.spi.authorization.Authorizer;
@@ -14,10 +15,12 @@ import java.util.function.Function;
 /// @param authorizer checks the permissions of users
 /// @param webhooks opens clients for webhooks
 /// @param matchConditions compiles the `matchConditions` of webhooks
+/// @param builtIn the built-in resources, which validate admission manifests
 record AdmissionServices(
     Authorizer authorizer,
     WebhookClients webhooks,
-    Function<ObjectValue, MatchConditions> matchConditions) {
+    Function<ObjectValue, MatchConditions> matchConditions,
+    ResourceCatalog builtIn) {
 
   /// Opens clients for webhooks.
   @FunctionalInterface

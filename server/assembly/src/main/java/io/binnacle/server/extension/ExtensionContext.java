@@ -1,5 +1,6 @@
 package io.binnacle.server.extension;
 
+import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.cel.plugin.CompiledDeviceSelector;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
 import io.binnacle.clients.webhook.CertificateDefectReporter;
@@ -10,7 +11,9 @@ import io.binnacle.files.FileWatcher;
 import io.binnacle.files.PemFile;
 import io.binnacle.files.TextFile;
 import io.binnacle.kernel.access.CertificateVerifier;
+import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.manifests.AdmissionManifestDirectory;
 import io.binnacle.options.ObjectFile;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.FileLoader;
@@ -166,6 +169,26 @@ record ExtensionContext(
     return admission
         .map(services -> services.matchConditions().apply(webhook))
         .orElseGet(() -> PluginContext.super.matchConditions(webhook));
+  }
+
+  @Override
+  public void watchAdmissionManifests(
+      Path directory, List<String> kinds, Consumer<List<ObjectValue>> listener)
+      throws SpiException {
+    if (admission.isEmpty()) {
+      PluginContext.super.watchAdmissionManifests(directory, kinds, listener);
+      return;
+    }
+    ConfigurationMetrics metrics =
+        new ConfigurationMetrics(
+            kubernetesMeters,
+            clock(),
+            "manifest_admission",
+            serverId,
+            "plugin",
+            AdmissionChain.metricsName(instanceName));
+    new AdmissionManifestDirectory(directory, kinds, admission.get().builtIn(), metrics)
+        .watch(fileWatcher, listener);
   }
 
   @Override

@@ -323,13 +323,15 @@ public final class Extensions implements AutoCloseable {
                 .apply(
                     new AdmissionWebhookClient(
                         new WebhookClient(
-                            new EndpointServiceResolver(client, runtime.random()),
-                            kubeconfig.isPresent()
-                                ? WebhookUsers.read(kubeconfig.get())
-                                : WebhookUsers.none(),
-                            CertificateDefectReporter.ofWebhooks(
-                                runtime.metrics().kubernetesMeters())))),
-        webhook -> new CompiledMatchConditions(webhook, authorization));
+                                new EndpointServiceResolver(client, runtime.random()),
+                                kubeconfig.isPresent()
+                                    ? WebhookUsers.read(kubeconfig.get())
+                                    : WebhookUsers.none(),
+                                CertificateDefectReporter.ofWebhooks(
+                                    runtime.metrics().kubernetesMeters()))
+                            .in(options.kubernetes().features()))),
+        webhook -> new CompiledMatchConditions(webhook, authorization),
+        options.kubernetes().catalog());
   }
 
   @Override

@@ -76,7 +76,7 @@ final class MetricsPage {
 
   private static String groupOf(String name) {
     return switch (name.replaceFirst("^apiserver_", "").split("_", 2)[0]) {
-      case "admission", "mutating", "validating", "pod", "webhooks" -> "Admission";
+      case "admission", "manifest", "mutating", "validating", "pod", "webhooks" -> "Admission";
       case "aggregator", "kube" -> "Aggregation";
       case "audit" -> "Audit";
       case "authenticated", "authentication", "client", "serviceaccount" -> "Authentication";

@@ -1,0 +1,68 @@
+package io.binnacle.apis.admissionregistration;
+
+import static io.binnacle.apimachinery.features.FeatureGate.MANIFEST_BASED_ADMISSION_CONTROL_CONFIG;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+
+/// Reserves a suffix of names for the webhook configurations, policies and bindings that a server
+/// loads from files. An object that already has such a name can still be updated and deleted.
+public final class StaticNames {
+  public static final String SUFFIX = ".static.k8s.io";
+
+  private static final String RESERVED =
+      "names ending with \""
+          + SUFFIX
+          + "\" are reserved for static manifest-based configurations and cannot be managed via"
+          + " the API";
+
+  static final KindWarnings WARNINGS = KindWarnings.onCreateAndUpdate(StaticNames::warn);
+
+  private StaticNames() {}
+
+  /// Returns the error for a new object with a reserved name.
+  public static FieldError error(String name) {
+    return FieldError.invalid("metadata.name", FieldError.quote(name), RESERVED);
+  }
+
+  /// Returns the rules of a kind with the rule for its names.
+  static KindRules reservedIn(KindRules rules) {
+    return new KindRules() {
+      @Override
+      public void validateCreate(ValidatedField object) {
+        rules.validateCreate(object);
+        if (name(object).endsWith(SUFFIX)
+            && object.isEnabled(MANIFEST_BASED_ADMISSION_CONTROL_CONFIG)) {
+          object.report(error(name(object)));
+        }
+      }
+
+      @Override
+      public void validateUpdate(ValidatedField object, ObjectValue old) {
+        rules.validateUpdate(object, old);
+      }
+
+      @Override
+      public void validateSubresourceUpdate(
+          String subresource, ValidatedField object, ObjectValue old) {
+        rules.validateSubresourceUpdate(subresource, object, old);
+      }
+    };
+  }
+
+  static void warn(ValidatedField object, List<String> warnings) {
+    if (name(object).endsWith(SUFFIX)
+        && (object.features().version().isAtLeast(1, 37)
+            || object.isEnabled(MANIFEST_BASED_ADMISSION_CONTROL_CONFIG))) {
+      warnings.add("metadata.name: " + RESERVED);
+    }
+  }
+
+  private static String name(ValidatedField object) {
+    return object.field("metadata", "name").text();
+  }
+}
