@@ -28,6 +28,7 @@ public final class ResourceCatalog {
   private final Map<String, Map<String, List<ServedResource>>> byGroup = new LinkedHashMap<>();
   private final Map<String, List<String>> groups = new LinkedHashMap<>();
   private final Map<String, List<ServedResource>> byStoragePath = new HashMap<>();
+  private final Optional<ResourceCatalog> withoutDisabled;
 
   private ResourceCatalog(
       long generation,
@@ -64,6 +65,13 @@ public final class ResourceCatalog {
                 .computeIfAbsent(address.version(), _ -> new ArrayList<>())
                 .add(resource));
     byGroup.forEach((group, versions) -> groups.put(group, List.copyOf(versions.keySet())));
+    List<ServedResource> enabled =
+        builtIn.stream().filter(r -> features.serves(r.definition().address())).toList();
+    this.withoutDisabled =
+        enabled.size() == builtIn.size()
+            ? Optional.empty()
+            : Optional.of(
+                new ResourceCatalog(generation, features, schemas, enabled, customResources));
   }
 
   /// Returns the first catalog of a server, which has no custom resources.
@@ -79,6 +87,12 @@ public final class ResourceCatalog {
   /// discovery order.
   ResourceCatalog withCustomResources(Collection<? extends ServedResource> customResources) {
     return new ResourceCatalog(generation + 1, features, schemas, builtIn, customResources);
+  }
+
+  /// Returns what clients see: this catalog without the built-in resources that its features
+  /// disable. The server itself still uses those, so that their objects stay in force.
+  public ResourceCatalog enabled() {
+    return withoutDisabled.orElse(this);
   }
 
   /// Returns a number that each change raises.

@@ -49,7 +49,8 @@ final class ResourceDispatcher implements OperationDispatcher {
   @Override
   public Response dispatch(OperationRequest request) {
     GroupVersionResource address = request.resource();
-    ResourceCatalog served = catalog.get();
+    ResourceCatalog served =
+        request.raw().client().isInternal() ? catalog.get() : catalog.get().enabled();
     Optional<ServedResource> found = served.findServed(address);
     if (found.isEmpty()) {
       if (!served.isBuiltIn(address.group())) {

@@ -72,10 +72,12 @@ import io.binnacle.apis.storage.VolumeAttachmentKind;
 import io.binnacle.apis.storage.VolumeAttributesClassKind;
 import io.binnacle.apis.storagemigration.StorageVersionMigrationKind;
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Registers the built-in kinds. A server does not read them here: it gets a [KubernetesApi] with
 /// its options. Thread-safe.
@@ -93,7 +95,7 @@ public final class BuiltInApis {
     return SHARED.computeIfAbsent(features, BuiltInApis::build);
   }
 
-  /// Returns the API of a control plane whose version and features are not specified.
+  /// Returns the API of a control plane whose version and features are not specified. For tests.
   public static KubernetesApi defaults() {
     return of(KubernetesRelease.DEFAULT.defaults());
   }
@@ -104,10 +106,11 @@ public final class BuiltInApis {
   }
 
   private static KubernetesApi build(KubernetesFeatures features) {
+    Set<GroupVersionResource> ofVersion = Set.copyOf(KubernetesRelease.of(features).resources());
     return KubernetesApi.of(
         features,
         kinds(features).stream()
-            .filter(kind -> features.serves(kind.address()))
+            .filter(kind -> ofVersion.contains(kind.address()))
             .map(kind -> kind.build(features))
             .toList());
   }

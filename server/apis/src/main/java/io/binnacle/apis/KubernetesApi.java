@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 /// The built-in API for one Kubernetes version and its feature gates. Immutable, so all such
 /// servers in a process can share one instance.
 ///
-/// @param kinds in discovery order
-/// @param catalog has the features, the schemas, and a resource for each kind
+/// @param kinds those of the version, in discovery order, including the disabled ones
+/// @param completeCatalog has the features, the schemas, and a resource for each kind
 public record KubernetesApi(
-    List<KindDefinition> kinds, Defaulter defaulter, ResourceCatalog catalog) {
+    List<KindDefinition> kinds, Defaulter defaulter, ResourceCatalog completeCatalog) {
 
   public KubernetesApi {
     kinds = List.copyOf(kinds);
@@ -46,7 +46,12 @@ public record KubernetesApi(
   }
 
   public KubernetesFeatures features() {
-    return catalog.features();
+    return completeCatalog.features();
+  }
+
+  /// Returns the resources that clients can use.
+  public ResourceCatalog catalog() {
+    return completeCatalog.enabled();
   }
 
   /// Returns the resources that the object store must know: the served ones, and those that are
@@ -54,7 +59,7 @@ public record KubernetesApi(
   public List<StoredResource> storedResources(Duration eventTtl) {
     return Stream.concat(
             Stream.of(new StoredResource(StoredAllocations.NODE_PORTS, StorageConversion.none())),
-            catalog.allServed().stream().map(StoredResource::of))
+            completeCatalog.allServed().stream().map(StoredResource::of))
         .map(
             stored ->
                 EventKind.isEvent(stored.definition()) ? stored.expiringAfter(eventTtl) : stored)

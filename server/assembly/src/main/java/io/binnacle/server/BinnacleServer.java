@@ -1,21 +1,18 @@
 package io.binnacle.server;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.ServerEnvironment;
-import io.binnacle.options.ServerNames;
 import io.binnacle.options.ServerOptions;
-import io.binnacle.server.lifecycle.ServerLifecycle;
 import io.binnacle.server.lifecycle.ShutdownStage;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.runtime.HostProcess;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
-import io.binnacle.server.storage.OpenStore;
-import io.binnacle.server.storage.StorageComponents;
+import io.binnacle.server.storage.VersionMismatchException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
@@ -23,36 +20,34 @@ import io.binnacle.spi.storage.StorageException;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A server, as the program that runs it sees it. [Startup] has the order in which its parts start,
 /// and [ShutdownStage] the order in which they stop. Thread-safe.
 public final class BinnacleServer implements AutoCloseable {
-  private final ServerOptions options;
-  private final PluginRegistry plugins;
-  private final ServerNames names;
-  private final ServerLifecycle lifecycle;
-  private final ServerKeys keys;
-  private final StorageComponents store;
-  private final Frontend frontend;
-  private final Supplier<Optional<OpenStore>> openStore;
+  private static final Logger LOG = LoggerFactory.getLogger(BinnacleServer.class);
 
-  BinnacleServer(
-      ServerOptions options,
-      PluginRegistry plugins,
-      ServerRuntime runtime,
-      ServerKeys keys,
-      StorageComponents store,
-      Frontend frontend,
-      Supplier<Optional<OpenStore>> openStore) {
-    this.options = options;
+  private final PluginRegistry plugins;
+  private final Wiring wiring;
+
+  /// Replaced before the server is ready if the store has another Kubernetes version.
+  private volatile StartedParts parts;
+
+  /// Guarded by this.
+  private boolean closed;
+
+  /// Wires and begins to start the parts of this server.
+  @FunctionalInterface
+  private interface Wiring {
+    StartedParts begin(ServerOptions options) throws StartException;
+  }
+
+  private BinnacleServer(ServerOptions options, PluginRegistry plugins, Wiring wiring)
+      throws StartException {
     this.plugins = plugins;
-    this.names = runtime.names();
-    this.lifecycle = runtime.lifecycle();
-    this.keys = keys;
-    this.store = store;
-    this.frontend = frontend;
-    this.openStore = openStore;
+    this.wiring = wiring;
+    this.parts = wiring.begin(options);
   }
 
   /// Starts a server and returns when it is ready.
@@ -98,25 +93,26 @@ public final class BinnacleServer implements AutoCloseable {
   public BinnacleServer fork(ServerEnvironment forkEnvironment)
       throws StartException, InterruptedException {
 
-    if (lifecycle.isStopRequested()) {
+    if (parts.lifecycle().isStopRequested()) {
       throw StartException.stopped();
     }
     StorageBackend copy =
-        store
+        parts
+            .store()
             .backend()
             .fork(forkEnvironment.time())
             .orElseThrow(
                 () ->
                     new StartException(
                         ErrorKind.CALLER,
-                        "the store \"" + options.storage().name() + "\" cannot be forked"));
+                        "the store \"" + parts.options().storage().name() + "\" cannot be forked"));
     return awaitStart(
         begin(
-            options,
+            parts.options(),
             plugins,
             forkEnvironment,
             HostProcess.SHARED,
-            new ServerOrigin.Fork(keys, copy)));
+            new ServerOrigin.Fork(parts.keys(), copy)));
   }
 
   /// Begins to start a server and returns when it listens and answers health checks. It is ready
@@ -149,16 +145,52 @@ public final class BinnacleServer implements AutoCloseable {
       HostProcess process,
       ServerOrigin origin)
       throws StartException {
-    ServerRuntime runtime = ServerRuntime.create(options, environment, process);
-    return runtime.lifecycle().begin(new Startup(options, plugins, origin, runtime)::begin);
+    return new BinnacleServer(
+        options,
+        plugins,
+        wired -> {
+          ServerRuntime runtime = ServerRuntime.create(wired, environment, process);
+          return runtime.lifecycle().begin(new Startup(wired, plugins, origin, runtime)::begin);
+        });
   }
 
-  /// Waits until the server is ready.
+  /// Waits until the server is ready. If its store turns out to have another Kubernetes version,
+  /// this method starts all parts again for that version, so a free port may change until it
+  /// returns.
   ///
   /// @return false when it was stopped before
   /// @throws StartException when it cannot start; all its parts are stopped then
   public boolean awaitReady() throws StartException, InterruptedException {
-    return lifecycle.awaitReady();
+    while (true) {
+      StartedParts awaited = parts;
+      try {
+        return awaited.lifecycle().awaitReady();
+      } catch (StartException e) {
+        if (!(e.getCause() instanceof VersionMismatchException mismatch)) {
+          throw e;
+        }
+        if (!startAgain(awaited, mismatch.recorded())) {
+          return false;
+        }
+      }
+    }
+  }
+
+  /// @return false if the server is closed
+  private synchronized boolean startAgain(StartedParts stopped, KubernetesRelease recorded)
+      throws StartException {
+    // Another waiting thread may have been first.
+    if (!closed && parts.equals(stopped)) {
+      LOG.atInfo()
+          .addKeyValue("version", recorded)
+          .log("starting again with the Kubernetes version of the store");
+      try {
+        parts = wiring.begin(stopped.options().forRelease(recorded));
+      } catch (SpiException e) {
+        throw StartException.of(e);
+      }
+    }
+    return !closed;
   }
 
   /// Listens for requests from the network, if the server does not yet.
@@ -166,48 +198,55 @@ public final class BinnacleServer implements AutoCloseable {
   /// @return the URL of the server
   /// @throws SpiException when the address cannot be bound
   public URI listen() throws SpiException {
-    if (lifecycle.isStopRequested()) {
+    if (parts.lifecycle().isStopRequested()) {
       throw StartException.stopped();
     }
-    frontend.listen();
+    parts.frontend().listen();
     return address();
   }
 
   /// Handles a request as if it came from the network.
   public Response handle(RawRequest request) {
-    return frontend.requests().handle(request);
+    return parts.frontend().requests().handle(request);
   }
 
   /// Handles a request of the program that runs the server, as the administrator.
   public Response handleAsAdmin(RawRequest request) {
-    return frontend.requests().handleAsAdmin(request);
+    return parts.frontend().requests().handleAsAdmin(request);
   }
 
   /// Returns the administrator's kubeconfig for the server's [#address].
   public String adminKubeconfig() throws SpiException {
-    return keys.pki().adminKubeconfig(address().toString(), names.ownCertificateName());
+    return parts
+        .keys()
+        .pki()
+        .adminKubeconfig(address().toString(), parts.runtime().names().ownCertificateName());
   }
 
   /// Whether a ready server runs the controllers that no setting selects: not in a cluster that a
   /// release without controllers created.
   public boolean runsDefaultControllers() {
-    return openStore.get().filter(open -> open.follows(ClusterDefault.CONTROLLERS)).isPresent();
+    return parts
+        .openStore()
+        .get()
+        .filter(open -> open.follows(ClusterDefault.CONTROLLERS))
+        .isPresent();
   }
 
   /// The URL of the server.
   public URI address() {
-    return frontend.address();
+    return parts.frontend().address();
   }
 
   /// The URLs of the etcd endpoint by the names of their protocols; none if it does not run.
   public Map<String, URI> endpointAddresses() {
-    return store.etcd().map(EtcdEndpointLifecycle::addresses).orElse(Map.of());
+    return parts.store().etcd().map(EtcdEndpointLifecycle::addresses).orElse(Map.of());
   }
 
   /// The size of keys and values in the store, in bytes; 0 while it is unknown.
   public long dataBytes() {
     try {
-      return store.backend().maintenance().status().bytesInUse();
+      return parts.store().backend().maintenance().status().bytesInUse();
     } catch (StorageException unavailable) {
       return 0;
     }
@@ -217,17 +256,20 @@ public final class BinnacleServer implements AutoCloseable {
   ///
   /// @return true after [#close], false after a failure
   public boolean awaitStop() throws InterruptedException {
-    return lifecycle.awaitStop();
+    return parts.lifecycle().awaitStop();
   }
 
   /// Returns the reason of the fatal error that has stopped the server.
   public Optional<String> failure() {
-    return lifecycle.failure();
+    return parts.lifecycle().failure();
   }
 
   /// Stops the server: refuses new requests, ends watches and finishes writes.
   @Override
   public void close() {
-    lifecycle.stop();
+    synchronized (this) {
+      closed = true;
+    }
+    parts.lifecycle().stop();
   }
 }

@@ -128,7 +128,7 @@ final class RequestComponentsFactory {
                 new DashboardAuthorizer()));
     ApiAggregator aggregation =
         new ApiAggregator(
-            api.catalog(),
+            api::enabledCatalog,
             api.client(),
             keys.frontProxy(),
             new EndpointServiceResolver(api.client(), runtime.random()),
@@ -154,7 +154,7 @@ final class RequestComponentsFactory {
     Dashboard dashboard =
         new Dashboard(
             store::dashboard,
-            api.catalog(),
+            api::enabledCatalog,
             authorization,
             new Impersonation(authorization, runtime.metrics().access()),
             runtime.clock());
@@ -219,20 +219,23 @@ final class RequestComponentsFactory {
   private List<PathHandler> ownPaths(
       ApiAggregator aggregation, Dashboard dashboard, RequestLimits limits, Supplier<URI> address) {
     OpenApiHandler openApi =
-        new OpenApiHandler(api.builtIn(), api.catalog(), aggregation::remoteApis, runtime.clock());
+        new OpenApiHandler(
+            api.builtIn().enabled(), api::enabledCatalog, aggregation::remoteApis, runtime.clock());
     runtime.background().start("openapi-cache", openApi::run);
     ServerHealth health = startHealthChecks();
     Supplier<String> authority =
         () -> runtime.names().advertisedUrl(address.get().getPort()).getAuthority();
     return List.of(
         health.routes(),
-        new PathIndex(api.catalog(), aggregation::remoteApis, health.reporter()),
-        new DiscoveryHandler(api.catalog()::established, aggregation::remoteApis, authority),
+        new PathIndex(api::enabledCatalog, aggregation::remoteApis, health.reporter()),
+        new DiscoveryHandler(
+            () -> api.catalog().established().enabled(), aggregation::remoteApis, authority),
         openApi,
         new IssuerDiscovery(options.tokens(), keys.tokenSigner(), authority),
         dashboard.routes(),
         new ComponentsHandler(runtime.featureMetrics().workQueues(), extensions.plugins()).routes(),
-        new LoadHandler(runtime.metrics().requests(), () -> store.objectCounts(api.catalog().get()))
+        new LoadHandler(
+                runtime.metrics().requests(), () -> store.objectCounts(api.enabledCatalog()))
             .routes(),
         request -> limits.answer(request, runtime.clock()),
         runtime.process().paths(),

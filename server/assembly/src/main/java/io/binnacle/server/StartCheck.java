@@ -58,7 +58,10 @@ public final class StartCheck {
     try {
       LoopbackApi api =
           LoopbackApi.create(
-              options.kubernetes().catalog(), new CompletableFuture<>(), Optional::empty, runtime);
+              options.kubernetes().completeCatalog(),
+              new CompletableFuture<>(),
+              Optional::empty,
+              runtime);
       Extensions extensions =
           new Extensions(
               options,

@@ -84,10 +84,10 @@ final class Startup {
   }
 
   /// Returns when the server listens and answers health checks.
-  BinnacleServer begin() throws SpiException {
+  StartedParts begin() throws SpiException {
     LoopbackApi api =
         LoopbackApi.create(
-            options.kubernetes().catalog(),
+            options.kubernetes().completeCatalog(),
             openStore.whenOpen().thenApply(OpenStore::objects),
             () -> openStore.current().map(open -> open.requests()::handleAsServer),
             runtime);
@@ -117,7 +117,7 @@ final class Startup {
     closeAt(ShutdownStage.SERVICES, origin.maintainCertificates(options, runtime, keys, peers));
     runtime.hooks().markFinished(PostStartHook.FRONT_PROXY_CERTIFICATE);
     listening.open(frontend);
-    return new BinnacleServer(options, plugins, runtime, keys, store, frontend, openStore::current);
+    return new StartedParts(options, runtime, keys, store, frontend, openStore::current);
   }
 
   /// Starts the store and everything that needs it. The server is ready when this returns.
@@ -296,7 +296,7 @@ final class Startup {
     ManifestLoader.load(
         options.manifests(),
         new ManifestLoader.Target(
-            api.catalog(),
+            api::enabledCatalog,
             api.objects(),
             open.requests()::handleAsServer,
             store.backend(),

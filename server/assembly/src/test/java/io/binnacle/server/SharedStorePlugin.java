@@ -1,6 +1,7 @@
 package io.binnacle.server;
 
 import io.binnacle.admissionpolicy.AdmissionPolicyPlugin;
+import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.audit.AuditOptions;
@@ -125,6 +126,7 @@ public final class SharedStorePlugin implements Plugin {
         StartupManifests.NONE,
         ResourceOptions.DEFAULTS,
         TlsPolicy.DEFAULT,
+        KubernetesSelection.DEFAULTS,
         BuiltInApis.defaults());
   }
 

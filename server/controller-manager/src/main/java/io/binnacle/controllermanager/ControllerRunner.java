@@ -55,6 +55,7 @@ final class ControllerRunner {
   private volatile @Nullable Work work;
 
   private volatile boolean hasFailedToStart;
+  private volatile boolean isSkipped;
 
   private record Work(WorkQueue queue, WriteExpectations expectations) {}
 
@@ -78,6 +79,9 @@ final class ControllerRunner {
     while (!term.hasEnded()) {
       try {
         runInstance();
+        if (isSkipped) {
+          return;
+        }
       } catch (SpiException | RuntimeException | LinkageError e) {
         hasFailedToStart = true;
         boolean isRepeated = e.toString().equals(lastFailure);
@@ -103,11 +107,11 @@ final class ControllerRunner {
   }
 
   /// Whether the controller has reconciled all that it found, and what its own writes caused, or
-  /// cannot start.
+  /// does not run.
   boolean isIdle() throws InterruptedException {
     Work current = work;
     if (current == null) {
-      return hasFailedToStart;
+      return hasFailedToStart || isSkipped;
     }
     OptionalLong taken = current.queue().takenKeysIfIdle();
     return taken.isPresent()
@@ -135,7 +139,16 @@ final class ControllerRunner {
       if (controller instanceof Lifecycle lifecycle) {
         lifecycle.start();
       }
-      for (ChangeTrigger trigger : controller.changeTriggers()) {
+      List<ChangeTrigger> triggers = controller.changeTriggers();
+      if (!triggers.isEmpty() && enabled.isSkippedFor().test(triggers.getFirst().resource())) {
+        LOG.atDebug()
+            .addKeyValue("controller", enabled.name())
+            .addKeyValue("resource", triggers.getFirst().resource().qualifiedResource())
+            .log("skipping a controller whose resource is disabled");
+        isSkipped = true;
+        return;
+      }
+      for (ChangeTrigger trigger : triggers) {
         subscriptions.add(
             useInformer(usedInformers, trigger.resource()).subscribe(trigger.keys(), queue));
       }

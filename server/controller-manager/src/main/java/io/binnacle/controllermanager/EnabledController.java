@@ -9,6 +9,7 @@ import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// A controller that the configuration enables.
 ///
@@ -17,6 +18,7 @@ import java.util.function.Function;
 /// @param user the user that it acts as
 /// @param fieldManager the program's name in `managedFields`
 /// @param eventComponent the name of the component in its Events
+/// @param isSkippedFor whether it does not run if its first trigger is for this resource
 /// @param creator creates an instance
 /// @param onStarted receives each instance that has started, and the resources of its informers
 public record EnabledController(
@@ -25,6 +27,7 @@ public record EnabledController(
     UserInfo user,
     String fieldManager,
     String eventComponent,
+    Predicate<GroupVersionResource> isSkippedFor,
     Creator creator,
     BiConsumer<Controller, List<GroupVersionResource>> onStarted) {
 

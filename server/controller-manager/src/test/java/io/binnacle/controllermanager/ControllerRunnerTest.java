@@ -48,6 +48,7 @@ class ControllerRunnerTest {
             UserInfo.of("test"),
             "test",
             "test",
+            _ -> false,
             (_, _) -> controller,
             (_, _) -> {});
     ControllerDependencies dependencies =

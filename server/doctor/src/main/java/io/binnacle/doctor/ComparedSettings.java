@@ -1,5 +1,6 @@
 package io.binnacle.doctor;
 
+import io.binnacle.apimachinery.features.ChangedFeatures;
 import io.binnacle.cluster.doctor.SharedSettings;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.cluster.maintenance.QuotaSetting;
@@ -9,6 +10,7 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.LoadedPlugin;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +80,10 @@ final class ComparedSettings {
   }
 
   private void addApi() {
+    KubernetesFeatures features = options.kubernetes().features();
+    put("the Kubernetes version", features.version().majorMinor());
+    putAll("--feature-gates", ChangedFeatures.gates(features));
+    putAll("disabled APIs", ChangedFeatures.disabledApis(features));
     put("--service-cluster-ip-range", options.serviceClusterIpRange());
     put("--service-node-port-range", options.resources().nodePorts().toString());
     put("--event-ttl", options.resources().eventTtl().toSeconds() + "s");

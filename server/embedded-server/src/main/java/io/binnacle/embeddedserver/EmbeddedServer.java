@@ -53,7 +53,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   static EmbeddedServer start(EmbeddedSettings settings) throws SpiException, InterruptedException {
     return start(
         new SharedSettings(settings),
-        new TestInstrumentation(),
+        new TestInstrumentation(settings.options().kubernetes().completeCatalog()),
         (own, environment) -> BinnacleServer.start(own.options(), own.plugins(), environment));
   }
 

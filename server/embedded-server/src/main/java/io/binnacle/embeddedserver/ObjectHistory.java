@@ -3,6 +3,7 @@ package io.binnacle.embeddedserver;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.embedded.ObjectChange;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
@@ -82,9 +83,9 @@ final class ObjectHistory {
   ///
   /// @param path the object's path in the API
   /// @param served read only if there are no changes, since the CRD of an object may be gone
-  List<ObjectChange> of(String path, Supplier<ServedResources> served) {
+  List<ObjectChange> of(String path, ResourceCatalog builtIn, Supplier<ServedResources> served) {
     ObjectPath object = ObjectPath.parse(path);
-    Bytes key = Bytes.utf8(object.storageKey());
+    Bytes key = Bytes.utf8(object.storageKey(builtIn));
     List<RecordedChange> found;
     synchronized (this) {
       // Concurrent commits may be recorded in the wrong order.

@@ -1,7 +1,7 @@
 package io.binnacle.embeddedserver;
 
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.embeddedserver.ServedResources.Resource;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.util.List;
@@ -41,9 +41,9 @@ record ObjectPath(String text, GroupVersionResource resource, String namespace, 
   }
 
   /// Returns the key of the object in the store.
-  String storageKey() {
+  String storageKey(ResourceCatalog builtIn) {
     String directory =
-        BuiltInApis.catalog()
+        builtIn
             .find(resource)
             .map(definition -> definition.storagePath())
             .orElse(resource.group() + "/" + resource.resource());

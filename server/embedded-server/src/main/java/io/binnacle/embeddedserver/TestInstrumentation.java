@@ -1,11 +1,11 @@
 package io.binnacle.embeddedserver;
 
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.embeddedserver.FaultRules.Subject;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -43,13 +43,16 @@ final class TestInstrumentation implements RequestInterceptor {
   /// Kept apart, so that the server's own requests do not push out those of the test.
   private final Timeline clientTimeline = new Timeline();
 
-  private final StatusRendering statuses = new StatusRendering(BuiltInApis.catalog().schemas());
+  private final StatusRendering statuses;
+  private final ResourceCatalog builtIn;
 
-  TestInstrumentation() {
-    this(Duration.ZERO);
+  TestInstrumentation(ResourceCatalog builtIn) {
+    this(builtIn, Duration.ZERO);
   }
 
-  private TestInstrumentation(Duration advanced) {
+  private TestInstrumentation(ResourceCatalog builtIn, Duration advanced) {
+    this.builtIn = builtIn;
+    this.statuses = new StatusRendering(builtIn.schemas());
     this.time = new ControlledTime(advanced);
   }
 
@@ -194,7 +197,7 @@ final class TestInstrumentation implements RequestInterceptor {
   /// Returns the instrumentation for a fork of the control plane. Its clock continues from the
   /// present time, and it has no faults and no history.
   TestInstrumentation fork() {
-    return new TestInstrumentation(time.advanced());
+    return new TestInstrumentation(builtIn, time.advanced());
   }
 
   void advance(Duration duration) {
@@ -223,7 +226,7 @@ final class TestInstrumentation implements RequestInterceptor {
   }
 
   List<ObjectChange> history(String path, Supplier<ServedResources> served) {
-    return history.of(path, served);
+    return history.of(path, builtIn, served);
   }
 
   String timeline() {

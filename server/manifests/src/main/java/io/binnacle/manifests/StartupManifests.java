@@ -2,22 +2,37 @@ package io.binnacle.manifests;
 
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesFeatures;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// The objects of `--manifests`, checked as far as that is possible without a cluster. Immutable.
 public final class StartupManifests {
-  public static final StartupManifests NONE = new StartupManifests(List.of(), List.of());
+  public static final StartupManifests NONE =
+      new StartupManifests(
+          new Content(List.of(), List.of()), Optional.empty(), List.of(), List.of());
 
   /// The path that stands for standard input.
   public static final String STANDARD_INPUT = "-";
 
+  private final Content content;
+  private final Optional<KubernetesFeatures> checkedFor;
   private final List<ManifestObject> objects;
   private final List<String> warnings;
 
-  private StartupManifests(List<ManifestObject> objects, List<String> warnings) {
+  /// What the files contain. It is kept because standard input cannot be read again.
+  private record Content(List<ManifestObject> objects, List<String> warnings) {}
+
+  private StartupManifests(
+      Content content,
+      Optional<KubernetesFeatures> checkedFor,
+      List<ManifestObject> objects,
+      List<String> warnings) {
+    this.content = content;
+    this.checkedFor = checkedFor;
     this.objects = List.copyOf(objects);
     this.warnings = List.copyOf(warnings);
   }
@@ -27,12 +42,22 @@ public final class StartupManifests {
   /// @throws SpiException for the first mistake
   public static StartupManifests read(List<Path> paths, KubernetesApi kubernetes)
       throws SpiException {
-    return read(paths, kubernetes, new ManifestFiles(System.in, "kubectl"));
+    return readUnchecked(paths).checkedFor(kubernetes);
   }
 
   static StartupManifests read(List<Path> paths, KubernetesApi kubernetes, ManifestFiles files)
       throws SpiException {
 
+    return readUnchecked(paths, files).checkedFor(kubernetes);
+  }
+
+  /// Reads files and directories. Only the result of [#checkedFor] has objects to load.
+  public static StartupManifests readUnchecked(List<Path> paths) throws SpiException {
+    return readUnchecked(paths, new ManifestFiles(System.in, "kubectl"));
+  }
+
+  private static StartupManifests readUnchecked(List<Path> paths, ManifestFiles files)
+      throws SpiException {
     List<String> warnings = new ArrayList<>();
     List<ManifestObject> written = new ArrayList<>();
     for (Path path : paths) {
@@ -42,13 +67,26 @@ public final class StartupManifests {
       }
       written.addAll(found);
     }
+    Content content = new Content(List.copyOf(written), List.copyOf(warnings));
+    return new StartupManifests(content, Optional.empty(), List.of(), warnings);
+  }
+
+  /// Returns these manifests, checked against an API.
+  ///
+  /// @throws SpiException for the first mistake
+  public StartupManifests checkedFor(KubernetesApi kubernetes) throws SpiException {
+    Optional<KubernetesFeatures> features = Optional.of(kubernetes.features());
+    if (content.objects().isEmpty() || checkedFor.equals(features)) {
+      return this;
+    }
+    List<String> allWarnings = new ArrayList<>(content.warnings());
     // The sort is stable: objects for which the order does not matter keep that of the files.
-    List<ManifestObject> objects =
-        ClusterDump.adapt(written, kubernetes.catalog(), warnings::add).stream()
+    List<ManifestObject> adapted =
+        ClusterDump.adapt(content.objects(), kubernetes.catalog(), allWarnings::add).stream()
             .sorted(Comparator.comparing(LoadStage::of))
             .toList();
-    ManifestCheck.run(objects, kubernetes);
-    return new StartupManifests(objects, warnings);
+    ManifestCheck.run(adapted, kubernetes);
+    return new StartupManifests(content, features, adapted, allWarnings);
   }
 
   /// The objects in the order in which they are loaded.

@@ -28,6 +28,9 @@ public record ControllerOptions(
   /// The controller that creates the ServiceAccount `default` in each namespace.
   public static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
 
+  /// The controller that deletes objects whose owners are gone.
+  public static final String GARBAGE_COLLECTOR = "garbage-collector-controller";
+
   /// The controller that gives Ingresses a simulated address.
   public static final String HOLLOW_INGRESS = "hollow-ingress-controller";
 

@@ -1,5 +1,7 @@
 package io.binnacle.options;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.apis.allocation.ServiceIpRange;
@@ -50,7 +52,8 @@ import java.util.stream.Stream;
 /// @param manifests the objects to load at startup
 /// @param resources the options of single built-in resources
 /// @param tls the TLS versions and cipher suites of the API port
-/// @param kubernetes the version of Kubernetes to serve, with its kinds and schemas
+/// @param selection the version, feature gates and APIs that the user has specified
+/// @param kubernetes the API of the version that the store is expected to have
 public record ServerOptions(
     Path dataDirectory,
     boolean ephemeral,
@@ -79,6 +82,7 @@ public record ServerOptions(
     StartupManifests manifests,
     ResourceOptions resources,
     TlsPolicy tls,
+    KubernetesSelection selection,
     KubernetesApi kubernetes) {
   public ServerOptions {
     certificateNames = List.copyOf(certificateNames);
@@ -137,11 +141,25 @@ public record ServerOptions(
         StartupManifests.NONE,
         ResourceOptions.DEFAULTS,
         TlsPolicy.DEFAULT,
-        BuiltInApis.defaults());
+        KubernetesSelection.DEFAULTS,
+        BuiltInApis.of(KubernetesRelease.DEFAULT.defaults()));
   }
 
   /// Returns these options for another Kubernetes version or other features.
   public ServerOptions withKubernetes(KubernetesApi other) {
+    return with(KubernetesSelection.of(KubernetesRelease.of(other.features())), other, manifests);
+  }
+
+  /// Returns these options for a store of another Kubernetes version than the expected one.
+  ///
+  /// @throws SpiException if the gates, APIs or manifests do not fit that version
+  public ServerOptions forRelease(KubernetesRelease release) throws SpiException {
+    KubernetesApi other = BuiltInApis.of(selection.resolve(release, _ -> {}));
+    return with(selection, other, manifests.checkedFor(other));
+  }
+
+  private ServerOptions with(
+      KubernetesSelection newSelection, KubernetesApi newApi, StartupManifests newManifests) {
     return new ServerOptions(
         dataDirectory,
         ephemeral,
@@ -167,10 +185,11 @@ public record ServerOptions(
         tracingFile,
         etcd,
         nodeAuthorization,
-        manifests,
+        newManifests,
         resources,
         tls,
-        other);
+        newSelection,
+        newApi);
   }
 
   /// Returns the ranges of the cluster IPs of Services, the primary one first.

@@ -1,5 +1,6 @@
 package io.binnacle.process;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.bootstrap.FlowControlObjects;
 import io.binnacle.httpserver.HttpPreload;
@@ -34,7 +35,8 @@ public final class ServerPreload {
   }
 
   private static void loadTables() {
-    var _ = BuiltInApis.catalog();
+    // The version is not known yet. Most of the work is the same for the others.
+    var _ = BuiltInApis.of(KubernetesRelease.DEFAULT.defaults());
     var _ = new FlowControlObjects().bootstrapObjects();
     new Metrics().close();
   }

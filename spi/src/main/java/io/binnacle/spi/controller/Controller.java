@@ -44,6 +44,10 @@ public interface Controller {
   /// Returns which changes cause which keys to be reconciled, for controllers that must know what
   /// an object was before. The server calls only this method, not [#triggers].
   ///
+  /// Put the trigger of the controller's main resource first: if that is a built-in resource that
+  /// is disabled, the server does not run the controller. A controller that runs can use disabled
+  /// resources.
+  ///
   /// @since 1.2
   default List<ChangeTrigger> changeTriggers() {
     return triggers().stream().map(ChangeTrigger::of).toList();

@@ -1,8 +1,12 @@
 package io.binnacle.servertests;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -15,6 +19,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.request.RequestPipeline;
@@ -229,6 +234,37 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .belongToAnyOf(BuiltInApis.class)
           .because("the servers in one process need not have the same version");
+
+  @ArchTest
+  static final ArchRule onlyTestsUseTheDefaultApi =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(BuiltInApis.class)
+          .should()
+          .accessTargetWhere(
+              targetOwner(type(BuiltInApis.class)).and(target(nameMatching("defaults|catalog"))))
+          .because(
+              "it lacks the kinds and fields of other versions, whose objects would be damaged");
+
+  @ArchTest
+  static final ArchRule theDefaultVersionIsOnlyForNewClusters =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.binnacle.apimachinery.features..",
+              "io.binnacle.embeddedserver.envtest.flags..",
+              "io.binnacle.cli..",
+              "io.binnacle.settings..",
+              "io.binnacle.options..",
+              "io.binnacle.process..")
+          .and()
+          .haveNameNotMatching(".*[.](BuiltInApis|VersionCheck)")
+          // These read types that are the same in all versions.
+          .and()
+          .haveNameNotMatching(".*[.](ObjectMeta[$]Holder|CrdVersions)")
+          .should()
+          .accessField(KubernetesRelease.class, "DEFAULT")
+          .because("a running server follows the version of its store");
 
   @ArchTest
   static final ArchRule theServerKnowsNoPlugin =

@@ -17,6 +17,7 @@ import io.binnacle.server.storage.OpenStore;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerFactory;
+import io.binnacle.spi.model.GroupVersionResource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +85,10 @@ final class ControllerManagerFactory {
                 factory.user(),
                 factory.fieldManager(),
                 factory.eventComponent(),
+                // The garbage collector works on all resources, whichever is its first.
+                resource ->
+                    isDisabled(resource)
+                        && !choice.name().equals(ControllerOptions.GARBAGE_COLLECTOR),
                 (informers, fence) ->
                     extensions.createController(
                         choice,
@@ -96,6 +101,15 @@ final class ControllerManagerFactory {
       }
     }
     return controllers;
+  }
+
+  /// Whether a resource is built in, and disabled in all of its versions.
+  private boolean isDisabled(GroupVersionResource resource) {
+    ResourceCatalog current = catalog.get();
+    return current
+        .find(resource)
+        .filter(found -> current.enabled().equivalents(found).isEmpty())
+        .isPresent();
   }
 
   /// Returns each resource whose objects can be listed and watched, in the version that its group

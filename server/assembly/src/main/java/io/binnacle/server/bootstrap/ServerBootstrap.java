@@ -98,7 +98,7 @@ public final class ServerBootstrap {
       hooks.markFinished(PostStartHook.CLUSTER_AUTHENTICATION);
       reconciler.reconcile(new LegacyTokenTracking(runtime.clock()));
       hooks.markFinished(PostStartHook.LEGACY_TOKEN_TRACKING);
-      reconciler.reconcile(new BuiltInApiServices(api.builtIn()));
+      reconciler.reconcile(new BuiltInApiServices(api.builtIn().enabled()));
       hooks.markFinished(PostStartHook.LOCAL_REGISTRATION_COMPLETE);
       if (options.controllers().includes(ServerAddresses.READER)) {
         reconciler.reconcile(

@@ -1,6 +1,7 @@
 package io.binnacle.server.encryption;
 
 import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
+import io.binnacle.apis.KubernetesApi;
 import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.EncryptionConfiguration;
@@ -9,8 +10,6 @@ import io.binnacle.encryption.KeyService;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.encryption.StorageResources;
 import io.binnacle.files.FileWatcher;
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -66,7 +65,7 @@ public final class ConfiguredEncryption {
         open(
             options,
             new EncryptionFactory(
-                builtInResources(options.kubernetes().catalog()),
+                builtInResources(List.of(options.kubernetes())),
                 runtime.featureMetrics().encryption(),
                 runtime
                     .featureMetrics()
@@ -119,7 +118,7 @@ public final class ConfiguredEncryption {
       return () -> secrets;
     }
     if (encryption.configurationFile().isEmpty() && !Files.exists(own)) {
-      Encryption none = Encryption.none(builtInResources(options.kubernetes().catalog()));
+      Encryption none = Encryption.none(builtInResources(List.of(options.kubernetes())));
       return () -> none;
     }
     ConfiguredEncryption configured =
@@ -170,11 +169,11 @@ public final class ConfiguredEncryption {
         : SpiException.misconfigured(file + ": " + e.getMessage());
   }
 
-  /// The keys of built-in resources in the store.
-  static StorageResources builtInResources(ResourceCatalog builtIn) {
+  /// The keys of built-in resources in the store, including those of disabled ones.
+  static StorageResources builtInResources(List<KubernetesApi> apis) {
     Map<String, String> names = new HashMap<>();
-    for (ServedResource served : builtIn.allServed()) {
-      ResourceDefinition resource = served.definition();
+    for (ResourceDefinition resource :
+        apis.stream().flatMap(api -> api.completeCatalog().all().stream()).toList()) {
       // Events have two groups; the core one comes first, and its name counts.
       if (resource.isStored()) {
         names.putIfAbsent(resource.storagePath(), resource.address().qualifiedResource());

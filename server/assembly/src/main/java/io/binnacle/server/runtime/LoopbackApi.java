@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /// How a server and its plugins reach the server's own API. They can keep it from the start: until
 /// the store is open, reads and requests fail as unavailable, and watches wait. Thread-safe.
 ///
-/// @param builtIn the built-in resources, which never change
+/// @param builtIn the built-in resources, which never change, including the disabled ones
 /// @param catalog the current resources
 /// @param objects reads the watch cache
 /// @param client sends requests with the server's own permissions
@@ -51,5 +51,10 @@ public record LoopbackApi(
         catalog,
         objects,
         new LoopbackClient(objects, request -> pipeline.get().orElse(starting).apply(request)));
+  }
+
+  /// Returns the current resources that clients can use.
+  public ResourceCatalog enabledCatalog() {
+    return catalog.get().enabled();
   }
 }

@@ -1,6 +1,8 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -50,7 +52,8 @@ public final class OfflineStore implements AutoCloseable {
   private final Path directory;
   private final Metrics metrics = new Metrics();
   private final CachedObjectReader objects =
-      new CachedObjectReader(BuiltInApis::catalog, ServerTime.system());
+      new CachedObjectReader(
+          () -> BuiltInApis.of(KubernetesRelease.LATEST.defaults()).catalog(), ServerTime.system());
   private final AtomicReference<String> fatalError = new AtomicReference<>("");
   private final Optional<PeerNetwork> peers;
   private final StorageBackend storage;
@@ -115,6 +118,7 @@ public final class OfflineStore implements AutoCloseable {
   public static void deleteMarkers(Path dataDirectory) throws SpiException {
     NewlyEnforcedObjects.reset(dataDirectory);
     StoreOnlyData.unmark(dataDirectory);
+    VersionHint.update(dataDirectory, VersionRecord.UNRECORDED);
   }
 
   /// Restores the store from a snapshot.

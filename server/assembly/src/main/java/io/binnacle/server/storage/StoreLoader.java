@@ -53,6 +53,8 @@ public record StoreLoader(
     if (store.existed()) {
       StoreOnlyData.requireNotStoreOnly(storage.store(), options.dataDirectory());
     }
+    VersionCheck version = new VersionCheck(options, storage.store());
+    version.proposeIfNew();
     Set<ClusterDefault> defaults = EnumSet.of(ClusterDefault.CONTROLLERS);
     if (!options.ephemeral()) {
       defaults = StoreRetries.whileUnavailable(() -> readDefaults(storage.store()));
@@ -60,6 +62,7 @@ public record StoreLoader(
         defaults.add(ClusterDefault.NODE_AUTHORIZATION);
       }
     }
+    version.requireRecorded();
     StorageBackend forObjects = services.maintenance().storageForObjects();
     ObjectStore objects =
         new ObjectStore(

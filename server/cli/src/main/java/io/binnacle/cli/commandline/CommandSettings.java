@@ -61,6 +61,7 @@ record CommandSettings(Set<Setting<?>> listed) {
           Setting.STORE,
           Setting.PLUGINS_DIR,
           Setting.STORE_ONLY,
+          Setting.KUBERNETES_VERSION,
           Setting.ENCRYPTION_PROVIDER_CONFIG);
 
   /// For the command that builds the AOT cache, of which ephemeral servers have their own.

@@ -8,6 +8,7 @@ import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.cluster.join.JoinHandler;
 import io.binnacle.cluster.release.ThisRelease;
+import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
@@ -15,6 +16,7 @@ import io.binnacle.files.ReadAccess;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.NewlyEnforcedObjects;
 import io.binnacle.server.storage.OfflineStore;
+import io.binnacle.server.storage.VersionHint;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
@@ -129,6 +131,7 @@ public final class ClusterJoin {
     SharedPkiFiles.write(data.resolve("pki"), files);
     // The cluster already enforces the objects that this server receives.
     NewlyEnforcedObjects.skip(data);
+    VersionHint.update(data, VersionRecord.ofFeatures(responseBody.texts("features")));
     saveRecord(
         ObjectValue.builder()
             .put("cluster", entrance.cluster())

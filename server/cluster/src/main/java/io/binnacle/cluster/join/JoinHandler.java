@@ -3,6 +3,7 @@ package io.binnacle.cluster.join;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -289,6 +290,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
                 .put("members", addresses.build())
                 .put("files", files.build())
                 .put("storeOnly", storeOnly)
+                .put("features", TextLists.sorted(features.get()))
                 .build()));
   }
 

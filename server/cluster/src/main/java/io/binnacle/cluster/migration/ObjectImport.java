@@ -3,12 +3,15 @@ package io.binnacle.cluster.migration;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.KubernetesApi;
 import io.binnacle.apis.allocation.Allocation;
 import io.binnacle.apis.allocation.AllocationObjects;
 import io.binnacle.apis.allocation.ServiceAllocations;
 import io.binnacle.cluster.migration.UpstreamDecoder.BuiltInObject;
 import io.binnacle.cluster.release.ClusterDefault;
+import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -45,6 +48,7 @@ public final class ObjectImport {
   /// By it kube-apiservers agree on which of them compacts.
   private static final String COMPACTION_KEY = "compact_rev_key";
 
+  private final ResourceCatalog catalog;
   private final ValueEncryption encryption;
   private final ImportValidation validation;
   private final AllocationObjects allocationObjects;
@@ -86,10 +90,11 @@ public final class ObjectImport {
       List<Finding> findings,
       ClusterSettings settings) {}
 
-  private ObjectImport(ValueEncryption encryption, Clock clock, RandomGenerator random) {
-    ResourceCatalog catalog = BuiltInApis.catalog();
+  private ObjectImport(
+      KubernetesApi api, ValueEncryption encryption, Clock clock, RandomGenerator random) {
+    this.catalog = api.completeCatalog();
     this.encryption = encryption;
-    this.validation = new ImportValidation(BuiltInApis.defaults(), clock.instant(), random);
+    this.validation = new ImportValidation(api, clock.instant(), random);
     this.allocationObjects = new AllocationObjects(catalog, clock, random);
     for (ServedResource resource : catalog.allServed()) {
       if (resource.definition().isStored()) {
@@ -100,15 +105,18 @@ public final class ObjectImport {
 
   /// @param entries all keys of etcd
   /// @param revision etcd's, which entries get that are made here
+  /// @param release the version of the new cluster, by which objects are decoded
   /// @throws SpiException naming an object that cannot be decrypted and the key that it needs
   public static Result convert(
       List<Entry> entries,
       long revision,
+      KubernetesRelease release,
       ValueEncryption encryption,
       Clock clock,
       RandomGenerator random)
       throws SpiException {
-    return new ObjectImport(encryption, clock, random).convert(entries, revision);
+    return new ObjectImport(BuiltInApis.of(release.defaults()), encryption, clock, random)
+        .convert(entries, revision);
   }
 
   private Result convert(List<Entry> entries, long revision) throws SpiException {
@@ -131,6 +139,9 @@ public final class ObjectImport {
     addMissingAllocations(revision);
     Entry controllers = ClusterDefault.CONTROLLERS.entry(revision);
     converted.put(controllers.key(), controllers);
+    for (Entry entry : VersionRecord.entries(KubernetesRelease.of(catalog.features()), revision)) {
+      converted.put(entry.key(), entry);
+    }
     return new Result(
         List.copyOf(converted.values()),
         others,
@@ -149,7 +160,7 @@ public final class ObjectImport {
     Optional<ObjectValue> definition = find(definitions, entry);
     try {
       if (resource.isPresent()) {
-        addBuiltIn(entry, UpstreamDecoder.builtIn(decrypt(entry), resource.get()));
+        addBuiltIn(entry, UpstreamDecoder.builtIn(decrypt(entry), resource.get(), catalog));
       } else if (definition.isPresent()) {
         ObjectValue object = UpstreamDecoder.unstructured(decrypt(entry));
         validate(entry, () -> validation.ofCustom(definition.get(), object));

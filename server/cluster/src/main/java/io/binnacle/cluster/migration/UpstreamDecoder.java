@@ -7,7 +7,7 @@ import io.binnacle.apimachinery.codec.ProtobufMessage;
 import io.binnacle.apimachinery.codec.ProtobufReader;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
-import io.binnacle.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.Bytes;
@@ -48,7 +48,8 @@ final class UpstreamDecoder {
           "resource.k8s.io/v1beta2",
           "scheduling.k8s.io/v1beta1",
           "storage.k8s.io/v1alpha1",
-          "storage.k8s.io/v1beta1");
+          "storage.k8s.io/v1beta1",
+          "storagemigration.k8s.io/v1beta1");
 
   private UpstreamDecoder() {}
 
@@ -81,11 +82,12 @@ final class UpstreamDecoder {
   }
 
   /// @param resource any version of the resource at whose keys the value is
-  static BuiltInObject builtIn(Bytes value, ServedResource resource) throws MalformedException {
+  static BuiltInObject builtIn(Bytes value, ServedResource resource, ResourceCatalog catalog)
+      throws MalformedException {
     ServedResource version;
     ObjectValue document;
     if (value.startsWith(PROTOBUF)) {
-      version = version(protobufType(value), resource);
+      version = version(protobufType(value), resource, catalog);
       try {
         document = ProtobufReader.read(value.unsafeArray(), version.definition().schema());
       } catch (DateTimeException | ArithmeticException | IllegalArgumentException e) {
@@ -99,7 +101,8 @@ final class UpstreamDecoder {
       version =
           version(
               new Type(document.text("apiVersion").orElse(""), document.text("kind").orElse("")),
-              resource);
+              resource,
+              catalog);
     }
     try {
       NormalizedObject decoded =
@@ -130,11 +133,11 @@ final class UpstreamDecoder {
   }
 
   /// Returns the served version by which a stored one is read.
-  private static ServedResource version(Type stored, ServedResource resource)
-      throws MalformedException {
+  private static ServedResource version(
+      Type stored, ServedResource resource, ResourceCatalog catalog) throws MalformedException {
     boolean isEarlier =
         SAME_FIELDS.contains(stored.apiVersion()) || SAME_FIELDS.contains(stored.toString());
-    for (ServedResource served : BuiltInApis.catalog().equivalents(resource.definition())) {
+    for (ServedResource served : catalog.equivalents(resource.definition())) {
       GroupVersionKind kind = served.definition().kind();
       boolean fits =
           isEarlier

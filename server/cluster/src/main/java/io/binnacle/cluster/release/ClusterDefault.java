@@ -3,6 +3,7 @@ package io.binnacle.cluster.release;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ListOptions;
@@ -51,12 +52,20 @@ public enum ClusterDefault {
   /// @return whether the default is enabled, now or from before
   public boolean enableIfNew(Store store) throws StorageException {
     // Objects first: another server writes the record before its first object.
-    ListOptions first = new ListOptions(ReadOptions.latest(), 1, /* keysOnly= */ true);
-    if (!store.list(KeyRange.prefix(Bytes.utf8(StorageKeys.ROOT)), first).entries().isEmpty()) {
+    if (hasObjects(store)) {
       return isEnabled(store);
     }
     Change put = new Change.Put(Bytes.utf8(key), ENABLED, 0);
     var _ = store.commit(new Commit(List.of(), List.of(put), ReadOptions.latest().deadline()));
     return true;
+  }
+
+  Condition notEnabled() {
+    return Condition.absent(Bytes.utf8(key));
+  }
+
+  static boolean hasObjects(Store store) throws StorageException {
+    ListOptions first = new ListOptions(ReadOptions.latest(), 1, /* keysOnly= */ true);
+    return !store.list(KeyRange.prefix(Bytes.utf8(StorageKeys.ROOT)), first).entries().isEmpty();
   }
 }

@@ -21,7 +21,8 @@ import java.util.TreeMap;
 /// Thread-safe.
 ///
 /// With the record, nobody is asked again: a server can start while another one is down. It also
-/// keeps out releases that do not know the feature. It is never removed.
+/// keeps out releases that do not know the feature. It is never removed, except for the mark of a
+/// [VersionRecord].
 public final class ClusterFeatures {
   private static final String PREFIX = "/binnacle/features/";
   private static final int MAX_FEATURES = 1000;
@@ -81,8 +82,11 @@ public final class ClusterFeatures {
 
   /// Records that a feature is in use. The value tells which version began to use it.
   public void recordUse(Feature feature) throws StorageException {
-    Change put =
-        new Change.Put(Bytes.utf8(PREFIX + feature.id()), Bytes.utf8(ThisRelease.version()), 0);
+    Change put = new Change.Put(key(feature.id()), Bytes.utf8(ThisRelease.version()), 0);
     var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+  }
+
+  static Bytes key(String featureId) {
+    return Bytes.utf8(PREFIX + featureId);
   }
 }

@@ -17,6 +17,10 @@ public final class ThisRelease {
 
   public static Release get() {
     return new Release(
-        version(), Stream.of(Feature.values()).map(Feature::id).collect(Collectors.toSet()));
+        version(),
+        Stream.concat(
+                Stream.of(Feature.values()).map(Feature::id),
+                VersionRecord.knownFeatures().stream())
+            .collect(Collectors.toSet()));
   }
 }

@@ -3,8 +3,10 @@ package io.binnacle.cluster.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.migration.ObjectImport.Finding;
 import io.binnacle.cluster.migration.ObjectImport.Outcome;
+import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.StorageResources;
 import io.binnacle.encryption.ValueEncryption;
@@ -29,9 +31,15 @@ class ObjectImportTest {
   }
 
   private static ObjectImport.Result convert(Entry... entries) throws Exception {
+    return convert(KubernetesRelease.DEFAULT, entries);
+  }
+
+  private static ObjectImport.Result convert(KubernetesRelease release, Entry... entries)
+      throws Exception {
     return ObjectImport.convert(
         List.of(entries),
         9,
+        release,
         new ValueEncryption(Encryption.none(new StorageResources(Map.of()))),
         Clock.systemUTC(),
         new Random(1));
@@ -164,5 +172,12 @@ class ObjectImportTest {
 
     assertThat(ClusterSettings.of(ObjectValue.empty(), configMap))
         .isEqualTo(new ClusterSettings(List.of("10.0.0.0/16"), List.of("issuer"), List.of()));
+  }
+
+  @Test
+  void anImportRecordsTheVersionByWhichItDecodes() throws Exception {
+    assertThat(VersionRecord.findIn(convert(KubernetesRelease.of("1.37")).entries()))
+        .contains("1.37");
+    assertThat(VersionRecord.findIn(convert(KubernetesRelease.of("1.36")).entries())).isEmpty();
   }
 }

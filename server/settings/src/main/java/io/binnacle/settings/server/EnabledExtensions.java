@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /// The extensions that the configuration enables, with their sections.
 ///
@@ -30,6 +31,9 @@ public record EnabledExtensions(
     List<ExtensionChoice> unusedAdmission,
     List<ExtensionChoice> auditSinks) {
   public static final String MEMORY = "memory";
+
+  /// The stores that are empty if the data directory is.
+  public static final Set<String> LOCAL_STORES = Set.of(Setting.STORE.defaultValue(), "h2", MEMORY);
 
   /// The plugins that kube-apiserver enables by default, but `service-account`, which needs the
   /// controllers.

@@ -1,9 +1,5 @@
 package io.binnacle.settings.server;
 
-import io.binnacle.apimachinery.features.KubernetesRelease;
-import io.binnacle.apimachinery.features.KubernetesSelection;
-import io.binnacle.apis.BuiltInApis;
-import io.binnacle.apis.KubernetesApi;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.StartupManifests;
@@ -48,6 +44,7 @@ public final class ServerSettings {
       PluginRegistry plugins,
       StartupManifests manifests)
       throws SpiException {
+    ExpectedVersion.Choice kubernetes = ExpectedVersion.choose(configuration, manifests);
     return new ServerOptions(
         data,
         configuration.isTrue(Setting.EPHEMERAL),
@@ -73,16 +70,11 @@ public final class ServerSettings {
         configuration.path(Setting.TRACING_CONFIG_FILE),
         EtcdSettings.of(configuration),
         AuthorizerSettings.nodeAuthorization(configuration, peers.isPresent()),
-        manifests,
+        kubernetes.manifests(),
         ResourceSettings.of(configuration),
         TlsSettings.of(configuration),
-        kubernetes(configuration));
-  }
-
-  private static KubernetesApi kubernetes(Configuration configuration) throws SpiException {
-    KubernetesSelection selection = KubernetesSettings.of(configuration);
-    return BuiltInApis.of(
-        selection.resolve(selection.release().orElse(KubernetesRelease.DEFAULT), _ -> {}));
+        KubernetesSettings.of(configuration),
+        kubernetes.api());
   }
 
   /// Checks that the settings fit each other and this machine.
@@ -101,7 +93,7 @@ public final class ServerSettings {
     // Without manifests, startup need not wait here until another thread has loaded the kinds.
     return paths.isEmpty()
         ? StartupManifests.NONE
-        : StartupManifests.read(paths, kubernetes(configuration));
+        : ExpectedVersion.choose(configuration, StartupManifests.readUnchecked(paths)).manifests();
   }
 
   public static AdvertisedAddress advertisedAddress(Configuration configuration) {

@@ -177,7 +177,12 @@ final class DocumentParsers {
     return Parser.ofBytes(
             "imported-object",
             List.of(enveloped(pod, schema), JsonWriter.write(pod)),
-            input -> call("cluster.migration.UpstreamDecoder.builtIn", Bytes.wrap(input), pods))
+            input ->
+                call(
+                    "cluster.migration.UpstreamDecoder.builtIn",
+                    Bytes.wrap(input),
+                    pods,
+                    BuiltInApis.catalog()))
         .orFrom(choices -> JsonWriter.write(new Mutations(choices).of(pod, schema)));
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.data;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.OutputFile;
@@ -9,6 +10,7 @@ import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.migration.ObjectExport;
+import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotExport;
 import io.binnacle.etcd.snapshot.SnapshotWriter;
@@ -71,6 +73,17 @@ public final class ExportCommand {
                 + " objects, "
                 + (state.entries().size() - objects.size())
                 + " other keys");
+    VersionRecord.findIn(backup.entries())
+        .flatMap(KubernetesRelease::find)
+        .ifPresent(
+            release ->
+                output
+                    .messages(environment)
+                    .println(
+                        "note: use kube-apiserver "
+                            + release
+                            + " with this snapshot, or import it with --kubernetes-version "
+                            + release));
     return ExitStatus.CLEAN;
   }
 

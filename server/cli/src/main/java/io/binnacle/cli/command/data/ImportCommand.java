@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.data;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
 import io.binnacle.cli.command.Parameter;
@@ -20,6 +21,7 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.EncryptionSettings;
+import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
@@ -85,7 +87,9 @@ public final class ImportCommand implements Command {
       }
       EtcdSnapshot all = snapshot.state();
       Optional<ObjectImport.Result> objects =
-          isStoreOnly ? Optional.empty() : Optional.of(convertObjects(all, configuration));
+          isStoreOnly
+              ? Optional.empty()
+              : Optional.of(convertObjects(all, configuration, environment));
       EtcdSnapshot ofClients =
           objects
               .map(
@@ -117,8 +121,12 @@ public final class ImportCommand implements Command {
         isStoreOnly ? ImportedPki.readOfEtcd(directory) : ImportedPki.read(directory));
   }
 
-  private ObjectImport.Result convertObjects(EtcdSnapshot etcd, Configuration configuration)
+  private ObjectImport.Result convertObjects(
+      EtcdSnapshot etcd, Configuration configuration, CommandEnvironment environment)
       throws SpiException {
+    KubernetesRelease release =
+        KubernetesSettings.release(configuration, environment::warn)
+            .orElse(KubernetesRelease.DEFAULT);
     EncryptionOptions options = EncryptionSettings.of(configuration);
     if (options.encryptsSecrets() || options.keyProvider().isPresent()) {
       // Otherwise Secrets would be stored in plain text against the operator's wish.
@@ -130,7 +138,8 @@ public final class ImportCommand implements Command {
     try (OfflineEncryption encryption =
         OfflineEncryption.open(options.configurationFile(), clock)) {
       ObjectImport.Result result =
-          ObjectImport.convert(etcd.entries(), etcd.revision(), encryption.values(), clock, random);
+          ObjectImport.convert(
+              etcd.entries(), etcd.revision(), release, encryption.values(), clock, random);
       if (result.objects() == 0) {
         throw SpiException.misconfigured(
             "the snapshot has no Kubernetes objects below /registry/; use --store-only to import"

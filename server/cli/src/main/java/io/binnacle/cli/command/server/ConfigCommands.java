@@ -1,6 +1,7 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.datadirectory.DataDirectoryCheck;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -12,6 +13,7 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.SettingValue;
 import io.binnacle.settings.server.EnabledExtensions;
+import io.binnacle.settings.server.ExpectedVersion;
 import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.spi.SpiException;
@@ -91,6 +93,7 @@ public final class ConfigCommands {
               isMember ? Optional.of(ServerCommand.peerSettings(configuration)) : Optional.empty(),
               extensions,
               plugins);
+      checkKubernetes(configuration, options, environment);
       options.manifests().warnings().forEach(environment::warn);
       StartCheck.run(options, plugins).forEach(note -> environment.out().println("note: " + note));
       if (!options.manifests().isEmpty()) {
@@ -98,6 +101,19 @@ public final class ConfigCommands {
       }
       environment.out().println("the configuration is valid");
       return ExitStatus.CLEAN;
+    }
+  }
+
+  private static void checkKubernetes(
+      Configuration configuration, ServerOptions options, CommandEnvironment environment)
+      throws SpiException {
+    KubernetesRelease fitting = KubernetesRelease.of(options.kubernetes().features());
+    var _ = options.selection().resolve(fitting, environment::warn);
+    if (!fitting.equals(ExpectedVersion.of(configuration))) {
+      environment.warn(
+          "the server starts with these feature gates, APIs and manifests only if its store is of"
+              + " Kubernetes "
+              + fitting);
     }
   }
 

@@ -20,17 +20,12 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /// Loads `--manifests` into a temporary server, for the mistakes that show only in a cluster: a
 /// missing Namespace or CRD, or a rejection by admission. That server has no port, and none of the
 /// settings that would write to the user's files.
 final class ManifestDryRun {
-
-  /// The stores that are empty if the data directory is.
-  private static final Set<String> LOCAL_STORES =
-      Set.of(Setting.STORE.defaultValue(), "h2", EnabledExtensions.MEMORY);
 
   /// The settings that decide whether an object is accepted.
   private static final List<Setting<?>> KEPT =
@@ -47,7 +42,7 @@ final class ManifestDryRun {
   /// objects that a temporary server lacks.
   static boolean startsEmpty(Configuration configuration, ServerOptions options)
       throws StartException {
-    return LOCAL_STORES.contains(options.storage().name())
+    return EnabledExtensions.LOCAL_STORES.contains(options.storage().name())
         && !configuration.isSet(Setting.JOIN)
         && (configuration.isTrue(Setting.EPHEMERAL)
             || !DataDirectory.hasStore(options.dataDirectory()));
@@ -63,12 +58,13 @@ final class ManifestDryRun {
     EnabledExtensions extensions = EnabledExtensions.of(temporary);
     ServerOptions dryRun =
         ServerSettings.of(
-            temporary,
-            MemoryDirectory.create(),
-            Optional.empty(),
-            extensions,
-            plugins,
-            options.manifests());
+                temporary,
+                MemoryDirectory.create(),
+                Optional.empty(),
+                extensions,
+                plugins,
+                options.manifests())
+            .withKubernetes(options.kubernetes());
     try {
       BinnacleServer.start(dryRun, plugins, ServerEnvironment.ofProcess().withoutListening())
           .close();
@@ -85,6 +81,7 @@ final class ManifestDryRun {
         .filter(configuration::isSet)
         .forEach(setting -> flags.put(setting, configuration.text(setting)));
     flags.put(Setting.EPHEMERAL, "true");
+    flags.put(Setting.KUBERNETES_VERSION, options.kubernetes().features().version().majorMinor());
     if (options.controllers().includes(ControllerOptions.SERVICE_ACCOUNTS)) {
       flags.put(Setting.CONTROLLERS, ControllerOptions.SERVICE_ACCOUNTS);
     }

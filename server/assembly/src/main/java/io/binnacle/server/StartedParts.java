@@ -1,0 +1,26 @@
+package io.binnacle.server;
+
+import io.binnacle.options.ServerOptions;
+import io.binnacle.server.lifecycle.ServerLifecycle;
+import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.server.runtime.ServerRuntime;
+import io.binnacle.server.storage.OpenStore;
+import io.binnacle.server.storage.StorageComponents;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The parts that one [Startup] has wired, for one Kubernetes version. Thread-safe.
+///
+/// @param openStore returns empty until the objects are loaded
+record StartedParts(
+    ServerOptions options,
+    ServerRuntime runtime,
+    ServerKeys keys,
+    StorageComponents store,
+    Frontend frontend,
+    Supplier<Optional<OpenStore>> openStore) {
+
+  ServerLifecycle lifecycle() {
+    return runtime.lifecycle();
+  }
+}

@@ -1,0 +1,84 @@
+package io.binnacle.server.storage;
+
+import io.binnacle.apimachinery.features.ChangedFeatures;
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.cluster.maintenance.StoreRetries;
+import io.binnacle.cluster.release.VersionRecord;
+import io.binnacle.options.ServerOptions;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.storage.Store;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gives a new store the specified Kubernetes version, and makes a server follow the version of its
+/// store. Both steps wait for a quorum.
+record VersionCheck(ServerOptions options, Store store) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(VersionCheck.class);
+
+  /// Must precede every other write that makes the store that of a Kubernetes cluster.
+  void proposeIfNew() throws SpiException, InterruptedException {
+    KubernetesRelease wanted = options.selection().release().orElse(KubernetesRelease.DEFAULT);
+    boolean needsNothing = wanted.equals(VersionRecord.UNRECORDED) && wanted.equals(wired());
+    if (needsNothing || !StoreRetries.whileUnavailable(() -> VersionRecord.isUndecided(store))) {
+      return;
+    }
+    if (!wanted.equals(wired())) {
+      // Settings that do not fit the version must fail while another one can still be chosen.
+      var _ = options.forRelease(wanted);
+    }
+    var _ =
+        StoreRetries.whileUnavailable(
+            () -> {
+              VersionRecord.propose(store, wanted);
+              return wanted;
+            });
+  }
+
+  /// Must precede the first use of an object.
+  ///
+  /// @throws VersionMismatchException if the server is wired for another version than the store's
+  void requireRecorded() throws SpiException, InterruptedException {
+    KubernetesRelease recorded =
+        VersionRecord.releaseOf(StoreRetries.whileUnavailable(() -> VersionRecord.read(store)));
+    if (!options.ephemeral()) {
+      VersionHint.update(options.dataDirectory(), recorded);
+    }
+    if (!recorded.equals(wired())) {
+      throw new VersionMismatchException(recorded);
+    }
+    log(recorded);
+  }
+
+  private KubernetesRelease wired() {
+    return KubernetesRelease.of(options.kubernetes().features());
+  }
+
+  private void log(KubernetesRelease recorded) throws SpiException {
+    Optional<KubernetesRelease> specified = options.selection().release();
+    if (specified.isPresent() && !specified.get().equals(recorded)) {
+      LOG.atWarn()
+          .addKeyValue("specified", specified.get())
+          .addKeyValue("served", recorded)
+          .log("--kubernetes-version is ignored: it only sets the version of a new cluster");
+    }
+    // Until now, these warnings could have been about the wrong version.
+    var _ =
+        options
+            .selection()
+            .resolve(
+                recorded,
+                warning ->
+                    LOG.atWarn()
+                        .addKeyValue("warning", warning)
+                        .log("feature gates and APIs set with a warning"));
+    KubernetesFeatures features = options.kubernetes().features();
+    LOG.atInfo()
+        .addKeyValue("version", features.version().gitVersion())
+        .addKeyValue("featureGates", String.join(",", ChangedFeatures.gates(features)))
+        .addKeyValue("disabledApis", String.join(",", ChangedFeatures.disabledApis(features)))
+        .log("serving Kubernetes");
+  }
+}

@@ -1,0 +1,47 @@
+package io.binnacle.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class StoreVersionTest {
+  @TempDir private Path scratch;
+
+  private static String minorVersion(ServerHere server) throws Exception {
+    return server.admin().get("/version").object().text("minor").orElseThrow();
+  }
+
+  @Test
+  void aRestoredClusterHasTheVersionOfItsBackup() throws Exception {
+    Path original = scratch.resolve("original");
+    Path restored = scratch.resolve("restored");
+    String backup = scratch.resolve("backup").toString();
+    try (ServerHere server = ServerHere.start(original, "--kubernetes-version", "1.37")) {
+      assertThat(minorVersion(server)).isEqualTo("37");
+      ServerHere.run("backup", backup, "--data-dir", original.toString());
+    }
+    ServerHere.run("restore", backup, "--data-dir", restored.toString());
+
+    try (ServerHere server = ServerHere.start(restored, "--kubernetes-version", "1.36")) {
+      assertThat(minorVersion(server)).isEqualTo("37");
+    }
+    assertThat(restored.resolve("kubernetes-version")).hasContent("1.37\n");
+  }
+
+  @Test
+  void neitherTheFlagNorAStaleHintChangesAnExistingCluster() throws Exception {
+    Path hint = scratch.resolve("kubernetes-version");
+    ServerHere.start(scratch, "--store", "h2").close();
+    Files.writeString(hint, "1.37\n");
+
+    try (ServerHere server = ServerHere.start(scratch, "--kubernetes-version", "1.37")) {
+      assertThat(minorVersion(server)).isEqualTo("36");
+    }
+    assertThat(hint).doesNotExist();
+  }
+}

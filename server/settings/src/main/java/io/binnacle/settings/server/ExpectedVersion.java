@@ -1,0 +1,82 @@
+package io.binnacle.settings.server;
+
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.KubernetesSelection;
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.KubernetesApi;
+import io.binnacle.cluster.release.VersionRecord;
+import io.binnacle.manifests.StartupManifests;
+import io.binnacle.server.storage.OfflineStore;
+import io.binnacle.server.storage.VersionHint;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Path;
+
+/// Predicts the Kubernetes version of a server's store, which decides what is served, but opens
+/// only after the server is wired. A server whose prediction was wrong wires itself again.
+public final class ExpectedVersion {
+
+  private ExpectedVersion() {}
+
+  /// An API, and manifests that were checked against it.
+  record Choice(KubernetesApi api, StartupManifests manifests) {}
+
+  /// Whether the server is certain to start with an empty store.
+  private static boolean startsEmpty(Configuration configuration) throws SpiException {
+    return EnabledExtensions.LOCAL_STORES.contains(configuration.text(Setting.STORE))
+        && !configuration.isSet(Setting.JOIN)
+        && (configuration.isTrue(Setting.EPHEMERAL) || isUnused(configuration.dataDirectory()));
+  }
+
+  private static boolean isUnused(Path data) throws SpiException {
+    return !OfflineStore.exists(data) && VersionHint.read(data).isEmpty();
+  }
+
+  /// Returns the version that the store most likely has, or will get.
+  public static KubernetesRelease of(Configuration configuration) throws SpiException {
+    KubernetesRelease ofNewStore =
+        KubernetesSettings.of(configuration).release().orElse(KubernetesRelease.DEFAULT);
+    if (configuration.isTrue(Setting.EPHEMERAL) || startsEmpty(configuration)) {
+      return ofNewStore;
+    }
+    Path data = configuration.dataDirectory();
+    boolean hasCluster = configuration.isSet(Setting.JOIN) || OfflineStore.exists(data);
+    return VersionHint.read(data).orElse(hasCluster ? VersionRecord.UNRECORDED : ofNewStore);
+  }
+
+  /// Returns the API of the expected version. If the gates, APIs or manifests fit only another
+  /// version, which the store may have after all, returns the API of that one.
+  ///
+  /// @throws SpiException why they do not fit the expected version
+  static Choice choose(Configuration configuration, StartupManifests manifests)
+      throws SpiException {
+    KubernetesSelection selection = KubernetesSettings.of(configuration);
+    KubernetesRelease expected = of(configuration);
+    try {
+      return choice(selection, expected, manifests);
+    } catch (SpiException misfit) {
+      if (startsEmpty(configuration)) {
+        throw misfit;
+      }
+      for (KubernetesRelease other : KubernetesRelease.ALL.reversed()) {
+        try {
+          if (!other.equals(expected)) {
+            return choice(selection, other, manifests);
+          }
+        } catch (SpiException alsoMisfit) {
+          misfit.addSuppressed(alsoMisfit);
+        }
+      }
+      throw misfit;
+    }
+  }
+
+  private static Choice choice(
+      KubernetesSelection selection, KubernetesRelease release, StartupManifests manifests)
+      throws SpiException {
+    // The server logs the warnings when it knows the version.
+    KubernetesApi api = BuiltInApis.of(selection.resolve(release, _ -> {}));
+    return new Choice(api, manifests.checkedFor(api));
+  }
+}
