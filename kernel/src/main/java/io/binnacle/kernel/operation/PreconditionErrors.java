@@ -8,6 +8,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// The errors for failed preconditions, as upstream's store words them.
 public final class PreconditionErrors {
@@ -31,15 +32,21 @@ public final class PreconditionErrors {
   /// checks these separately, with other messages than for other kinds.
   ///
   /// @throws ApiException 409 when the object has another uid or resourceVersion than required
+  ///
+  /// @param wording changes the message for a kind that words it differently
   public static void throwIfUnmet(
-      ObjectValue object, GroupVersionResource resource, DeleteOptions options) {
-    throwIfDifferent(object, resource, "UID", options.uid(), Metadata.uid(object));
+      ObjectValue object,
+      GroupVersionResource resource,
+      DeleteOptions options,
+      UnaryOperator<String> wording) {
+    throwIfDifferent(object, resource, "UID", options.uid(), Metadata.uid(object), wording);
     throwIfDifferent(
         object,
         resource,
         "ResourceVersion",
         options.resourceVersion(),
-        Metadata.text(object, "resourceVersion"));
+        Metadata.text(object, "resourceVersion"),
+        wording);
   }
 
   private static void throwIfDifferent(
@@ -47,10 +54,11 @@ public final class PreconditionErrors {
       GroupVersionResource resource,
       String what,
       Optional<String> expected,
-      String actual) {
+      String actual,
+      UnaryOperator<String> wording) {
     if (expected.isPresent() && !expected.get().equals(actual)) {
       throw ApiErrors.conflict(
-          resource, Metadata.name(object), difference(what, expected.get(), actual));
+          resource, Metadata.name(object), wording.apply(difference(what, expected.get(), actual)));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.cel;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -11,7 +12,11 @@ import java.util.Map;
 /// @param hasPatchTypes whether expressions can create patches, by types such as `JSONPatch`
 /// @param variables the fields of the variable `variables`
 public record AdmissionVariables(
-    boolean hasParams, boolean hasAuthorizer, boolean hasPatchTypes, PolicyVariables variables) {
+    KubernetesVersion version,
+    boolean hasParams,
+    boolean hasAuthorizer,
+    boolean hasPatchTypes,
+    PolicyVariables variables) {
   private static final DeclaredType STRING_LIST =
       DeclaredType.ListType.unlimited(ScalarTypes.STRING);
   private static final DeclaredType STRING_MAP =
@@ -35,15 +40,16 @@ public record AdmissionVariables(
   }
 
   /// Returns the variables of the `matchConditions` of a webhook.
-  public static AdmissionVariables ofWebhook() {
-    return ofPolicy(/* hasParams= */ false);
+  public static AdmissionVariables ofWebhook(KubernetesVersion version) {
+    return ofPolicy(version, /* hasParams= */ false);
   }
 
   /// Returns the variables of the `matchConditions` of a policy, which cannot use `variables`.
   ///
   /// @param hasParams whether the policy has a `paramKind`
-  public static AdmissionVariables ofPolicy(boolean hasParams) {
+  public static AdmissionVariables ofPolicy(KubernetesVersion version, boolean hasParams) {
     return new AdmissionVariables(
+        version,
         hasParams,
         /* hasAuthorizer= */ true,
         /* hasPatchTypes= */ false,
@@ -52,17 +58,19 @@ public record AdmissionVariables(
 
   /// Returns these variables with those that the policy defines.
   public AdmissionVariables with(PolicyVariables defined) {
-    return new AdmissionVariables(hasParams, hasAuthorizer, hasPatchTypes, defined);
+    return new AdmissionVariables(version, hasParams, hasAuthorizer, hasPatchTypes, defined);
   }
 
   /// Returns these variables for an expression that creates a patch.
   public AdmissionVariables forPatches() {
-    return new AdmissionVariables(hasParams, hasAuthorizer, /* hasPatchTypes= */ true, variables);
+    return new AdmissionVariables(
+        version, hasParams, hasAuthorizer, /* hasPatchTypes= */ true, variables);
   }
 
   /// Returns these variables without `authorizer`.
   public AdmissionVariables withoutAuthorizer() {
-    return new AdmissionVariables(hasParams, /* hasAuthorizer= */ false, hasPatchTypes, variables);
+    return new AdmissionVariables(
+        version, hasParams, /* hasAuthorizer= */ false, hasPatchTypes, variables);
   }
 
   /// Returns the environment to compile expressions in.
@@ -73,7 +81,9 @@ public record AdmissionVariables(
           "authorizer.requestResource", simpleType("kubernetes.authorization.ResourceCheck"));
     }
     return Environment.of(
-        declarations, hasPatchTypes ? Environment.Extra.PATCH_TYPES : Environment.Extra.NONE);
+        version,
+        declarations,
+        hasPatchTypes ? Environment.Extra.PATCH_TYPES : Environment.Extra.NONE);
   }
 
   /// Returns the environment to check expressions in for objects of one kind. Like upstream's, it
@@ -82,7 +92,7 @@ public record AdmissionVariables(
   /// @param object the type of `object` and `oldObject`
   /// @param params the type of `params`
   public Environment typedEnvironment(DeclaredType object, DeclaredType params) {
-    return Environment.of(declarations(object, params), Environment.Extra.NONE);
+    return Environment.of(version, declarations(object, params), Environment.Extra.NONE);
   }
 
   private Map<String, DeclaredType> declarations(DeclaredType object, DeclaredType params) {

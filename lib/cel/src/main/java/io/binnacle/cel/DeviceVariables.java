@@ -1,5 +1,6 @@
 package io.binnacle.cel;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.Map;
 
 /// Creates the CEL environment for selectors of devices in dynamic resource allocation. Their
@@ -37,7 +38,7 @@ public final class DeviceVariables {
     return new DeclaredType.MapType(DOMAIN, inner, MAX_ATTRIBUTES);
   }
 
-  public static Environment environment() {
-    return Environment.of(Map.of("device", DEVICE), Environment.Extra.BIND_MACRO);
+  public static Environment environment(KubernetesVersion version) {
+    return Environment.of(version, Map.of("device", DEVICE), Environment.Extra.BIND_MACRO);
   }
 }

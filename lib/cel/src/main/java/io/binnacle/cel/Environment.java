@@ -25,38 +25,36 @@ import dev.cel.parser.CelMacro;
 import dev.cel.parser.CelParser;
 import dev.cel.parser.CelParserFactory;
 import io.binnacle.cel.value.EscapedName;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /// Declares the variables, types and functions that expressions can use, and compiles expressions.
 /// Immutable.
 public final class Environment {
-  private static final CelOptions OPTIONS =
-      CelOptions.current()
-          .enableReservedIds(true)
-          .enableOptionalSyntax(true)
-          .enableQuotedIdentifierSyntax(false)
-          .build();
+  private static final Map<Syntax, CelParser> PARSERS = new ConcurrentHashMap<>();
 
   /// The types that expressions can name, as in `type(self) == int`, by their names.
   static final Map<String, CelType> TYPES = typesByName();
 
-  private static final CelParser PARSER = parser(Macros.ALL);
-  private static final CelParser PARSER_WITH_BIND =
-      parser(Stream.concat(Macros.ALL.stream(), Stream.of(Macros.BIND)).toList());
-
+  private final KubernetesVersion version;
+  private final Syntax syntax;
   private final Map<String, DeclaredType> variables;
   private final Extra extra;
   private final Map<String, CelType> objectTypes = new HashMap<>();
   private final List<CelVarDecl> declarations = new ArrayList<>();
 
-  private Environment(Map<String, DeclaredType> variables, Extra extra) {
+  private Environment(KubernetesVersion version, Map<String, DeclaredType> variables, Extra extra) {
+    this.version = version;
+    this.syntax = new Syntax(version.isAtLeast(1, 37), extra == Extra.BIND_MACRO);
     this.variables = variables;
     this.extra = extra;
     TYPES.forEach(
@@ -67,24 +65,39 @@ public final class Environment {
             declarations.add(CelVarDecl.newVarDeclaration(name, toCelType(type, objectTypes))));
   }
 
-  private static CelParser parser(List<CelMacro> macros) {
-    return CelParserFactory.standardCelParserBuilder()
-        .setOptions(OPTIONS)
-        .setStandardMacros(List.of())
-        .addMacros(macros)
-        .build();
+  /// @param hasQuotedFields whether the name of a field can be in backticks
+  /// @param hasBind whether there is the macro `cel.bind`
+  private record Syntax(boolean hasQuotedFields, boolean hasBind) {
+    CelOptions options() {
+      return CelOptions.current()
+          .enableReservedIds(true)
+          .enableOptionalSyntax(true)
+          .enableQuotedIdentifierSyntax(hasQuotedFields)
+          .build();
+    }
+
+    CelParser parser() {
+      return CelParserFactory.standardCelParserBuilder()
+          .setOptions(options())
+          .setStandardMacros(List.of())
+          .addMacros(Macros.ALL)
+          .addMacros(hasBind ? List.of(Macros.BIND) : List.<CelMacro>of())
+          .build();
+    }
   }
 
   /// Makes a type checker for one expression. It declares only the functions that the expression
   /// calls, since a checker goes through all of its functions each time.
-  private CelChecker checker(String text, CelAbstractSyntaxTree tree) {
+  private CelChecker checker(String text, CelAbstractSyntaxTree tree, Predicate<String> isStored) {
+    FunctionTable functions = FunctionTable.of(version);
+    Set<String> called = new HashSet<>(ExpressionTrees.calledFunctions(tree.getExpr()));
+    called.removeIf(name -> functions.isIntroduced(name) && !isStored.test(text));
     boolean hasPatchTypes = extra == Extra.PATCH_TYPES;
     Set<String> identifiers = hasPatchTypes ? MutationTypes.identifiers(text) : Set.of();
     return CelCompilerFactory.standardCelCheckerBuilder()
-        .setOptions(OPTIONS)
+        .setOptions(syntax.options())
         .setStandardEnvironmentEnabled(false)
-        .addFunctionDeclarations(
-            FunctionTable.declarations(ExpressionTrees.calledFunctions(tree.getExpr())))
+        .addFunctionDeclarations(functions.declarations(called))
         .addFunctionDeclarations(hasPatchTypes ? FunctionTable.FOR_PATCHES : List.of())
         .addVarDeclarations(declarations)
         .setTypeProvider(new ObjectTypes(objectTypes, identifiers))
@@ -121,13 +134,22 @@ public final class Environment {
   }
 
   /// Makes an environment with these variables. Each object type in their types must have a name.
-  public static Environment of(Map<String, DeclaredType> variables, Extra extra) {
-    return new Environment(Map.copyOf(variables), extra);
+  public static Environment of(
+      KubernetesVersion version, Map<String, DeclaredType> variables, Extra extra) {
+    return new Environment(version, Map.copyOf(variables), extra);
   }
 
-  /// Compiles an expression.
+  /// Compiles an expression that is stored or configured. It can call all functions.
   public Compilation compile(String text) {
-    CelParser parser = extra == Extra.BIND_MACRO ? PARSER_WITH_BIND : PARSER;
+    return compileSubmitted(text, _ -> true);
+  }
+
+  /// Compiles an expression that a client writes. Unless the object already has it, it cannot call
+  /// the functions that this Kubernetes version introduces, so that it survives a rollback.
+  ///
+  /// @param isStored whether the stored object has an expression
+  public Compilation compileSubmitted(String text, Predicate<String> isStored) {
+    CelParser parser = PARSERS.computeIfAbsent(syntax, Syntax::parser);
     CelValidationResult parsed = parser.parse(text, "<input>");
     if (parsed.hasError()) {
       return refused(text, CelGoMessages.syntaxErrors(text, parsed.getErrors()));
@@ -138,14 +160,14 @@ public final class Environment {
       if (!errors.isEmpty()) {
         return refused(text, errors);
       }
-      CelValidationResult checked = checker(text, raw).check(raw);
+      CelValidationResult checked = checker(text, raw, isStored).check(raw);
       if (checked.hasError()) {
         return refused(text, CelGoMessages.typeErrors(checked.getErrors(), raw));
       }
       CelAbstractSyntaxTree tree = checked.getAst();
       errors = LiteralChecks.errors(tree);
       return errors.isEmpty()
-          ? new Compilation.Compiled(new Program(tree, variables))
+          ? new Compilation.Compiled(new Program(version, tree, variables))
           : refused(text, errors);
     } catch (CelValidationException impossible) {
       throw new IllegalStateException("no errors, but no syntax tree either", impossible);

@@ -5,6 +5,7 @@ import static io.binnacle.cel.ExpressionCostEstimator.total;
 
 import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +14,11 @@ import java.util.Optional;
 ///
 /// @param operands the receiver, if there is one, and then the arguments
 record EstimatedCall(
-    String function, String overload, List<Estimate> operands, SizeEstimates sizes) {
+    KubernetesVersion version,
+    String function,
+    String overload,
+    List<Estimate> operands,
+    SizeEstimates sizes) {
   private static final double PER_CHARACTER = 0.1;
   private static final double PER_REGEX_CHARACTER = 0.25;
 
@@ -62,6 +67,8 @@ record EstimatedCall(
       case "containsCIDR" -> containsIpCost().plus(read(IP_ADDRESS)).plus(1);
       case "in_list" -> max(1).scaledBy(1);
       case "scan" -> itemType().map(type -> max(0).times(itemCost(type))).orElse(read(max(0)));
+      case "list_includes_dyn_dyn" ->
+          max(0).times(itemType().map(this::itemCost).orElse(CostOrLength.ONE));
       case "list_sets_contains_list", "list_sets_intersects_list" ->
           max(0).times(max(1)).scaledBy(1).plus(1);
       case "list_sets_equivalent_list" -> max(0).times(max(1)).scaledBy(2).plus(1);
@@ -117,6 +124,7 @@ record EstimatedCall(
       case "lowerAscii", "upperAscii", "substring", "trim", "url", "jsonpatch.escapeKey" -> "copy";
       case "cidr", "isCIDR", "isIP", "quantity", "isQuantity", "semver", "isSemver" -> "parse";
       case "ip" -> overload.equals("cidr_ip") ? overload : "parse";
+      case "matches" -> version.isAtLeast(1, 37) ? "matches_string" : overload;
       case "find", "findAll" -> "find";
       case "sort", "@sortByAssociatedKeys" -> "sort";
       case "dyn",

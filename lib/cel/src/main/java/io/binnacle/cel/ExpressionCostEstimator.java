@@ -8,6 +8,7 @@ import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
 import io.binnacle.cel.Shape.Contents;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,19 +21,25 @@ import java.util.stream.Stream;
 ///
 /// @param scope the variables that the enclosing macros declare
 record ExpressionCostEstimator(
-    CelAbstractSyntaxTree tree, SizeEstimates sizes, Map<String, Shape> scope) {
+    KubernetesVersion version,
+    CelAbstractSyntaxTree tree,
+    SizeEstimates sizes,
+    Map<String, Shape> scope) {
   static final long NEW_LIST = 10;
   private static final long NEW_MAP = 30;
   private static final long NEW_OBJECT = 40;
 
-  static CostOrLength highestCost(CelAbstractSyntaxTree tree, SizeEstimates sizes) {
-    return new ExpressionCostEstimator(tree, sizes, Map.of()).estimate(tree.getExpr()).cost();
+  static CostOrLength highestCost(
+      KubernetesVersion version, CelAbstractSyntaxTree tree, SizeEstimates sizes) {
+    return new ExpressionCostEstimator(version, tree, sizes, Map.of())
+        .estimate(tree.getExpr())
+        .cost();
   }
 
   private ExpressionCostEstimator with(String variable, Shape shape) {
     Map<String, Shape> inner = new HashMap<>(scope);
     inner.put(variable, shape);
-    return new ExpressionCostEstimator(tree, sizes, inner);
+    return new ExpressionCostEstimator(version, tree, sizes, inner);
   }
 
   private List<Estimate> estimate(Stream<CelExpr> expressions) {
@@ -105,7 +112,9 @@ record ExpressionCostEstimator(
         tree.getReference(e.id()).stream()
             .map(CelReference::overloadIds)
             .flatMap(List::stream)
-            .map(overload -> new EstimatedCall(e.call().function(), overload, operands, sizes))
+            .map(
+                overload ->
+                    new EstimatedCall(version, e.call().function(), overload, operands, sizes))
             .toList();
     return result(
         e,

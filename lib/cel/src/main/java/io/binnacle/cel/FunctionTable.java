@@ -4,14 +4,21 @@ import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
+import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.cel.library.Functions;
+import io.binnacle.cel.library.Implementation;
 import io.binnacle.cel.step.Overload;
 import io.binnacle.cel.step.ParameterType;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,9 +26,10 @@ import java.util.stream.Stream;
 /// [KubernetesFunctions]. In a table, a line has the name of a function, and the indented lines
 /// below it have its overloads: the id, the types of the arguments in parentheses, and the type of
 /// the result. A dot before the id marks a member function, whose receiver is the first argument.
+/// An overload can end with a [VersionRange]. Immutable and thread-safe.
 final class FunctionTable {
-  private static final Map<String, List<CelFunctionDecl>> BY_LAST_NAME =
-      read().stream().collect(Collectors.groupingBy(f -> lastSegment(f.name())));
+  private static final Map<KubernetesVersion, FunctionTable> BY_VERSION = new ConcurrentHashMap<>();
+  private static final Pattern RANGE = Pattern.compile(" (since|until)=\\S+");
 
   /// The functions that only expressions for patches can call.
   static final List<CelFunctionDecl> FOR_PATCHES =
@@ -31,24 +39,52 @@ final class FunctionTable {
               CelOverloadDecl.newGlobalOverload(
                   "string_jsonpatch_escapeKey_string", SimpleType.STRING, SimpleType.STRING)));
 
-  /// The overloads that the evaluator implements, by the names of their functions.
-  private static final Map<String, List<Overload>> IMPLEMENTED_OVERLOADS =
-      Stream.concat(BY_LAST_NAME.values().stream().flatMap(List::stream), FOR_PATCHES.stream())
-          .collect(Collectors.toMap(CelFunctionDecl::name, FunctionTable::implementedOverloads));
+  private final Map<String, Implementation> implementations;
+  private final Map<String, List<CelFunctionDecl>> byLastName;
 
-  private FunctionTable() {}
+  /// The overloads that the evaluator implements, by the names of their functions.
+  private final Map<String, List<Overload>> implementedOverloads;
+
+  /// The last names of the functions that this version introduces.
+  private final Set<String> introduced = new HashSet<>();
+
+  private FunctionTable(KubernetesVersion version) {
+    implementations = Functions.of(version);
+    List<CelFunctionDecl> functions = read(version);
+    byLastName = functions.stream().collect(Collectors.groupingBy(f -> lastSegment(f.name())));
+    implementedOverloads =
+        Stream.concat(functions.stream(), FOR_PATCHES.stream())
+            .collect(Collectors.toMap(CelFunctionDecl::name, this::implementedOverloads));
+  }
+
+  static FunctionTable of(KubernetesVersion version) {
+    return BY_VERSION.computeIfAbsent(version, FunctionTable::new);
+  }
+
+  /// Returns whether the previous Kubernetes version lacks a function.
+  boolean isIntroduced(String lastName) {
+    return introduced.contains(lastName);
+  }
+
+  /// Returns an implementation; empty if there is none.
+  ///
+  /// @param name the id of an overload, or the name of a function that has one implementation for
+  ///   all of its overloads
+  Optional<Implementation> implementation(String name) {
+    return Optional.ofNullable(implementations.get(name));
+  }
 
   /// Returns the overloads of a function that the evaluator implements, in the order in which it
   /// tries them.
-  static List<Overload> implementedOverloads(String function) {
-    return IMPLEMENTED_OVERLOADS.getOrDefault(function, List.of());
+  List<Overload> implementedOverloads(String function) {
+    return implementedOverloads.getOrDefault(function, List.of());
   }
 
-  private static List<Overload> implementedOverloads(CelFunctionDecl function) {
+  private List<Overload> implementedOverloads(CelFunctionDecl function) {
     return function.overloads().stream()
         .flatMap(
             declared ->
-                Functions.find(declared.overloadId()).stream()
+                implementation(declared.overloadId()).stream()
                     .map(
                         implementation ->
                             new Overload(
@@ -70,9 +106,9 @@ final class FunctionTable {
   }
 
   /// Returns the declarations of the functions whose names end in one of these.
-  static List<CelFunctionDecl> declarations(Set<String> lastNames) {
+  List<CelFunctionDecl> declarations(Set<String> lastNames) {
     return lastNames.stream()
-        .flatMap(name -> BY_LAST_NAME.getOrDefault(name, List.of()).stream())
+        .flatMap(name -> byLastName.getOrDefault(name, List.of()).stream())
         .toList();
   }
 
@@ -82,15 +118,17 @@ final class FunctionTable {
     return Character.isLetter(name.charAt(0)) ? name.substring(name.lastIndexOf('.') + 1) : name;
   }
 
-  private static List<CelFunctionDecl> read() {
+  private List<CelFunctionDecl> read(KubernetesVersion version) {
+    KubernetesVersion previous = new KubernetesVersion(version.major(), version.minor() - 1, 0);
     Map<String, List<CelOverloadDecl>> functions = new LinkedHashMap<>();
-    for (String table : List.of(StandardFunctions.TABLE, KubernetesFunctions.TABLE)) {
-      List<CelOverloadDecl> overloads = new ArrayList<>();
-      for (String line : table.lines().toList()) {
-        if (line.startsWith(" ")) {
-          overloads.add(overload(line.strip()));
-        } else {
-          overloads = functions.computeIfAbsent(line, name -> new ArrayList<>());
+    String function = "";
+    for (String line : (StandardFunctions.TABLE + KubernetesFunctions.TABLE).lines().toList()) {
+      if (!line.startsWith(" ")) {
+        function = line;
+      } else if (VersionRange.includes(line, version)) {
+        functions.computeIfAbsent(function, _ -> new ArrayList<>()).add(overload(line.strip()));
+        if (!VersionRange.includes(line, previous)) {
+          introduced.add(lastSegment(function));
         }
       }
     }
@@ -104,7 +142,7 @@ final class FunctionTable {
     int end = closingParenthesis(line, id.length() + 1);
     List<CelType> arguments =
         TypeText.split(line.substring(id.length() + 2, end)).stream().map(TypeText::parse).toList();
-    CelType result = TypeText.parse(line.substring(end + 1).strip());
+    CelType result = TypeText.parse(RANGE.matcher(line.substring(end + 1)).replaceAll("").strip());
     return id.startsWith(".")
         ? CelOverloadDecl.newMemberOverload(id.substring(1), result, arguments)
         : CelOverloadDecl.newGlobalOverload(id, result, arguments);

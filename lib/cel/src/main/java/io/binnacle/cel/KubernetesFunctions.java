@@ -1,6 +1,6 @@
 package io.binnacle.cel;
 
-/// The functions of the CEL libraries of Kubernetes 1.36, in the format of [FunctionTable].
+/// The functions of the CEL libraries of Kubernetes, in the format of [FunctionTable].
 final class KubernetesFunctions {
   static final String TABLE =
       """
@@ -105,6 +105,8 @@ final class KubernetesFunctions {
         .url_get_scheme (kubernetes.URL) string
       group
         .authorizer_group (kubernetes.authorization.Authorizer, string) kubernetes.authorization.GroupCheck
+      includes
+        .list_includes_dyn_dyn (dyn, dyn) bool since=1.37
       indexOf
         .list_a_index_of_int (list(A), A) int
         .string_index_of_string (string, string) int

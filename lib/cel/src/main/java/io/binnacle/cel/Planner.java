@@ -6,7 +6,6 @@ import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelReference;
 import dev.cel.common.types.CelKind;
 import io.binnacle.apimachinery.regex.GoPattern;
-import io.binnacle.cel.library.Functions;
 import io.binnacle.cel.library.Implementation;
 import io.binnacle.cel.library.RegexLibrary;
 import io.binnacle.cel.step.ActualCallCost;
@@ -36,6 +35,7 @@ import io.binnacle.cel.value.CelString;
 import io.binnacle.cel.value.CelUint;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.cel.value.TypeValue;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,6 +65,7 @@ final class Planner {
   private static final Set<String> WITHOUT_TYPE_CHECK =
       Set.of("contains", "endsWith", "flatten", "startsWith");
 
+  private final KubernetesVersion version;
   private final CelAbstractSyntaxTree tree;
   private final List<String> variables;
 
@@ -85,7 +86,8 @@ final class Planner {
     }
   }
 
-  private Planner(CelAbstractSyntaxTree tree, List<String> variables) {
+  private Planner(KubernetesVersion version, CelAbstractSyntaxTree tree, List<String> variables) {
+    this.version = version;
     this.tree = tree;
     this.variables = variables;
     slotCount = variables.size();
@@ -94,11 +96,12 @@ final class Planner {
   /// Compiles an expression.
   ///
   /// @param variables the names of the declared variables
-  static Evaluator plan(CelAbstractSyntaxTree tree, Set<String> variables)
+  static Evaluator plan(
+      KubernetesVersion version, CelAbstractSyntaxTree tree, Set<String> variables)
       throws PlanningException {
-    Planner planner = new Planner(tree, variables.stream().sorted().toList());
+    Planner planner = new Planner(version, tree, variables.stream().sorted().toList());
     Step root = planner.step(tree.getExpr(), Map.of());
-    return new Evaluator(root, planner.variables, planner.slotCount);
+    return new Evaluator(version, root, planner.variables, planner.slotCount);
   }
 
   /// Returns the step for a part of the expression.
@@ -147,9 +150,10 @@ final class Planner {
       }
       return new Constant(new TypeValue(name));
     }
-    // The checker leaves the dot in `.n` where a comprehension declares `n`.
+    // The checker leaves the dot in `.n` where a comprehension declares `n`. Since 1.37, that
+    // names the variable of the expression.
     String declared = name.startsWith(".") ? name.substring(1) : name;
-    Step local = locals.get(declared);
+    Step local = locals.get(version.isAtLeast(1, 37) ? name : declared);
     return Attribute.of(
         local == null ? new Attribute.Variable(variables.indexOf(declared)) : local);
   }
@@ -190,10 +194,10 @@ final class Planner {
 
   /// Evaluates a step if all of its parts are constant, and returns its value as a constant;
   /// otherwise returns the step itself.
-  private static Step foldConstants(List<Step> parts, Step whole) {
+  private Step foldConstants(List<Step> parts, Step whole) {
     return parts.stream().allMatch(Constant.class::isInstance)
         ? new Constant(
-            new Evaluator(whole, List.of(), 0)
+            new Evaluator(version, whole, List.of(), 0)
                 .evaluate(_ -> Optional.empty(), Long.MAX_VALUE)
                 .value())
         : whole;
@@ -270,9 +274,8 @@ final class Planner {
     return Attribute.of(from).with(new Qualifier(key, isOptional, /* testsPresence= */ false));
   }
 
-  private static Step call(String function, String overload, List<Step> args)
-      throws PlanningException {
-    ActualCallCost cost = ActualCallCosts.of(function, overload);
+  private Step call(String function, String overload, List<Step> args) throws PlanningException {
+    ActualCallCost cost = ActualCallCosts.of(version, function, overload);
     if (args.size() > 1 && args.get(1) instanceof Constant(CelString(String pattern))) {
       try {
         Optional<Implementation> search = RegexLibrary.withPattern(function, pattern);
@@ -288,7 +291,7 @@ final class Planner {
   }
 
   /// Evaluates a conversion such as `int('1')` if its argument is constant.
-  private static Step foldConversion(List<Step> args, Step call) throws PlanningException {
+  private Step foldConversion(List<Step> args, Step call) throws PlanningException {
     Step result = foldConstants(args, call);
     if (result instanceof Constant(CelError(String message))) {
       throw new PlanningException(message);
@@ -296,12 +299,13 @@ final class Planner {
     return result;
   }
 
-  private static Implementation implementation(String function, String overload) {
-    Optional<Implementation> ofAllOverloads = Functions.find(function);
+  private Implementation implementation(String function, String overload) {
+    FunctionTable functions = FunctionTable.of(version);
+    Optional<Implementation> ofAllOverloads = functions.implementation(function);
     if (ofAllOverloads.isPresent()) {
       return ofAllOverloads.get();
     }
-    List<Overload> overloads = FunctionTable.implementedOverloads(function);
+    List<Overload> overloads = functions.implementedOverloads(function);
     return overloads.stream()
         .filter(one -> one.id().equals(overload))
         .findFirst()

@@ -8,6 +8,7 @@ import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.MapType;
 import io.binnacle.cel.step.Evaluator;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,13 @@ import java.util.Set;
 
 /// A CEL expression that has been parsed and type-checked. Immutable.
 public final class Program {
+  private final KubernetesVersion version;
   private final CelAbstractSyntaxTree tree;
   private final Map<String, DeclaredType> variables;
 
-  Program(CelAbstractSyntaxTree tree, Map<String, DeclaredType> variables) {
+  Program(
+      KubernetesVersion version, CelAbstractSyntaxTree tree, Map<String, DeclaredType> variables) {
+    this.version = version;
     this.tree = tree;
     this.variables = variables;
   }
@@ -111,7 +115,8 @@ public final class Program {
 
   private long cost(String variable, Optional<String> onlyVariable) {
     DeclaredType root = variables.getOrDefault(variable, ScalarTypes.DYN);
-    return ExpressionCostEstimator.highestCost(tree, new SizeEstimates(root, onlyVariable)).bits();
+    return ExpressionCostEstimator.highestCost(version, tree, new SizeEstimates(root, onlyVariable))
+        .bits();
   }
 
   /// The result of preparing a program for evaluation.
@@ -127,7 +132,7 @@ public final class Program {
   /// much more memory.
   public Instantiation instantiate() {
     try {
-      return new Instantiation.Ready(Planner.plan(tree, variables.keySet()));
+      return new Instantiation.Ready(Planner.plan(version, tree, variables.keySet()));
     } catch (Planner.PlanningException failure) {
       return new Instantiation.Failed(failure.text());
     }

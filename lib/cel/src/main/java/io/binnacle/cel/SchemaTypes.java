@@ -2,12 +2,14 @@ package io.binnacle.cel;
 
 import io.binnacle.cel.value.EscapedName;
 import io.binnacle.cel.value.ValueSchema;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,12 +25,23 @@ public final class SchemaTypes {
   private static final long MAX_BYTES_PER_CHARACTER = 4;
   private static final DeclaredType.SimpleType STRING = new DeclaredType.SimpleType("string", 0, 2);
 
-  private SchemaTypes() {}
+  private static final long LONGEST_NAME = 253;
+
+  private final KubernetesVersion version;
+
+  private SchemaTypes(KubernetesVersion version) {
+    this.version = version;
+  }
 
   /// Returns the CEL type of a schema; empty if expressions cannot read values of this schema.
   ///
   /// @param isResource whether it is the schema of an object with `kind` and `metadata`
-  public static Optional<DeclaredType> of(ObjectValue schema, boolean isResource) {
+  public static Optional<DeclaredType> of(
+      KubernetesVersion version, ObjectValue schema, boolean isResource) {
+    return new SchemaTypes(version).of(schema, isResource);
+  }
+
+  private Optional<DeclaredType> of(ObjectValue schema, boolean isResource) {
     if (schema.flag("x-kubernetes-int-or-string")) {
       long max =
           limit(schema, "maxLength").stream()
@@ -37,7 +50,7 @@ public final class SchemaTypes {
               .orElse(MAX_STRING_LENGTH);
       return Optional.of(new DeclaredType.SimpleType("dyn", max, 1));
     }
-    ObjectValue fullSchema = isResource ? ValueSchema.withMetadata(schema) : schema;
+    ObjectValue fullSchema = isResource ? withMetadata(schema) : schema;
     return switch (fullSchema.text("type").orElse("")) {
       case "array" -> fullSchema.object("items").flatMap(items -> list(fullSchema, items));
       case "object" ->
@@ -53,8 +66,24 @@ public final class SchemaTypes {
     };
   }
 
-  private static Optional<DeclaredType> of(ObjectValue schema) {
+  private Optional<DeclaredType> of(ObjectValue schema) {
     return of(schema, schema.flag("x-kubernetes-embedded-resource"));
+  }
+
+  /// Since 1.37, names have their real limits, unless the schema declares all of the metadata.
+  private ObjectValue withMetadata(ObjectValue schema) {
+    ObjectValue full = ValueSchema.withMetadata(schema);
+    if (!version.isAtLeast(1, 37) || full.equals(schema)) {
+      return full;
+    }
+    for (String name : List.of("name", "generateName")) {
+      String[] path = {"properties", "metadata", "properties", name, "maxLength"};
+      long longest = name.equals("name") ? LONGEST_NAME : LONGEST_NAME - 1;
+      full =
+          full.withAt(
+              NumberValue.of(Math.min(longest, schema.integer(path).orElse(longest))), path);
+    }
+    return full;
   }
 
   /// Returns the type of a property of an object type; empty if expressions cannot read it.
@@ -78,7 +107,7 @@ public final class SchemaTypes {
     return type instanceof DeclaredType.MapType map ? Optional.of(map.value()) : Optional.empty();
   }
 
-  private static Optional<DeclaredType> list(ObjectValue schema, ObjectValue items) {
+  private Optional<DeclaredType> list(ObjectValue schema, ObjectValue items) {
     // Without `maxItems`, the list may fill the largest request. Its brackets take two bytes, and
     // each element has a comma.
     return of(items)
@@ -90,7 +119,7 @@ public final class SchemaTypes {
                         .orElse((LARGEST_REQUEST - 2) / (element.minSerializedSize() + 1))));
   }
 
-  private static Optional<DeclaredType> map(ObjectValue schema, ObjectValue values) {
+  private Optional<DeclaredType> map(ObjectValue schema, ObjectValue values) {
     // Without `maxProperties`, the map may fill the largest request. Its braces take two bytes, and
     // upstream counts six for each key with quotes, colon and comma.
     return of(values)
@@ -103,7 +132,7 @@ public final class SchemaTypes {
                         .orElse((LARGEST_REQUEST - 2) / (value.minSerializedSize() + 6))));
   }
 
-  private static DeclaredType object(ObjectValue schema) {
+  private DeclaredType object(ObjectValue schema) {
     ObjectValue properties = schema.object("properties").orElse(ObjectValue.empty());
     Set<String> required = new HashSet<>();
     schema.items("required").forEach(name -> required.add(((TextValue) name).text()));

@@ -1,7 +1,7 @@
 package io.binnacle.cel;
 
-/// The operators and functions of CEL itself, with those of optional values, as Kubernetes 1.36
-/// declares them, in the format of [FunctionTable].
+/// The operators and functions of CEL itself, with those of optional values, as Kubernetes declares
+/// them, in the format of [FunctionTable].
 final class StandardFunctions {
   static final String TABLE =
       """
@@ -140,7 +140,7 @@ final class StandardFunctions {
         uint64_to_double (uint) double
       duration
         duration_to_duration (duration) duration
-        int64_to_duration (int) duration
+        int64_to_duration (int) duration until=1.36
         string_to_duration (string) duration
       dyn
         to_dyn (A) dyn

@@ -1,5 +1,6 @@
 package io.binnacle.cel;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.Map;
 
 /// Creates the CEL environments for the rules in `x-kubernetes-validations`. Their variables are
@@ -14,9 +15,11 @@ public final class ValidationRuleEnvironments {
   ///
   /// @param value the type of `self`
   /// @param isOldSelfOptional whether `oldSelf` is optional (`optionalOldSelf` in the schema)
-  public static Environment of(DeclaredType value, boolean isOldSelfOptional) {
+  public static Environment of(
+      KubernetesVersion version, DeclaredType value, boolean isOldSelfOptional) {
     DeclaredType self = value.withTypeNames(SELF_TYPE);
     return Environment.of(
+        version,
         Map.of(
             "self",
             self,

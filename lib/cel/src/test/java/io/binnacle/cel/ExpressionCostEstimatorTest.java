@@ -3,6 +3,7 @@ package io.binnacle.cel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -80,9 +81,15 @@ class ExpressionCostEstimatorTest {
 
   private static Program compile(String expression) throws Exception {
     ObjectValue schema = (ObjectValue) YamlReader.parse(SCHEMA).value();
-    DeclaredType type = SchemaTypes.of(schema, false).orElseThrow().withTypeNames("Root");
+    DeclaredType type =
+        SchemaTypes.of(KubernetesRelease.DEFAULT.version(), schema, false)
+            .orElseThrow()
+            .withTypeNames("Root");
     Environment environment =
-        Environment.of(Map.of("self", type, "device", type), Environment.Extra.BIND_MACRO);
+        Environment.of(
+            KubernetesRelease.DEFAULT.version(),
+            Map.of("self", type, "device", type),
+            Environment.Extra.BIND_MACRO);
     return ((Compilation.Compiled) environment.compile(expression)).program();
   }
 }

@@ -41,6 +41,14 @@ schema:
         set: {type: array, x-kubernetes-list-type: set, items: {type: string}}
         sameSet: {type: array, x-kubernetes-list-type: set, items: {type: string}}
         numberSet: {type: array, x-kubernetes-list-type: set, items: {type: integer}}
+        timeSet: {type: array, x-kubernetes-list-type: set, items: {type: string, format: date-time}}
+        doubleSet: {type: array, x-kubernetes-list-type: set, items: {type: number}}
+        listSet: {type: array, x-kubernetes-list-type: set, items: {type: array, items: {type: integer}}}
+        dashed:
+          type: array
+          x-kubernetes-list-type: map
+          x-kubernetes-list-map-keys: [a-b]
+          items: {type: object, required: [a-b], properties: {a-b: {type: string}}}
         ports:
           type: array
           x-kubernetes-list-type: map
@@ -108,6 +116,10 @@ self: &self
     set: [a, b, c]
     sameSet: [c, a, b]
     numberSet: [1, 2]
+    timeSet: ["2024-01-01T00:00:00Z", "2023-01-01T00:00:00Z"]
+    doubleSet: [1.5, 2]
+    listSet: [[1], [2]]
+    dashed: [{a-b: one}, {a-b: two}]
     ports: [{name: http, number: 80}, {name: https, number: 443, protocol: TCP}]
     samePorts: [{name: https, number: 443, protocol: TCP}, {name: http, number: 80}]
     pairs: [{name: dns, protocol: TCP, number: 53}, {name: dns, protocol: UDP, number: 53}]

@@ -39,13 +39,13 @@ public final class DefaultsValidator {
   /// @param rules the CEL rules of the schema; null if it has none or they are not compiled yet
   private record SubSchema(
       String path, ObjectValue schema, SchemaNode node, @Nullable RuleNode rules) {
-    SubSchema withRules() {
+    SubSchema withRules(KubernetesVersion version) {
       return rules == null && node.has(SchemaNode.HAS_RULES)
           ? new SubSchema(
               path,
               schema,
               node,
-              RuleCompiler.compile(schema, node, node.has(SchemaNode.EMBEDDED_RESOURCE)))
+              RuleCompiler.compile(version, schema, node, node.has(SchemaNode.EMBEDDED_RESOURCE)))
           : this;
     }
 
@@ -119,7 +119,7 @@ public final class DefaultsValidator {
     boolean resource = node.has(SchemaNode.EMBEDDED_RESOURCE);
     Place place = resource ? Place.of(node) : outer;
     Value value = subSchema.schema().get("default").orElse(NullValue.NULL);
-    SubSchema current = value == NullValue.NULL ? subSchema : subSchema.withRules();
+    SubSchema current = value == NullValue.NULL ? subSchema : subSchema.withRules(version);
     if (value != NullValue.NULL) {
       if (!place.inMetadata().isEmpty()) {
         checkInMetadata(current, value, place);

@@ -10,6 +10,7 @@ import io.binnacle.cel.ValidationRuleEnvironments;
 import io.binnacle.cel.step.Evaluator;
 import io.binnacle.cel.value.EscapedName;
 import io.binnacle.cel.value.ValueSchema;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -27,15 +28,21 @@ final class RuleCompiler {
   /// @param schema `openAPIV3Schema`, or a schema within it
   /// @param node the same schema, compiled
   /// @param isResource whether the values have `apiVersion`, `kind` and `metadata`
-  static RuleNode compile(ObjectValue schema, SchemaNode node, boolean isResource) {
-    return new Self(schema, node, isResource, SchemaTypes.of(schema, isResource)).bind(schema);
+  static RuleNode compile(
+      KubernetesVersion version, ObjectValue schema, SchemaNode node, boolean isResource) {
+    return new Self(version, schema, node, isResource, SchemaTypes.of(version, schema, isResource))
+        .bind(schema);
   }
 
   /// What `self` stands for at one place in an object.
   ///
   /// @param type the CEL type; empty if expressions cannot access the values
   private record Self(
-      ObjectValue schema, SchemaNode node, boolean isResource, Optional<DeclaredType> type) {
+      KubernetesVersion version,
+      ObjectValue schema,
+      SchemaNode node,
+      boolean isResource,
+      Optional<DeclaredType> type) {
 
     /// Compiles the rules in this place's schema, or in a clause of an `allOf` that restricts it.
     RuleNode bind(ObjectValue source) {
@@ -52,10 +59,12 @@ final class RuleCompiler {
         clauses.add(bind(clause));
       }
       clauses.removeIf(RuleNode::isEmpty);
-      List<ValidationRule> rules = compileRules(source, schema, type);
+      List<ValidationRule> rules = compileRules(version, source, schema, type);
       return new RuleNode(
           node,
-          rules.isEmpty() ? Optional.empty() : Optional.of(ValueSchema.of(schema, isResource)),
+          rules.isEmpty()
+              ? Optional.empty()
+              : Optional.of(ValueSchema.of(version, schema, isResource)),
           rules,
           Map.copyOf(parts),
           List.copyOf(clauses));
@@ -77,16 +86,19 @@ final class RuleCompiler {
         innerType = type.flatMap(t -> SchemaTypes.ofProperty(t, step.name()));
       } else {
         // Outer rules cannot name the property, but it may have rules of its own.
-        innerType = SchemaTypes.of(inner.get(), isEmbedded);
+        innerType = SchemaTypes.of(version, inner.get(), isEmbedded);
       }
       return step.in(node)
           .filter(_ -> !isProperty || innerType.isPresent())
-          .map(innerNode -> new Self(inner.get(), innerNode, isEmbedded, innerType));
+          .map(innerNode -> new Self(version, inner.get(), innerNode, isEmbedded, innerType));
     }
   }
 
   private static List<ValidationRule> compileRules(
-      ObjectValue source, ObjectValue schema, Optional<DeclaredType> type) {
+      KubernetesVersion version,
+      ObjectValue source,
+      ObjectValue schema,
+      Optional<DeclaredType> type) {
     List<ValidationRule> compiled = new ArrayList<>();
     Map<Boolean, Environment> environments = new HashMap<>();
     for (Value item : source.items(RULES)) {
@@ -96,7 +108,7 @@ final class RuleCompiler {
                 selfType ->
                     environments.computeIfAbsent(
                         rule.flag("optionalOldSelf"),
-                        optional -> ValidationRuleEnvironments.of(selfType, optional)));
+                        optional -> ValidationRuleEnvironments.of(version, selfType, optional)));
         compiled.add(compileRule(rule, schema, environment));
       }
     }

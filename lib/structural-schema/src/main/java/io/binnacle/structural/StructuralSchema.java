@@ -49,7 +49,7 @@ public final class StructuralSchema {
     this.steps = steps;
     rules =
         root.has(SchemaNode.HAS_RULES)
-            ? Optional.of(new ValidationRules(openApiSchema, root))
+            ? Optional.of(new ValidationRules(version, openApiSchema, root))
             : Optional.empty();
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.structural;
 
 import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The rules in `x-kubernetes-validations` of a schema. They are compiled when the first object is
 /// validated: that takes much longer than compiling the rest of the schema. Thread-safe.
 final class ValidationRules {
+  private final KubernetesVersion version;
   private final SchemaNode schema;
 
   /// The schema whose rules are to be compiled; null once they are.
@@ -20,7 +22,8 @@ final class ValidationRules {
 
   /// @param openApiSchema `openAPIV3Schema`
   /// @param schema the same schema, compiled
-  ValidationRules(ObjectValue openApiSchema, SchemaNode schema) {
+  ValidationRules(KubernetesVersion version, ObjectValue openApiSchema, SchemaNode schema) {
+    this.version = version;
     this.openApiSchema = openApiSchema;
     this.schema = schema;
   }
@@ -43,7 +46,8 @@ final class ValidationRules {
       // Schemas may be nested as deeply as request bodies, which is too deep for the caller's
       // stack.
       rules =
-          LargeStackThread.run(() -> RuleCompiler.compile(source, schema, /* isResource= */ true));
+          LargeStackThread.run(
+              () -> RuleCompiler.compile(version, source, schema, /* isResource= */ true));
       openApiSchema = null;
       compiled = rules;
     }

@@ -8,23 +8,25 @@ import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MatchConditions;
 import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Map;
 import java.util.Optional;
 
 /// The `matchConditions` of a webhook. Immutable and thread-safe.
 public final class CompiledMatchConditions implements MatchConditions {
-  private static final AdmissionVariables VARIABLES = AdmissionVariables.ofWebhook();
-
   private final String webhook;
   private final MatchConditionList conditions;
   private final Authorizer authorizer;
 
   /// @param webhook the webhook as it stands in its configuration
   /// @param authorizer checks permissions for the CEL variable `authorizer`
-  public CompiledMatchConditions(ObjectValue webhook, Authorizer authorizer) {
+  public CompiledMatchConditions(
+      KubernetesVersion version, ObjectValue webhook, Authorizer authorizer) {
     this.webhook = webhook.text("name").orElse("");
-    this.conditions = MatchConditionList.of(webhook.items("matchConditions"), VARIABLES);
+    this.conditions =
+        MatchConditionList.of(
+            webhook.items("matchConditions"), AdmissionVariables.ofWebhook(version));
     this.authorizer = authorizer;
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.admissionpolicy;
 
 import io.binnacle.cel.AdmissionVariables;
 import io.binnacle.cel.PolicyVariableTypes;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.HashMap;
@@ -17,8 +18,8 @@ final class ExpressionCompiler {
   private boolean readsNamespace;
 
   /// @param spec the `spec` of the policy, whose variables and match conditions are compiled first
-  ExpressionCompiler(ObjectValue spec) {
-    variables = AdmissionVariables.ofPolicy(spec.has("paramKind"));
+  ExpressionCompiler(KubernetesVersion version, ObjectValue spec) {
+    variables = AdmissionVariables.ofPolicy(version, spec.has("paramKind"));
     conditions = MatchConditionList.of(spec.items("matchConditions"), variables);
     for (Value item : spec.items("variables")) {
       if (item instanceof ObjectValue variable) {

@@ -1,5 +1,6 @@
 package io.binnacle.admissionpolicy;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -24,8 +25,8 @@ record MutatingExpressions(
   record ApplyMutation(CompiledExpression expression) implements PolicyMutation {}
 
   /// @param spec the `spec` of the policy
-  static MutatingExpressions of(ObjectValue spec) {
-    ExpressionCompiler compiler = new ExpressionCompiler(spec);
+  static MutatingExpressions of(KubernetesVersion version, ObjectValue spec) {
+    ExpressionCompiler compiler = new ExpressionCompiler(version, spec);
     List<PolicyMutation> mutations = new ArrayList<>();
     for (Value item : spec.items("mutations")) {
       if (item instanceof ObjectValue mutation) {

@@ -24,7 +24,7 @@ final class MutatingPolicies extends PolicyAdmission<MutatingExpressions>
             "MutatingAdmissionPolicy",
             "mutatingadmissionpolicies",
             "mutatingadmissionpolicybindings",
-            MutatingExpressions::of));
+            spec -> MutatingExpressions.of(context.kubernetesFeatures().version(), spec)));
   }
 
   @Override

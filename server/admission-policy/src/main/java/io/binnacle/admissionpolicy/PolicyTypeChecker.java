@@ -97,9 +97,10 @@ record PolicyTypeChecker(ResourceCatalog resources) {
 
   /// Returns an environment with the variables of the policy, whose types follow from their
   /// expressions.
-  private static Environment environment(
+  private Environment environment(
       ObjectValue spec, boolean hasParameters, DeclaredType object, DeclaredType parameters) {
-    AdmissionVariables variables = AdmissionVariables.ofPolicy(hasParameters);
+    AdmissionVariables variables =
+        AdmissionVariables.ofPolicy(resources.features().version(), hasParameters);
     PolicyVariableTypes defined = new PolicyVariableTypes();
     for (Value item : spec.items("variables")) {
       if (item instanceof ObjectValue variable) {
@@ -183,7 +184,9 @@ record PolicyTypeChecker(ResourceCatalog resources) {
             .customResourceDefinition()
             .flatMap(
                 definition -> schema(definition.read(), resource.definition().kind().version()))
-            .flatMap(schema -> SchemaTypes.of(schema, /* isResource= */ true))
+            .flatMap(
+                schema ->
+                    SchemaTypes.of(resources.features().version(), schema, /* isResource= */ true))
             .map(this::withMetadata);
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.admissionpolicy;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -25,8 +26,8 @@ record ValidatingExpressions(
   record Annotation(String key, CompiledExpression value) {}
 
   /// @param spec the `spec` of the policy
-  static ValidatingExpressions of(ObjectValue spec) {
-    ExpressionCompiler compiler = new ExpressionCompiler(spec);
+  static ValidatingExpressions of(KubernetesVersion version, ObjectValue spec) {
+    ExpressionCompiler compiler = new ExpressionCompiler(version, spec);
     List<Validation> validations = new ArrayList<>();
     for (Value item : spec.items("validations")) {
       if (item instanceof ObjectValue validation) {

@@ -46,7 +46,7 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
             "ValidatingAdmissionPolicy",
             "validatingadmissionpolicies",
             "validatingadmissionpolicybindings",
-            ValidatingExpressions::of));
+            spec -> ValidatingExpressions.of(context.kubernetesFeatures().version(), spec)));
     this.maxAudited = context.kubernetesFeatures().version().isAtLeast(1, 37) ? 50 : 1;
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.admissionpolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.AdmissionObjectConverter;
@@ -58,7 +59,9 @@ class CompiledMatchConditionsTest {
     }
     return match(
         new CompiledMatchConditions(
-            ObjectValue.of("matchConditions", new ListValue(conditions)), authorizer));
+            KubernetesRelease.DEFAULT.version(),
+            ObjectValue.of("matchConditions", new ListValue(conditions)),
+            authorizer));
   }
 
   private static boolean match(CompiledMatchConditions conditions) throws SpiException {

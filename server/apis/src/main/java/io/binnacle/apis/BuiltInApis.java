@@ -192,7 +192,7 @@ public final class BuiltInApis {
         ValidatingAdmissionPolicyBindingKind.definition(),
         ValidatingWebhookConfigurationKind.definition(),
         // apiextensions.k8s.io/v1
-        CustomResourceDefinitionKind.definition(),
+        CustomResourceDefinitionKind.definition(features),
         // scheduling.k8s.io/v1
         PriorityClassKind.definition(),
         // coordination.k8s.io/v1

@@ -15,6 +15,7 @@ import io.binnacle.cel.value.CelString;
 import io.binnacle.cel.value.CelTimestamp;
 import io.binnacle.cel.value.CelUint;
 import io.binnacle.cel.value.CelValue;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,11 @@ import java.util.function.BinaryOperator;
 
 /// The functions for lists and sets, of Kubernetes and of cel-go's extensions.
 final class ListLibrary {
+  private static final int LONGEST_RANGE = 1_000_000;
+
   private ListLibrary() {}
 
-  static void addTo(Map<String, Implementation> functions) {
+  static void addTo(Map<String, Implementation> functions, KubernetesVersion version) {
     for (String type :
         List.of("int", "uint", "double", "bool", "duration", "timestamp", "string", "bytes")) {
       String prefix = "list_" + type;
@@ -64,7 +67,10 @@ final class ListLibrary {
     functions.put(
         "@sortByAssociatedKeys",
         new Binary((list, keys) -> sort(list, keys, "@sortByAssociatedKeys")));
-    functions.put("lists_range", new Unary(ListLibrary::range));
+    functions.put(
+        "lists_range",
+        new Unary(version.isAtLeast(1, 37) ? ListLibrary::limitedRange : ListLibrary::range));
+    functions.put("list_includes_dyn_dyn", new Binary(ListLibrary::includes));
     functions.put(
         "list_reverse", new Unary(list -> CelList.of(elements((CelList) list).reversed())));
     functions.put("list_distinct", new Unary(list -> distinct((CelList) list)));
@@ -246,6 +252,23 @@ final class ListLibrary {
           true;
       default -> false;
     };
+  }
+
+  /// Searches a list, and compares any other value.
+  private static CelValue includes(CelValue target, CelValue value) {
+    CelList list = target instanceof CelList many ? many : CelList.of(List.of(target));
+    return CelBool.of(!indexOf(list, value).equals(new CelInt(-1)));
+  }
+
+  private static CelValue limitedRange(CelValue end) {
+    long size = StringLibrary.number(end);
+    if (size < 0) {
+      return new CelError("lists.range: size must be non-negative, got " + size);
+    }
+    return size > LONGEST_RANGE
+        ? new CelError(
+            "lists.range: size " + size + " exceeds maximum allowed (" + LONGEST_RANGE + ")")
+        : range(end);
   }
 
   /// The numbers are not stored: the cost, which stops a huge range, is charged after the call.

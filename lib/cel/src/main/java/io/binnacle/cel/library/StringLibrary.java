@@ -9,6 +9,7 @@ import io.binnacle.cel.value.CelInt;
 import io.binnacle.cel.value.CelList;
 import io.binnacle.cel.value.CelString;
 import io.binnacle.cel.value.CelValue;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,19 +26,20 @@ final class StringLibrary {
 
   private StringLibrary() {}
 
-  static void addTo(Map<String, Implementation> functions) {
+  static void addTo(Map<String, Implementation> functions, KubernetesVersion version) {
     functions.put("string_char_at_int", new Binary((t, at) -> charAt(text(t), number(at))));
     functions.put(
-        "string_index_of_string", new Binary((t, part) -> indexOf(text(t), text(part), 0)));
+        "string_index_of_string",
+        new Binary((t, part) -> indexOf(version, text(t), text(part), 0)));
     functions.put(
         "string_index_of_string_int",
-        new Variadic(args -> indexOf(text(args[0]), text(args[1]), number(args[2]))));
+        new Variadic(args -> indexOf(version, text(args[0]), text(args[1]), number(args[2]))));
     functions.put(
         "string_last_index_of_string",
         new Binary((t, part) -> toPosition(text(t), text(t).lastIndexOf(text(part)))));
     functions.put(
         "string_last_index_of_string_int",
-        new Variadic(args -> lastIndexOf(text(args[0]), text(args[1]), number(args[2]))));
+        new Variadic(args -> lastIndexOf(version, text(args[0]), text(args[1]), number(args[2]))));
     addMapping(functions, "string_lower_ascii", t -> shiftLetters(t, 'A', 'Z', 32));
     addMapping(functions, "string_upper_ascii", t -> shiftLetters(t, 'a', 'z', -32));
     addMapping(functions, "string_trim", GoStrings::trimSpace);
@@ -112,9 +114,9 @@ final class StringLibrary {
             Character.toString(text.codePointAt(text.offsetByCodePoints(0, (int) index))));
   }
 
-  private static CelValue indexOf(String text, String part, long from) {
+  private static CelValue indexOf(KubernetesVersion version, String text, String part, long from) {
     if (part.isEmpty()) {
-      return new CelInt(from);
+      return positionOfEmptyText(version, text, from);
     }
     if (from < 0) {
       return outOfRange(from);
@@ -125,9 +127,10 @@ final class StringLibrary {
     return toPosition(text, text.indexOf(part, text.offsetByCodePoints(0, (int) from)));
   }
 
-  private static CelValue lastIndexOf(String text, String part, long from) {
+  private static CelValue lastIndexOf(
+      KubernetesVersion version, String text, String part, long from) {
     if (part.isEmpty()) {
-      return new CelInt(from);
+      return positionOfEmptyText(version, text, from);
     }
     if (from < 0) {
       return outOfRange(from);
@@ -135,6 +138,13 @@ final class StringLibrary {
     return from >= length(text)
         ? new CelInt(-1)
         : toPosition(text, text.lastIndexOf(part, text.offsetByCodePoints(0, (int) from)));
+  }
+
+  private static CelValue positionOfEmptyText(KubernetesVersion version, String text, long from) {
+    if (!version.isAtLeast(1, 37)) {
+      return new CelInt(from);
+    }
+    return from < 0 ? outOfRange(from) : new CelInt(Math.min(from, length(text)));
   }
 
   /// Converts an index of a char to the position of the character; returns -1 for -1.

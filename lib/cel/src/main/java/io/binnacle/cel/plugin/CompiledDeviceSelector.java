@@ -7,6 +7,7 @@ import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.DeviceSelector;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
@@ -15,9 +16,10 @@ public final class CompiledDeviceSelector implements DeviceSelector {
   private final Evaluator evaluator;
 
   /// @throws SpiException if the expression has errors
-  public CompiledDeviceSelector(String expression) throws SpiException {
+  public CompiledDeviceSelector(KubernetesVersion version, String expression) throws SpiException {
     evaluator =
-        PluginExpressionCompiler.compile(DeviceVariables.environment(), expression).evaluator();
+        PluginExpressionCompiler.compile(DeviceVariables.environment(version), expression)
+            .evaluator();
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.Expression;
 import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -19,10 +20,11 @@ public final class PluginExpressionCompiler implements ExpressionCompiler {
   private final Environment environment;
 
   /// @param variables the types of the variables that the expressions can read, by name
-  public PluginExpressionCompiler(Map<String, ExpressionType> variables) {
+  public PluginExpressionCompiler(
+      KubernetesVersion version, Map<String, ExpressionType> variables) {
     Map<String, DeclaredType> declared = new HashMap<>();
     variables.forEach((name, type) -> declared.put(name, toDeclaredType(type)));
-    environment = Environment.of(declared, Environment.Extra.NONE);
+    environment = Environment.of(version, declared, Environment.Extra.NONE);
   }
 
   private static DeclaredType toDeclaredType(ExpressionType type) {

@@ -12,6 +12,7 @@ import io.binnacle.cel.value.CelTimestamp;
 import io.binnacle.cel.value.CelUint;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.cel.value.OpaqueValue;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.Bytes;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +46,23 @@ public final class ActualCallCosts {
   /// The costs in cel-go itself, for functions without a cost in the maps above.
   private static final Map<String, ActualCallCost> BY_OVERLOAD_IN_CEL_GO = new HashMap<>();
 
+  /// The costs by overload that changed in Kubernetes 1.37.
+  private static final Map<String, ActualCallCost> SINCE_137 = new HashMap<>();
+
   static {
+    put(
+        SINCE_137,
+        (_, part, _) -> traversalCost(part.length()),
+        "starts_with_string",
+        "ends_with_string");
+    put(SINCE_137, (text, pattern, _) -> matchCost(text.length(), pattern.length()), "matches");
+    put(
+        SINCE_137,
+        (list, depth, _) ->
+            flattenCost(
+                list, depth instanceof CelInt(long levels) && levels < 0 ? new CelInt(1) : depth),
+        "list_flatten_int");
+
     put(BY_OVERLOAD, (_, _, list) -> list.length() + NEW_LIST, "list_slice", "lists_range");
     put(BY_OVERLOAD, (_, _, list) -> list.length() + NEW_LIST, "list_reverse");
     put(BY_OVERLOAD, (list, _, _) -> list.length() + NEW_LIST, "list_flatten");
@@ -100,7 +117,8 @@ public final class ActualCallCosts {
         "max",
         "min",
         "indexOf",
-        "lastIndexOf");
+        "lastIndexOf",
+        "includes");
     put(
         BY_FUNCTION,
         (text, _, _) -> traversalCost(text.length()),
@@ -186,7 +204,11 @@ public final class ActualCallCosts {
   ///
   /// @param overload the id of the overload; empty if the types of the arguments are known only at
   ///   run time
-  public static ActualCallCost of(String function, String overload) {
+  public static ActualCallCost of(KubernetesVersion version, String function, String overload) {
+    ActualCallCost changed = version.isAtLeast(1, 37) ? SINCE_137.get(overload) : null;
+    if (changed != null) {
+      return changed;
+    }
     ActualCallCost ofOverload = BY_OVERLOAD.get(overload);
     if (ofOverload != null) {
       return ofOverload;

@@ -73,7 +73,10 @@ public sealed interface Attribute extends Step {
         if (!optional.hasValue()) {
           return optional;
         }
-        value = JsonValues.withoutSchema(optional.value());
+        value =
+            frame.version().isAtLeast(1, 37)
+                ? optional.value()
+                : JsonValues.withoutSchema(optional.value());
         isOptional = true;
       }
       for (int i = 0; i < qualifiers.size(); i++) {

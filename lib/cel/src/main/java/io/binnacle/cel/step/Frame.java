@@ -2,6 +2,7 @@ package io.binnacle.cel.step;
 
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelValue;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ public final class Frame {
   /// The number of loop iterations after which the evaluation checks whether it was interrupted.
   private static final int INTERRUPT_CHECK_INTERVAL = 100;
 
+  private final KubernetesVersion version;
   private final List<String> names;
   private final Variables variables;
   private final BooleanSupplier interrupted;
@@ -23,7 +25,13 @@ public final class Frame {
   /// @param names the names of the variables in the first slots
   /// @param size the number of slots
   Frame(
-      List<String> names, int size, Variables variables, long limit, BooleanSupplier interrupted) {
+      KubernetesVersion version,
+      List<String> names,
+      int size,
+      Variables variables,
+      long limit,
+      BooleanSupplier interrupted) {
+    this.version = version;
     this.names = names;
     this.variables = variables;
     this.limit = limit;
@@ -37,6 +45,10 @@ public final class Frame {
     if (cost > limit) {
       throw new EvaluationCancelledException("operation cancelled: actual cost limit exceeded");
     }
+  }
+
+  KubernetesVersion version() {
+    return version;
   }
 
   long cost() {

@@ -1,5 +1,6 @@
 package io.binnacle.cel.step;
 
+import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelOptional;
 import io.binnacle.cel.value.CelValue;
 
@@ -12,7 +13,9 @@ public record OptionalOr(Step optional, Step alternative, boolean unwraps) imple
   public CelValue evaluate(Frame frame) {
     CelValue value = optional.evaluate(frame);
     if (!(value instanceof CelOptional present)) {
-      return value;
+      return value instanceof CelError || !frame.version().isAtLeast(1, 37)
+          ? value
+          : CelError.NO_OVERLOAD;
     }
     if (!present.hasValue()) {
       return alternative.evaluate(frame);

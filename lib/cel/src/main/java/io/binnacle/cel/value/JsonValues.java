@@ -26,8 +26,9 @@ public final class JsonValues {
     };
   }
 
-  /// Returns a value as if it had no schema, so that a date in an object is a string again.
-  /// Upstream does this to the value of an optional variable each time an expression reads it.
+  /// Returns a value as if it had no schema, so that a date in an object is a string again. Before
+  /// 1.37, upstream does this to the value of an optional variable each time an expression reads
+  /// it.
   public static CelValue withoutSchema(CelValue value) {
     return switch (value) {
       case TypedObject object -> of(object.members());

@@ -51,7 +51,20 @@ final class TypedList extends CelList {
     if (!(other instanceof CelList list)) {
       return CelError.NO_OVERLOAD;
     }
-    return size() == list.size() ? Outcomes.whileTrue(size(), matching(list)) : CelBool.FALSE;
+    if (schema.hasCelElements() && isSet()) {
+      return new UnorderedList(this, schema).equalTo(list);
+    }
+    CelValue result =
+        size() == list.size() ? Outcomes.whileTrue(size(), matching(list)) : CelBool.FALSE;
+    boolean needsAllKeys = schema.hasCelElements() && schema.kind() == ValueSchema.Kind.KEYED_LIST;
+    return result == CelBool.TRUE && needsAllKeys ? CelBool.of(hasOnlyKeysOf(list)) : result;
+  }
+
+  /// Returns false if the other list repeats an element in place of one that this list has.
+  private boolean hasOnlyKeysOf(CelList other) {
+    ElementIndex index = new ElementIndex(schema, items, added);
+    return elements(other).map(index::find).distinct().count()
+        == elements(this).map(index::find).distinct().count();
   }
 
   /// Returns the test whether this list has the counterpart of another's element at an index.
@@ -78,6 +91,11 @@ final class TypedList extends CelList {
   public CelValue plus(CelValue other) {
     if (!(other instanceof CelList list)) {
       return CelError.NO_OVERLOAD;
+    }
+    if (schema.hasCelElements()) {
+      return schema.kind() == ValueSchema.Kind.LIST
+          ? CelList.of(Stream.concat(elements(this), elements(list)).toList())
+          : new UnorderedList(this, schema).plus(list);
     }
     if (schema.kind() == ValueSchema.Kind.LIST) {
       return new TypedList(items, Stream.concat(added.stream(), elements(list)).toList(), schema);

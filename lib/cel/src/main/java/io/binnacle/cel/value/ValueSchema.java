@@ -1,6 +1,7 @@
 package io.binnacle.cel.value;
 
 import io.binnacle.apimachinery.codec.GoValues;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -30,6 +31,9 @@ public final class ValueSchema {
   private final Map<String, ValueSchema> fields;
   private final Optional<ValueSchema> elements;
   private final List<String> keys;
+
+  /// Whether the operators of a list work on CEL values, as since 1.37, and not on JSON.
+  private final boolean hasCelElements;
 
   enum Kind {
     INT_OR_STRING,
@@ -63,18 +67,23 @@ public final class ValueSchema {
       boolean nullable,
       Map<String, ValueSchema> fields,
       Optional<ValueSchema> elements,
-      List<String> keys) {
+      List<String> keys,
+      boolean hasCelElements) {
     this.kind = kind;
     this.nullable = nullable;
     this.fields = fields;
     this.elements = elements;
     this.keys = keys;
+    this.hasCelElements = hasCelElements;
   }
 
   private static Map<Kind, ValueSchema> simple(boolean nullable) {
     Map<Kind, ValueSchema> schemas = new EnumMap<>(Kind.class);
     for (Kind kind : Kind.values()) {
-      schemas.put(kind, new ValueSchema(kind, nullable, Map.of(), Optional.empty(), List.of()));
+      schemas.put(
+          kind,
+          new ValueSchema(
+              kind, nullable, Map.of(), Optional.empty(), List.of(), /* hasCelElements= */ false));
     }
     return schemas;
   }
@@ -83,7 +92,7 @@ public final class ValueSchema {
   ///
   /// @param schema `openAPIV3Schema`, or a schema in it
   /// @param isResource whether it is the schema of an object with `kind` and `metadata`
-  public static ValueSchema of(ObjectValue schema, boolean isResource) {
+  public static ValueSchema of(KubernetesVersion version, ObjectValue schema, boolean isResource) {
     ObjectValue fullSchema = isResource ? withMetadata(schema) : schema;
     boolean nullable = fullSchema.flag("nullable");
     Kind kind = kind(fullSchema);
@@ -93,10 +102,16 @@ public final class ValueSchema {
         Map<String, ValueSchema> fields = HashMap.newHashMap(properties.size());
         for (int i = 0; i < properties.size(); i++) {
           if (properties.valueAt(i) instanceof ObjectValue property) {
-            fields.put(properties.nameAt(i), of(property));
+            fields.put(properties.nameAt(i), of(version, property));
           }
         }
-        yield new ValueSchema(kind, nullable, Map.copyOf(fields), Optional.empty(), List.of());
+        yield new ValueSchema(
+            kind,
+            nullable,
+            Map.copyOf(fields),
+            Optional.empty(),
+            List.of(),
+            /* hasCelElements= */ false);
       }
       case MAP, LIST, SET, KEYED_LIST -> {
         String name = kind == Kind.MAP ? "additionalProperties" : "items";
@@ -104,17 +119,18 @@ public final class ValueSchema {
             kind,
             nullable,
             Map.of(),
-            fullSchema.object(name).map(ValueSchema::of),
+            fullSchema.object(name).map(inner -> of(version, inner)),
             fullSchema.items("x-kubernetes-list-map-keys").stream()
                 .map(key -> key instanceof TextValue(String text) ? text : "")
-                .toList());
+                .toList(),
+            version.isAtLeast(1, 37));
       }
       default -> Objects.requireNonNull((nullable ? SIMPLE_OR_NULL : SIMPLE).get(kind));
     };
   }
 
-  private static ValueSchema of(ObjectValue schema) {
-    return of(schema, schema.flag("x-kubernetes-embedded-resource"));
+  private static ValueSchema of(KubernetesVersion version, ObjectValue schema) {
+    return of(version, schema, schema.flag("x-kubernetes-embedded-resource"));
   }
 
   /// Returns the schema of an object with `kind` and `apiVersion`, extended by the fields that
@@ -182,6 +198,10 @@ public final class ValueSchema {
       default ->
           schema.flag("x-kubernetes-preserve-unknown-fields") ? Kind.PRESERVED : Kind.UNTYPED;
     };
+  }
+
+  boolean hasCelElements() {
+    return hasCelElements;
   }
 
   Kind kind() {

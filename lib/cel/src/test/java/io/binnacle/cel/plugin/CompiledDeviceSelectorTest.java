@@ -3,6 +3,7 @@ package io.binnacle.cel.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,8 @@ class CompiledDeviceSelectorTest {
           device.attributes['gpu.io'].model; CEL result of type string could not be converted to bool
           """)
   void evaluates(String expression, String outcome) throws SpiException {
-    CompiledDeviceSelector selector = new CompiledDeviceSelector(expression);
+    CompiledDeviceSelector selector =
+        new CompiledDeviceSelector(KubernetesRelease.DEFAULT.version(), expression);
     String result;
     try {
       result = String.valueOf(selector.selects("gpu.io", GPU));

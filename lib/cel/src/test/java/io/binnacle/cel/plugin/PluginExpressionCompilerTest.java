@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.Expression;
 import io.binnacle.spi.expression.ExpressionType;
@@ -33,7 +34,9 @@ class PluginExpressionCompilerTest {
               new MapOf(new ListOf(Scalar.STRING))));
 
   private final PluginExpressionCompiler compiler =
-      new PluginExpressionCompiler(Map.of("claims", new MapOf(Scalar.ANY), "user", USER));
+      new PluginExpressionCompiler(
+          KubernetesRelease.DEFAULT.version(),
+          Map.of("claims", new MapOf(Scalar.ANY), "user", USER));
 
   private static Value json(String text) throws Exception {
     return JsonReader.read(text.getBytes(StandardCharsets.UTF_8));

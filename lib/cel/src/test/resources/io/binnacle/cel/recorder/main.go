@@ -1,9 +1,16 @@
 // Writes the answers of cel-go, with the CEL environment of kube-apiserver, into the tables of
 // expressions beside this folder: run `go run .` here. An unindented line of a table is an
 // expression; the indented line after it has its cost and its result, or why there is none.
+//
+// A further line has the answer of a later Kubernetes version, if it differs. To add these lines:
+//
+//	cp go.mod go.sum /tmp
+//	go get -modfile /tmp/go.mod k8s.io/apiextensions-apiserver@v0.37.2 k8s.io/apiserver@v0.37.2
+//	go run -modfile /tmp/go.mod -mod mod . -since 1.37
 package main
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"sort"
@@ -56,7 +63,10 @@ func structural(from any) *schema.Structural {
 	return must(schema.NewStructural(internal))
 }
 
+var since = flag.String("since", "", "the Kubernetes version of the modules, if it is not the oldest")
+
 func main() {
+	flag.Parse()
 	data := readYAML("../expressions.yaml")
 	sts := structural(data["schema"])
 	declared := model.SchemaDeclType(sts, true).MaybeAssignTypeName("selfType0")
@@ -79,28 +89,49 @@ func main() {
 		"maybe":   types.OptionalOf(schemacel.UnstructuredToVal(data["oldSelf"], full)),
 		"any":     data["any"],
 	}
-	for _, name := range os.Args[1:] {
+	for _, name := range flag.Args() {
 		record(name, env, variables)
 	}
-	if len(os.Args) == 1 {
+	if flag.NArg() == 0 {
 		record("../expressions.txt", env, variables)
 	}
 }
 
 func record(file string, env *cel.Env, variables map[string]any) {
 	var written strings.Builder
-	for _, line := range strings.Split(strings.TrimRight(string(must(os.ReadFile(file))), "\n"), "\n") {
+	lines := strings.Split(strings.TrimRight(string(must(os.ReadFile(file))), "\n"), "\n")
+	for i, line := range lines {
 		if strings.HasPrefix(line, " ") {
 			continue
 		}
 		written.WriteString(line + "\n")
 		if line != "" && !strings.HasPrefix(line, "#") {
-			written.WriteString("    " + answer(line, env, variables) + "\n")
+			written.WriteString(answerLines(lines[i+1:], answer(line, env, variables)))
 		}
 	}
 	if err := os.WriteFile(file, []byte(written.String()), 0o644); err != nil {
 		panic(err)
 	}
+}
+
+// answerLines keeps the answers of earlier versions, with which rest begins, and adds a different one.
+func answerLines(rest []string, answer string) string {
+	if *since == "" {
+		return "    " + answer + "\n"
+	}
+	prefix := "    since=" + *since + " "
+	kept, last := "", ""
+	for _, line := range rest {
+		if !strings.HasPrefix(line, " ") || strings.HasPrefix(line, prefix) {
+			break
+		}
+		kept += line + "\n"
+		last = line
+	}
+	if last == "    "+answer || strings.Contains(last, "since=") && strings.HasSuffix(last, " "+answer) {
+		return kept
+	}
+	return kept + prefix + answer + "\n"
 }
 
 // answer evaluates an expression, which may have a cost limit before it: `limit 10: 1 + 2`.

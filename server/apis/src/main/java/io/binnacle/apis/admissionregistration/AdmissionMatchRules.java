@@ -3,6 +3,7 @@ package io.binnacle.apis.admissionregistration;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.StoredExpressions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -79,19 +80,20 @@ final class AdmissionMatchRules {
   }
 
   /// Validates the match conditions of a webhook.
-  static void checkWebhookConditions(ValidatedField conditions) {
-    checkConditions(conditions, /* params= */ false);
+  static void checkWebhookConditions(ValidatedField conditions, StoredExpressions stored) {
+    checkConditions(conditions, stored, /* params= */ false);
   }
 
   /// Validates match conditions.
   ///
   /// @param params whether the expressions of the conditions may refer to `params`
-  static void checkConditions(ValidatedField conditions, boolean params) {
+  static void checkConditions(ValidatedField conditions, StoredExpressions stored, boolean params) {
     if (conditions.size() == 0) {
       return;
     }
     boolean mayUseVariables = false;
-    PolicyExpressions expressions = new PolicyExpressions(params, mayUseVariables);
+    PolicyExpressions expressions =
+        new PolicyExpressions(conditions.features().version(), stored, params, mayUseVariables);
     conditions.requireMaxSize(MAX_CONDITIONS);
     Set<String> names = new HashSet<>();
     for (ValidatedField condition : conditions.items()) {

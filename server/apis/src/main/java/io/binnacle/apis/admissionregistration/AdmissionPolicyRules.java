@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ConditionRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.cel.value.EscapedName;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
@@ -36,7 +37,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {
-    check(object, /* checkConditions= */ true);
+    check(object, StoredExpressions.NONE, /* checkConditions= */ true);
   }
 
   /// Match conditions are validated again only if they or `paramKind` changed.
@@ -46,6 +47,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
     ValidatedField before = object.other(old).field("spec");
     check(
         object,
+        new StoredExpressions(old),
         !spec.field("paramKind").value().equals(before.field("paramKind").value())
             || !spec.field("matchConditions")
                 .value()
@@ -67,7 +69,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
     ConditionRules.check(status.field("conditions"));
   }
 
-  private void check(ValidatedField object, boolean checkConditions) {
+  private void check(ValidatedField object, StoredExpressions stored, boolean checkConditions) {
     ValidatedField spec = object.field("spec");
     ValidatedField policy = spec.field("failurePolicy");
     if (policy.isPresent()) {
@@ -88,10 +90,14 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
     }
     boolean params = spec.field("paramKind").isPresent();
     if (checkConditions) {
-      AdmissionMatchRules.checkConditions(spec.field("matchConditions"), params);
+      AdmissionMatchRules.checkConditions(spec.field("matchConditions"), stored, params);
     }
     PolicyExpressions expressions =
-        new PolicyExpressions(params, mutating || spec.field("variables").size() > 0);
+        new PolicyExpressions(
+            object.features().version(),
+            stored,
+            params,
+            mutating || spec.field("variables").size() > 0);
     spec.field("variables").items().forEach(variable -> checkVariable(variable, expressions));
     if (mutating) {
       checkMutations(spec, expressions);

@@ -2,12 +2,14 @@ package io.binnacle.apis.admissionregistration;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.cel.AdmissionVariables;
 import io.binnacle.cel.Compilation;
 import io.binnacle.cel.DeclaredType;
 import io.binnacle.cel.PolicyVariableTypes;
 import io.binnacle.cel.Program;
 import io.binnacle.cel.ScalarTypes;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +25,19 @@ final class PolicyExpressions {
   /// What expressions can refer to besides `variables`.
   private final AdmissionVariables scope;
 
+  private final StoredExpressions stored;
   private final boolean mayUseVariables;
   private final PolicyVariableTypes variables = new PolicyVariableTypes();
 
   /// @param params whether expressions may refer to `params`
   /// @param mayUseVariables whether expressions may refer to `variables`
-  PolicyExpressions(boolean params, boolean mayUseVariables) {
-    this.scope = AdmissionVariables.ofPolicy(params);
+  PolicyExpressions(
+      KubernetesVersion version,
+      StoredExpressions stored,
+      boolean params,
+      boolean mayUseVariables) {
+    this.stored = stored;
+    this.scope = AdmissionVariables.ofPolicy(version, params);
     this.mayUseVariables = mayUseVariables;
   }
 
@@ -78,9 +86,9 @@ final class PolicyExpressions {
     variables.add(name, type);
   }
 
-  private static Optional<Program> compile(
+  private Optional<Program> compile(
       AdmissionVariables scope, ValidatedField expression, String text, List<String> results) {
-    return switch (scope.environment().compile(text)) {
+    return switch (scope.environment().compileSubmitted(text, stored::contains)) {
       case Compilation.Refused(String listing) -> {
         expression.reportInvalid("compilation failed: " + listing);
         yield Optional.empty();

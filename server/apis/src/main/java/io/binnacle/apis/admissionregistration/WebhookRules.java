@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.HashSet;
@@ -47,10 +48,11 @@ final class WebhookRules implements KindRules {
     boolean conditionsChanged =
         !conditions(before).equals(conditions(object.field("webhooks").items()));
     Set<String> names = new HashSet<>();
+    StoredExpressions stored = new StoredExpressions(old);
     for (ValidatedField hook : object.field("webhooks").items()) {
       checkWebhook(hook, allowAnyEffect, allowAnyLabelValue);
       if (conditionsChanged) {
-        AdmissionMatchRules.checkWebhookConditions(hook.field("matchConditions"));
+        AdmissionMatchRules.checkWebhookConditions(hook.field("matchConditions"), stored);
       }
       ReviewVersionRules.check(
           hook.field("admissionReviewVersions"),

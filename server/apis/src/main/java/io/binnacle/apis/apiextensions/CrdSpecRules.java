@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.GoUnicode;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -36,7 +37,10 @@ record CrdSpecRules(
       scope.requireOneOfStrings(List.of("Cluster", "Namespaced"));
     }
     boolean preservesUnknownFields = spec.field("preserveUnknownFields").isTrue();
-    SchemaRules schemas = new SchemaRules(schemaOptionsFor(spec, preservesUnknownFields));
+    SchemaRules schemas =
+        new SchemaRules(
+            schemaOptionsFor(spec, preservesUnknownFields),
+            new RuleCompilations(spec.features().version(), new StoredExpressions(old)));
     checkVersions(spec, schemas);
     ValidatedField names = spec.field("names");
     for (String name : List.of("plural", "singular", "kind", "listKind")) {

@@ -6,6 +6,7 @@ import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.PreconditionErrors;
 import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -15,13 +16,13 @@ import java.util.List;
 
 /// Decides what the first deletion of a CustomResourceDefinition does: the CRD becomes Terminating
 /// and gets a finalizer, so that it stays until its objects are deleted. Pure.
-final class CustomResourceDefinitionDeletion implements DeletionStrategy {
+record CustomResourceDefinitionDeletion(KubernetesVersion version) implements DeletionStrategy {
   private static final String FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
 
   @Override
   public DeletionPlan plan(
       RequestTarget target, ObjectValue crd, DeleteOptions options, Instant now) {
-    PreconditionErrors.throwIfUnmet(crd, target.definition().address(), options);
+    PreconditionErrors.throwIfUnmet(crd, target.definition().address(), options, this::word);
     if (Metadata.isBeingDeleted(crd)) {
       return DeletionStrategy.super.plan(target, crd, options, now);
     }
@@ -49,6 +50,12 @@ final class CustomResourceDefinitionDeletion implements DeletionStrategy {
         Metadata.withFinalizers(crd, finalizers)
             .withAt(Value.of(now.toString()), "metadata", "deletionTimestamp")
             .withAt(new ListValue(conditions), "status", "conditions"));
+  }
+
+  private String word(String message) {
+    return version.isAtLeast(1, 37)
+        ? message.replaceFirst("^Precondition", "precondition")
+        : message;
   }
 
   /// As upstream, the options always have the UID as a precondition.

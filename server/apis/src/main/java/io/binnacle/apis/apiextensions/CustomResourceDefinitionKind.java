@@ -5,9 +5,11 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -15,19 +17,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The kind CustomResourceDefinition of `apiextensions.k8s.io/v1`.
 public final class CustomResourceDefinitionKind {
   private CustomResourceDefinitionKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped(
             "apiextensions.k8s.io/v1", "CustomResourceDefinition", "customresourcedefinitions")
         .shortNames("crd", "crds")
         .categories("api-extensions")
         .statusSubresource()
         .storagePath("apiextensions.k8s.io/customresourcedefinitions")
-        .deletion(new CustomResourceDefinitionDeletion())
+        .deletion(new CustomResourceDefinitionDeletion(features.version()))
         .traits(
             KindTraits.plain()
                 .withStatus()
@@ -46,7 +49,31 @@ public final class CustomResourceDefinitionKind {
         .allowUnqualifiedFinalizers()
         .rules(new CustomResourceDefinitionRules())
         .warnings(new SchemaFormatWarnings())
-        .resetFields("status", ResetFields.only("spec"));
+        .resetFields("status", ResetFields.only("spec"))
+        .when(
+            features.version().isAtLeast(1, 37),
+            crd ->
+                crd.warnings(new SetItemWarnings(new SchemaFormatWarnings()))
+                    .table(
+                        CustomResourceDefinitionKind.class, CustomResourceDefinitionKind::cells));
+  }
+
+  private static List<Value> cells(PrintedObject o) {
+    String versions =
+        o.object().objects("spec", "versions").stream()
+            .filter(version -> version.flag("served"))
+            .map(v -> v.text("name").orElse("") + (v.flag("storage") ? "(storage)" : ""))
+            .sorted()
+            .collect(Collectors.joining(","));
+    return PrintedObject.row(
+        o.name(),
+        o.text("spec", "scope"),
+        versions,
+        o.text("metadata", "creationTimestamp"),
+        o.text("spec", "group"),
+        o.text("spec", "names", "kind"),
+        String.join(",", o.object().texts("spec", "names", "shortNames")),
+        InternalCrd.conditionIsTrue(o.object(), "Established"));
   }
 
   /// Sets an empty `status.storedVersions` to the storage version.

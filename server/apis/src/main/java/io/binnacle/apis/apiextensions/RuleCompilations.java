@@ -1,9 +1,11 @@
 package io.binnacle.apis.apiextensions;
 
+import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.cel.Compilation;
 import io.binnacle.cel.DeclaredType;
 import io.binnacle.cel.Environment;
 import io.binnacle.cel.ValidationRuleEnvironments;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -15,6 +17,8 @@ final class RuleCompilations {
   /// as a request may be could have a hundred times as many.
   private static final int MAX_COMPILATIONS = 1_000;
 
+  private final KubernetesVersion version;
+  private final StoredExpressions stored;
   private final Map<Variables, Environment> environments = new HashMap<>();
   private final Map<Expression, Compilation> compilations = new HashMap<>();
 
@@ -26,6 +30,11 @@ final class RuleCompilations {
 
   private record Expression(Environment environment, String text) {}
 
+  RuleCompilations(KubernetesVersion version, StoredExpressions stored) {
+    this.version = version;
+    this.stored = stored;
+  }
+
   Compilation compile(String text, Variables variables) {
     if (compilations.size() >= MAX_COMPILATIONS) {
       environments.clear();
@@ -35,8 +44,9 @@ final class RuleCompilations {
     // only once.
     Environment environment =
         environments.computeIfAbsent(
-            variables, v -> ValidationRuleEnvironments.of(v.self(), v.optionalOldSelf()));
+            variables, v -> ValidationRuleEnvironments.of(version, v.self(), v.optionalOldSelf()));
     return compilations.computeIfAbsent(
-        new Expression(environment, text), _ -> environment.compile(text));
+        new Expression(environment, text),
+        _ -> environment.compileSubmitted(text, stored::contains));
   }
 }

@@ -77,7 +77,10 @@ record RuledSchema(ValidatedField schema, Optional<DeclaredType> type, List<Encl
       boolean isResource =
           around.isEmpty() || schema.field("x-kubernetes-embedded-resource").isTrue();
       Optional<DeclaredType> type =
-          isTyped ? known.or(() -> SchemaTypes.of(schema.object(), isResource)) : known;
+          isTyped
+              ? known.or(
+                  () -> SchemaTypes.of(schema.features().version(), schema.object(), isResource))
+              : known;
       around.add(new Enclosing(schema, /* inItems= */ false));
       if (SubSchemas.valueSchema(schema).isPresent()) {
         visit(schema.field("additionalProperties"), type.flatMap(SchemaTypes::ofValues), isTyped);

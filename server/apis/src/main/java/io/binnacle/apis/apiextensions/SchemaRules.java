@@ -74,12 +74,13 @@ final class SchemaRules {
   }
 
   private final SchemaValidationOptions options;
-  private final RuleCompilations compilations = new RuleCompilations();
+  private final RuleCompilations compilations;
 
   /// The paths of the current version's schemas that have CEL rules and other errors.
   private final Set<String> invalidWithRules = new HashSet<>();
 
-  SchemaRules(SchemaValidationOptions options) {
+  SchemaRules(SchemaValidationOptions options, RuleCompilations compilations) {
+    this.compilations = compilations;
     this.options = options;
   }
 

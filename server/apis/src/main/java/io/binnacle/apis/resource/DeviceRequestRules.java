@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
+import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.cel.Compilation;
 import io.binnacle.cel.DeviceVariables;
 import io.binnacle.cel.Program;
@@ -121,7 +122,8 @@ final class DeviceRequestRules {
   }
 
   private static void checkExpression(ValidatedField expression) {
-    switch (DeviceVariables.environment().compile(expression.text())) {
+    switch (DeviceVariables.environment(expression.features().version())
+        .compileSubmitted(expression.text(), StoredExpressions.NONE::contains)) {
       case Compilation.Refused(String listing) ->
           expression.reportInvalidString("compilation failed: " + listing);
       case Compilation.Compiled(Program program) -> checkSelector(expression, program);

@@ -2,8 +2,14 @@ package io.binnacle.apis.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.Kinds;
+import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.engine.EngineClient.Answer;
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -12,8 +18,17 @@ class Kubernetes137WritesTest {
   private static final String AUTOSCALERS =
       "/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers";
   private static final String REPLICA_SETS = "/apis/apps/v1/namespaces/default/replicasets";
+  private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+  private static final String CRD =
+      """
+      {'metadata':{'name':'as.example.com'},'spec':{'group':'example.com','scope':'Cluster',
+      'names':{'plural':'as','kind':'A'},'versions':[{'name':'v1','served':true,'storage':true,
+      'schema':{'openAPIV3Schema':{'type':'object','properties':{'spec':{'type':'array',
+      'x-kubernetes-list-type':'set','items':{'type':'object','x-kubernetes-map-type':'atomic'}}}}}}]}}
+      """;
+  private static final KubernetesFeatures FEATURES = KubernetesRelease.of("1.37").defaults();
 
-  private final EngineFixture engine = new EngineFixture(KubernetesRelease.of("1.37").defaults());
+  private final EngineFixture engine = new EngineFixture(FEATURES);
 
   Kubernetes137WritesTest() throws Exception {}
 
@@ -58,6 +73,27 @@ class Kubernetes137WritesTest {
             json("{'metadata':{'labels':{'not a key':''}},'spec':{'replicas':3}}"));
 
     assertThat(scaled.body().integer("spec", "replicas")).contains(3L);
+  }
+
+  @Test
+  void onlyANewSetOfObjectsInASchemaCausesAWarning() {
+    ObjectValue crd = JsonReader.readStored(json(CRD).getBytes(StandardCharsets.UTF_8));
+    KindDefinition kind = Kinds.of(FEATURES, "customresourcedefinitions.apiextensions.k8s.io");
+
+    assertThat(kind.createWarnings(crd))
+        .containsExactly(
+            "x-kubernetes-list-type: set for items of type \"object\" is not supported by server-side apply or CEL validation rules");
+    assertThat(kind.updateWarnings("", crd, crd)).isEmpty();
+  }
+
+  @Test
+  void aFailedPreconditionOfACrdIsInLowercase() {
+    create(CRDS, CRD);
+
+    Answer answer =
+        engine.send("DELETE " + CRDS + "/as.example.com", json("{'preconditions':{'uid':'u'}}"));
+
+    assertThat(answer.text("message")).contains(": precondition failed: UID in precondition: u,");
   }
 
   private void create(String path, String object) {

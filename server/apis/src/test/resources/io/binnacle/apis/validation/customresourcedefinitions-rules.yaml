@@ -1195,3 +1195,27 @@ create:
 - change: {"/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations": [{"rule": "self.n\n== 'a'\n&& foo", "message": "m"}]}
   errors:
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].rule: Invalid value: {\"Rule\":\"self.n\\n== 'a'\\n\\u0026\\u0026 foo\",\"Message\":\"m\",\"MessageExpression\":\"\",\"Reason\":null,\"FieldPath\":\"\",\"OptionalOldSelf\":null}: compilation failed: ERROR: <input>:2:1: found no matching overload for '_==_' applied to '(int, string)'\n | == 'a'\n | ^\nERROR: <input>:3:4: undeclared reference to 'foo' (in container '')\n | && foo\n | ...^"
+- kubernetes: "1.37"
+  change: {/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations: [{rule: "self.metadata.name.contains(self.metadata.generateName)"}]}
+- kubernetes: "1.37"
+  change: {/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations: [{rule: "self.spec.ul.all(x, self.metadata.name.contains('a'))"}]}
+  errors:
+  - "spec.validation.openAPIV3Schema.x-kubernetes-validations[0].rule: Forbidden: estimated rule cost exceeds budget by factor of 11.3x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)"
+  - "spec.validation.openAPIV3Schema.x-kubernetes-validations[0].rule: Forbidden: contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema"
+  - "spec.validation.openAPIV3Schema: Forbidden: x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema exceeds budget by factor of 1.132461x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)"
+- kubernetes: "1.37"
+  change: {/spec/versions/0/schema/openAPIV3Schema/properties/metadata: {type: object, properties: {name: {type: string, maxLength: 20}}}, /spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations: [{rule: "self.spec.ul.all(x, self.metadata.name.contains('a'))"}]}
+  errors:
+  - "spec.validation.openAPIV3Schema.x-kubernetes-validations[0].rule: Forbidden: estimated rule cost exceeds budget by factor of 1.468005x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)"
+- kubernetes: "1.37"
+  change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: "self.l.all(x, matches(self.big, '^[a-z]+[0-9]+[a-z]+[0-9]+[a-z]+$'))"}]}
+  errors:
+  - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].rule: Forbidden: estimated rule cost exceeds budget by factor of 1.258295x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)"
+- kubernetes: "1.37"
+  change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: "self.l.includes('a')"}]}
+  errors:
+  - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].rule: Invalid value: {\"Rule\":\"self.l.includes('a')\",\"Message\":\"\",\"MessageExpression\":\"\",\"Reason\":null,\"FieldPath\":\"\",\"OptionalOldSelf\":null}: compilation failed: ERROR: <input>:1:16: undeclared reference to 'includes' (in container '')\n | self.l.includes('a')\n | ...............^"
+update:
+- kubernetes: "1.37"
+  from: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: "self.l.includes('a')"}]}
+  change: {/spec/versions/0/schema/openAPIV3Schema/description: A stored rule can call a function that a new one cannot.}

@@ -855,3 +855,11 @@ create:
 - change: {"/spec/validations": [{"expression": "variables.x == 1 && variables.y == 'a' && variables.z"}], "/spec/variables": [{"name": "x", "expression": "has(request.userInfo.uid)"}, {"name": "y", "expression": "variables.x"}]}
   errors:
   - "spec.validations[0].expression: Invalid value: \"variables.x == 1 && variables.y == 'a' && variables.z\": compilation failed: ERROR: <input>:1:13: found no matching overload for '_==_' applied to '(bool, int)'\n | variables.x == 1 && variables.y == 'a' && variables.z\n | ............^\nERROR: <input>:1:33: found no matching overload for '_==_' applied to '(bool, string)'\n | variables.x == 1 && variables.y == 'a' && variables.z\n | ................................^\nERROR: <input>:1:52: undefined field 'z'\n | variables.x == 1 && variables.y == 'a' && variables.z\n | ...................................................^"
+- kubernetes: "1.37"
+  change: {/spec/validations/0/expression: "[1].includes(1)"}
+  errors:
+  - "spec.validations[0].expression: Invalid value: \"[1].includes(1)\": compilation failed: ERROR: <input>:1:13: undeclared reference to 'includes' (in container '')\n | [1].includes(1)\n | ............^"
+update:
+- kubernetes: "1.37"
+  from: {/spec/validations/0/expression: "[1].includes(1)"}
+  change: {/spec/validations/0/message: A stored expression can call a function that a new one cannot.}

@@ -193,12 +193,12 @@ record ExtensionContext(
 
   @Override
   public ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
-    return new PluginExpressionCompiler(variables);
+    return new PluginExpressionCompiler(kubernetesFeatures.version(), variables);
   }
 
   @Override
   public DeviceSelector deviceSelector(String expression) throws SpiException {
-    return new CompiledDeviceSelector(expression);
+    return new CompiledDeviceSelector(kubernetesFeatures.version(), expression);
   }
 
   @Override

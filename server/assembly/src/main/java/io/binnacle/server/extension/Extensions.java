@@ -330,7 +330,9 @@ public final class Extensions implements AutoCloseable {
                                 CertificateDefectReporter.ofWebhooks(
                                     runtime.metrics().kubernetesMeters()))
                             .in(options.kubernetes().features()))),
-        webhook -> new CompiledMatchConditions(webhook, authorization),
+        webhook ->
+            new CompiledMatchConditions(
+                options.kubernetes().features().version(), webhook, authorization),
         options.kubernetes().catalog());
   }
 

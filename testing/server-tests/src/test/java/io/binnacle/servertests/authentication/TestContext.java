@@ -3,6 +3,7 @@ package io.binnacle.servertests.authentication;
 import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
 import io.binnacle.clients.webhook.HttpJsonClient;
 import io.binnacle.kernel.metrics.Metrics;
@@ -41,7 +42,7 @@ record TestContext(Clock clock, Metrics metrics) implements FakePluginContext {
 
   @Override
   public ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
-    return new PluginExpressionCompiler(variables);
+    return new PluginExpressionCompiler(KubernetesRelease.DEFAULT.version(), variables);
   }
 
   @Override

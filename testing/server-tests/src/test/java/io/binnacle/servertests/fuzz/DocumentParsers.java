@@ -17,6 +17,7 @@ import io.binnacle.apimachinery.codec.ProtobufReader;
 import io.binnacle.apimachinery.codec.ProtobufWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.codec.YamlWriter;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.patch.JsonPatch;
 import io.binnacle.apimachinery.patch.MergePatch;
 import io.binnacle.apimachinery.patch.StrategicMergePatch;
@@ -236,11 +237,18 @@ final class DocumentParsers {
                             "lib/cel/src/test/resources/io/binnacle/cel/expressions.yaml")))
                 .value();
     ObjectValue schema = data.object("schema").orElseThrow();
-    DeclaredType type = SchemaTypes.of(schema, true).orElseThrow().withTypeNames("selfType0");
+    DeclaredType type =
+        SchemaTypes.of(KubernetesRelease.DEFAULT.version(), schema, true)
+            .orElseThrow()
+            .withTypeNames("selfType0");
     Environment environment =
         Environment.of(
-            Map.of("self", type, "oldSelf", type, "any", ScalarTypes.DYN), Environment.Extra.NONE);
-    CelValue self = ValueSchema.of(schema, true).toCelValue(data.get("self").orElseThrow());
+            KubernetesRelease.DEFAULT.version(),
+            Map.of("self", type, "oldSelf", type, "any", ScalarTypes.DYN),
+            Environment.Extra.NONE);
+    CelValue self =
+        ValueSchema.of(KubernetesRelease.DEFAULT.version(), schema, true)
+            .toCelValue(data.get("self").orElseThrow());
     CelValue any = JsonValues.of(data.get("any").orElseThrow());
     List<byte[]> seeds =
         Files.readAllLines(

@@ -10,6 +10,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
@@ -210,7 +211,7 @@ final class FileParsers {
   private record Context() implements FakePluginContext {
     @Override
     public ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
-      return new PluginExpressionCompiler(variables);
+      return new PluginExpressionCompiler(KubernetesRelease.DEFAULT.version(), variables);
     }
 
     @Override

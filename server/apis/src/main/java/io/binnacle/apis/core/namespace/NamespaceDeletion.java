@@ -19,7 +19,8 @@ final class NamespaceDeletion implements DeletionStrategy {
   @Override
   public DeletionPlan plan(
       RequestTarget target, ObjectValue namespace, DeleteOptions options, Instant now) {
-    PreconditionErrors.throwIfUnmet(namespace, target.definition().address(), options);
+    PreconditionErrors.throwIfUnmet(
+        namespace, target.definition().address(), options, message -> message);
     if (Metadata.isBeingDeleted(namespace)) {
       return hasOwnFinalizers(namespace)
           ? new DeletionPlan.Mark(namespace)
