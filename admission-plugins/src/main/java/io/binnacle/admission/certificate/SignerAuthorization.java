@@ -3,6 +3,7 @@ package io.binnacle.admission.certificate;
 import static io.binnacle.admission.AdmissionRequests.oldObject;
 
 import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.kinds.rbac.SignerPermissions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Verdict;
@@ -13,9 +14,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 
-/// Checks whether a user has a permission for a signer, granted by the signer's name or by
-/// `DOMAIN/*` for all signers of a domain. Signers are not API objects; they exist only as names in
-/// roles.
+/// Checks whether a user has one of the [SignerPermissions].
 ///
 /// @param authorizer combines all authorizers of the server
 record SignerAuthorization(Authorizer authorizer) {
@@ -32,20 +31,19 @@ record SignerAuthorization(Authorizer authorizer) {
   /// @param verb `approve` or `sign`
   Verdict authorize(AdmissionRequest request, String verb) throws SpiException {
     String signer = oldObject(request, CertificateSigningRequest.TYPE).spec().signerName();
-    String domain = signer.split("/", 2)[0];
     return isPermitted(request.user(), verb, signer)
-            || isPermitted(request.user(), verb, domain + "/*")
         ? Verdict.allowed()
         : AdmissionErrors.deny(
             request,
             "user not permitted to " + verb + " requests with signerName \"" + signer + "\"");
   }
 
-  private boolean isPermitted(UserInfo user, String verb, String signer) throws SpiException {
-    String subresource = "";
-    String namespace = "";
-    return authorizer.authorize(
-            new ResourceAccess(user, verb, GROUP, "*", "signers", subresource, namespace, signer))
-        instanceof Decision.Allow;
+  boolean isPermitted(UserInfo user, String verb, String signer) throws SpiException {
+    for (ResourceAccess access : SignerPermissions.anyOf(user, verb, signer)) {
+      if (authorizer.authorize(access) instanceof Decision.Allow) {
+        return true;
+      }
+    }
+    return false;
   }
 }

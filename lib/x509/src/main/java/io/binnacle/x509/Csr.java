@@ -3,6 +3,7 @@ package io.binnacle.x509;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.security.PublicKey;
 import java.security.cert.CertificateParsingException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,8 +31,10 @@ public final class Csr {
 
   private final byte[] signedPart;
   private final DistinguishedName subject;
+  private final byte[] encodedKey;
   private final SubjectPublicKeyInfo publicKey;
   private final List<SubjectAltName> alternativeNames;
+  private final byte[] encodedAlgorithm;
   private final AlgorithmIdentifier signatureAlgorithm;
   private final byte[] signature;
 
@@ -40,14 +43,17 @@ public final class Csr {
     signedPart = info.encoded();
     var _ = info.next(Der.INTEGER); // The version.
     subject = DistinguishedName.read(info.next(Der.SEQUENCE));
-    publicKey = SubjectPublicKeyInfo.getInstance(info.next(Der.SEQUENCE).encoded());
+    encodedKey = info.next(Der.SEQUENCE).encoded();
+    publicKey = SubjectPublicKeyInfo.getInstance(encodedKey);
     alternativeNames = alternativeNames(info.next(ATTRIBUTES_TAG));
-    signatureAlgorithm = AlgorithmIdentifier.getInstance(request.next(Der.SEQUENCE).encoded());
+    Der algorithm = request.next(Der.SEQUENCE);
+    signatureAlgorithm = AlgorithmIdentifier.getInstance(algorithm.encoded());
     byte[] bits = request.next(Der.BIT_STRING).content();
     if (bits.length == 0 || bits[0] != 0) {
       throw Der.syntaxError("invalid padding bits in BIT STRING");
     }
     signature = Arrays.copyOfRange(bits, 1, bits.length);
+    encodedAlgorithm = algorithm.encoded();
   }
 
   /// Parses `spec.request` of a CertificateSigningRequest.
@@ -69,8 +75,13 @@ public final class Csr {
     if (blocks.isEmpty() || !blocks.getFirst().type().equals("CERTIFICATE REQUEST")) {
       throw new CertificateParsingException("PEM block type must be CERTIFICATE REQUEST");
     }
+    return parseDer(blocks.getFirst().content().unsafeArray());
+  }
+
+  /// Parses a request in DER. Does not verify the signature.
+  public static Csr parseDer(byte[] der) throws CertificateParsingException {
     try {
-      return new Csr(Der.sequenceOf(blocks.getFirst().content().unsafeArray()));
+      return new Csr(Der.sequenceOf(der));
     } catch (RuntimeException malformed) {
       // Bouncy Castle throws various unchecked exceptions for malformed ASN.1.
       throw Der.structureError("tags don't match");
@@ -120,6 +131,23 @@ public final class Csr {
 
   public SubjectPublicKeyInfo publicKey() {
     return publicKey;
+  }
+
+  /// Returns the key; empty unless it is an RSA, ECDSA or Ed25519 key.
+  ///
+  /// @throws CertificateParsingException if the key is malformed, or Go lacks its curve
+  public Optional<PublicKey> decodeKey() throws CertificateParsingException {
+    return PublicKeys.read(Der.sequenceOf(encodedKey));
+  }
+
+  /// Returns whether the request is signed with a key, by an algorithm that Go accepts for
+  /// requests. Unlike for certificates, those include SHA-1.
+  public boolean isSignedWith(PublicKey key) throws CertificateParsingException {
+    CertificateSignature parsed =
+        CertificateSignature.of(Der.sequenceOf(encodedAlgorithm), signedPart, signature);
+    return parsed.usesSha1()
+        ? decodeKey().equals(Optional.of(key)) && hasValidSignature()
+        : parsed.error(key).isEmpty();
   }
 
   /// Returns the requested DNS names, email addresses, IP addresses and URIs.

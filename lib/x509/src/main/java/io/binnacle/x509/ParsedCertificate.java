@@ -13,6 +13,7 @@ import java.time.format.DateTimeParseException;
 import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -136,6 +137,16 @@ public final class ParsedCertificate {
     return extensions.alternativeNames().isPresent();
   }
 
+  /// Returns the subject alternative names of one kind.
+  public List<SubjectAltName> alternativeNames(SubjectAltName.Kind kind) {
+    return extensions.names(kind);
+  }
+
+  /// Returns whether the basic constraints mark the certificate as that of a CA.
+  public boolean isCa() {
+    return extensions.basicConstraints().filter(constraints -> constraints.isCa()).isPresent();
+  }
+
   public boolean isSignedWithSha1() {
     return signature.usesSha1();
   }
@@ -165,11 +176,11 @@ public final class ParsedCertificate {
     return subject;
   }
 
-  Instant notBefore() {
+  public Instant notBefore() {
     return notBefore;
   }
 
-  Instant notAfter() {
+  public Instant notAfter() {
     return notAfter;
   }
 

@@ -25,6 +25,8 @@ import io.binnacle.apis.autoscaling.HorizontalPodAutoscalerKind;
 import io.binnacle.apis.batch.CronJobKind;
 import io.binnacle.apis.batch.JobKind;
 import io.binnacle.apis.certificates.CertificateSigningRequestKind;
+import io.binnacle.apis.certificates.ClusterTrustBundleKind;
+import io.binnacle.apis.certificates.PodCertificateRequestKind;
 import io.binnacle.apis.coordination.LeaseKind;
 import io.binnacle.apis.core.componentstatus.ComponentStatusKind;
 import io.binnacle.apis.core.config.ConfigMapKind;
@@ -164,6 +166,8 @@ public final class BuiltInApis {
         JobKind.definition(features),
         // certificates.k8s.io/v1
         CertificateSigningRequestKind.definition(),
+        ClusterTrustBundleKind.definition(),
+        PodCertificateRequestKind.definition(features),
         // networking.k8s.io/v1
         IngressClassKind.definition(),
         IngressKind.definition(),

@@ -122,7 +122,8 @@ public final class StringFormats {
     }
   }
 
-  private static boolean isEmail(String text) {
+  /// Returns whether Go's `mail.ParseAddress` accepts a text.
+  public static boolean isEmail(String text) {
     return isEmail(EMAIL.matcher(text)) || isEmail(NAMED_EMAIL.matcher(text));
   }
 

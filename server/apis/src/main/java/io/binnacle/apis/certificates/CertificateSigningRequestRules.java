@@ -1,10 +1,10 @@
 package io.binnacle.apis.certificates;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.certificates.CertificateSigningRequestStatusRules.Subresource;
 import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.SignerNameRules;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.x509.Csr;
 import java.security.cert.CertificateParsingException;
@@ -108,41 +108,11 @@ final class CertificateSigningRequestRules implements KindRules {
       signer.reportInvalid("the legacy signerName is not allowed via this API version");
       return;
     }
-    if (!signer.requireNonEmpty()) {
-      return;
+    // Earlier releases accepted names of any length, and 1.36 keeps their responses.
+    if (signer.features().version().isAtLeast(1, 37)) {
+      SignerNameRules.check(signer);
+    } else {
+      SignerNameRules.checkSyntax(signer);
     }
-    String[] parts = signer.text().split("/", -1);
-    if (parts.length != 2) {
-      signer.reportInvalid(
-          "must be a fully qualified domain and path of the form 'example.com/signer-name'");
-      return;
-    }
-    String[] labels = parts[0].split("\\.", -1);
-    for (String label : labels) {
-      if (reportLabelErrors(signer, parts[0], label, NameRules.dnsLabel(label))) {
-        break;
-      }
-    }
-    if (labels.length < 2) {
-      signer.reportInvalid(
-          "should be a domain with at least two segments separated by dots",
-          FieldError.quote(parts[0]));
-    }
-    for (String label : parts[1].split("\\.", -1)) {
-      if (reportLabelErrors(signer, parts[1], label, NameRules.dnsSubdomain(label))) {
-        break;
-      }
-    }
-  }
-
-  /// @param part the part of the signer's name that contains the label
-  /// @return whether there are any errors
-  private static boolean reportLabelErrors(
-      ValidatedField signer, String part, String label, List<String> errors) {
-    for (String error : errors) {
-      signer.reportInvalid(
-          "validating label " + FieldError.quote(label) + ": " + error, FieldError.quote(part));
-    }
-    return !errors.isEmpty();
   }
 }

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kinds.meta.GarbageCollectorFields;
 import io.binnacle.kinds.rbac.MissingPermissions;
 import io.binnacle.kinds.rbac.PolicyRule;
 import io.binnacle.spi.ObjectReader;

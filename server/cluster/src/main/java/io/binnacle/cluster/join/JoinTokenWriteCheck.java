@@ -2,8 +2,8 @@ package io.binnacle.cluster.join;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apis.rbac.GarbageCollectorFields;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kinds.meta.GarbageCollectorFields;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;

@@ -146,6 +146,29 @@ objects:
       NTB3VHlTcmdwNStNcjlkCklZOGlLVUw5aW9NK1d3dFphc09iMk1Wa3pxQUFNQW9HQ0NxR1NNNDlCQU1DQTBnQU1FVUNJUURneFpY\
       MEJray8KUUFFeTB1Tkc5azF4Y1VraXFDanV5NkhLR0s3eGwvY2Fxd0lnWnMrMXdONDNWTUhlWlpqWlNzbkFrVlpsczNtVQpWRW9N\
       cFNjSXd5ZUhFdzQ9Ci0tLS0tRU5EIENFUlRJRklDQVRFIFJFUVVFU1QtLS0tLQo="
+- apiVersion: certificates.k8s.io/v1
+  kind: ClusterTrustBundle
+  spec:
+    trustBundle: |
+      -----BEGIN CERTIFICATE-----
+      MIHZMIGMoAMCAQICAQEwBQYDK2VwMAwxCjAIBgNVBAMMAWEwHhcNMjYwMTAxMDAw
+      MDAwWhcNMzYwMTAxMDAwMDAwWjAMMQowCAYDVQQDDAFhMCowBQYDK2VwAyEAgyCl
+      GXfYw4yopJJ8Zw31gh5El2GUXhXp77JqFQnSMOqjEzARMA8GA1UdEwEB/wQFMAMB
+      Af8wBQYDK2VwA0EA1lTKuO8GcgKA1Y9emnmOqjwUBzKBgI6IEMsvYE9HIl1cpVrl
+      RswXxjBThVSB7GQoihPqkKboS28ZnSVMFH/DAw==
+      -----END CERTIFICATE-----
+- apiVersion: certificates.k8s.io/v1
+  kind: PodCertificateRequest
+  spec:
+    signerName: example.com/a
+    podName: a
+    podUID: a
+    serviceAccountName: a
+    serviceAccountUID: a
+    nodeName: a
+    nodeUID: a
+    stubPKCS10Request: "MH8wMwIBADAAMCowBQYDK2VwAyEAgyClGXfYw4yopJJ8Zw31gh5El2GUXhXp77JqFQnSMOqgADAFBgMrZXADQQCL\
+      jL4ys+C1AiJaYuz3mpwnGC/b+8F7IU3n4es6IRncSmvvWeq1gMPIWpgXOHrI4TVBc/mCwmyWQ1XL94n+Eq8H"
 - {apiVersion: coordination.k8s.io/v1, kind: Lease, spec: {holderIdentity: a, leaseDurationSeconds: 10}}
 - {apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv4, endpoints: [{addresses: [10.1.2.3]}], ports: [*port]}
 - apiVersion: events.k8s.io/v1

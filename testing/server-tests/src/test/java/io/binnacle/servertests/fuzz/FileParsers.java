@@ -36,6 +36,7 @@ import io.binnacle.x509.KeyPairCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.PublicKey;
 import java.security.cert.CertificateParsingException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -200,8 +201,12 @@ final class FileParsers {
   private static Object certificateRequest(byte[] input) {
     try {
       Csr request = Csr.parse(input);
+      Optional<PublicKey> key = request.decodeKey();
       return List.of(
-          request.subject().commonName(), request.alternativeNames(), request.signatureError());
+          request.subject().commonName(),
+          request.alternativeNames(),
+          request.signatureError(),
+          key.isPresent() && request.isSignedWith(key.get()));
     } catch (CertificateParsingException malformed) {
       return false;
     }

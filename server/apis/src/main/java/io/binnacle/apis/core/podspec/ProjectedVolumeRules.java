@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /// Validates the sources of a projected volume, whose paths must be unique, as upstream's
-/// `validateProjectedVolumeSource` does. Sources behind feature gates that are off by default are
-/// dropped before validation.
+/// `validateProjectedVolumeSource` does. Sources whose feature gates are disabled are dropped
+/// before validation.
 final class ProjectedVolumeRules {
   private static final long MIN_TOKEN_SECONDS = 600;
   private static final long MAX_TOKEN_SECONDS = 1L << 32;
@@ -18,6 +18,7 @@ final class ProjectedVolumeRules {
   static void check(ValidatedField volume, PodValidationOptions options) {
     PathRules.checkMode(volume.field("defaultMode"));
     Set<String> paths = new HashSet<>();
+    CertificateProjectionRules certificates = new CertificateProjectionRules(volume, paths);
     for (ValidatedField source : volume.field("sources").items()) {
       int kinds = 0;
       for (String kind : new String[] {"secret", "configMap"}) {
@@ -37,6 +38,14 @@ final class ProjectedVolumeRules {
       if (source.field("serviceAccountToken").isPresent()) {
         kinds++;
         checkToken(volume, source.field("serviceAccountToken"), options);
+      }
+      if (source.field("clusterTrustBundle").isPresent()) {
+        kinds++;
+        certificates.checkTrustBundle(source.field("clusterTrustBundle"));
+      }
+      if (source.field("podCertificate").isPresent()) {
+        kinds++;
+        certificates.checkPodCertificate(source.field("podCertificate"));
       }
       if (kinds > 1) {
         source.reportForbidden("may not specify more than 1 volume type per source");

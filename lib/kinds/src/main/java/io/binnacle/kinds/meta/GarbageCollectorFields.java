@@ -1,4 +1,4 @@
-package io.binnacle.apis.rbac;
+package io.binnacle.kinds.meta;
 
 import io.binnacle.spi.value.ObjectValue;
 

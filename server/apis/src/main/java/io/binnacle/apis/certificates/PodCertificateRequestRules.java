@@ -1,0 +1,128 @@
+package io.binnacle.apis.certificates;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.PodCertificateRules;
+import io.binnacle.apis.validation.SignerNameRules;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.x509.Csr;
+import java.security.PublicKey;
+import java.security.cert.CertificateParsingException;
+import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.RSAPublicKey;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Validates the specification of PodCertificateRequests. The admission plugin NodeRestriction
+/// checks that it describes a pod of the requesting node.
+final class PodCertificateRequestRules implements KindRules {
+  private static final int MAX_UID_BYTES = 128;
+  private static final int MAX_CSR_BYTES = 10 * 1024;
+  private static final Set<Integer> CURVE_BITS = Set.of(256, 384, 521);
+  private static final Set<Integer> RSA_BITS = Set.of(3072, 4096);
+
+  /// The internal type also has two fields of the beta API.
+  private static final String GO_SPEC =
+      "signerName,podName,podUID,serviceAccountName,serviceAccountUID,nodeName,nodeUID,"
+          + "maxExpirationSeconds?,pkixPublicKey=PKIXPublicKey?,proofOfPossession?,"
+          + "stubPKCS10Request?,unverifiedUserAnnotations?";
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField spec = object.field("spec");
+    SignerNameRules.check(spec.field("signerName"));
+    PodCertificateRules.checkUserAnnotations(spec.field("unverifiedUserAnnotations"));
+    for (String subject : List.of("pod", "serviceAccount", "node")) {
+      spec.field(subject + "Name").check(NameRules::dnsSubdomain);
+      checkUid(spec.field(subject + "UID"));
+    }
+    checkLifetime(spec.field("maxExpirationSeconds"), spec.field("signerName").text());
+    ValidatedField csr = spec.field("stubPKCS10Request");
+    if (csr.isEmpty()) {
+      reportWithoutValue(
+          spec,
+          "exactly one of (stubPKCS10Request) or (pkixPublicKey, proofOfPossession) must be set");
+    } else {
+      checkCsr(csr);
+    }
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField spec = object.field("spec");
+    if (!spec.object().equals(object.other(old).field("spec").object())) {
+      spec.reportInvalid(
+          "field is immutable", JsonWriter.text(GoStruct.of(spec.shownObject(), GO_SPEC)));
+    }
+  }
+
+  private static void checkUid(ValidatedField uid) {
+    if (uid.isEmpty()) {
+      uid.reportInvalidString("must not be empty");
+    } else if (NameRules.bytes(uid.text()) > MAX_UID_BYTES) {
+      uid.reportTooLong(MAX_UID_BYTES);
+    }
+  }
+
+  private static void checkLifetime(ValidatedField seconds, String signer) {
+    long least = PodCertificateRules.MIN_LIFETIME.toSeconds();
+    long most = PodCertificateRules.maxLifetime(signer).toSeconds();
+    long requested = seconds.integer().orElse(0);
+    if (requested < least || requested > most) {
+      seconds.reportInvalid("must be in the range [" + least + ", " + most + "]");
+    }
+  }
+
+  /// Only the key counts, and the signature that proves its possession. Signers judge the rest.
+  private static void checkCsr(ValidatedField field) {
+    byte[] der = Base64.getMimeDecoder().decode(field.text());
+    if (der.length > MAX_CSR_BYTES) {
+      field.reportTooLong(MAX_CSR_BYTES);
+      return;
+    }
+    try {
+      Csr csr = Csr.parseDer(der);
+      Optional<PublicKey> key = csr.decodeKey();
+      if (key.isEmpty()) {
+        reportWithoutValue(
+            field, "unknown public key type; supported types are Ed25519, ECDSA, and RSA");
+      } else if (checkSize(field, key.get()) && !csr.isSignedWith(key.get())) {
+        reportWithoutValue(field, "invalid signature");
+      }
+    } catch (CertificateParsingException malformed) {
+      reportWithoutValue(field, "must be a valid PKCS#10 CSR");
+    }
+  }
+
+  /// @return whether the key has a supported size
+  private static boolean checkSize(ValidatedField field, PublicKey key) {
+    if (key instanceof ECPublicKey elliptic) {
+      int bits = elliptic.getParams().getCurve().getField().getFieldSize();
+      if (!CURVE_BITS.contains(bits)) {
+        field.reportInvalid(
+            "elliptic public keys must use curve P256, P384, or P521",
+            FieldError.quote("curve P-" + bits));
+        return false;
+      }
+    } else if (key instanceof RSAPublicKey rsa) {
+      int bits = Math.ceilDiv(rsa.getModulus().bitLength(), Byte.SIZE) * Byte.SIZE;
+      if (!RSA_BITS.contains(bits)) {
+        field.reportInvalid(
+            "RSA keys must have modulus size 3072 or 4096",
+            FieldError.quote(bits + "-bit modulus"));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  static void reportWithoutValue(ValidatedField field, String detail) {
+    field.report(FieldError.withoutValue(FieldError.Type.INVALID, field.path(), detail));
+  }
+}
