@@ -9,6 +9,7 @@ README.md beside the tables explains their form.
 
 import json
 import os
+import re
 import sys
 import time
 from pathlib import Path
@@ -22,6 +23,8 @@ REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
 RBAC = "/apis/rbac.authorization.k8s.io/v1/"
 PLURALS = {"StorageClass": "storageclasses"}
 WITHIN_SECONDS = 20
+UID = re.compile(r"<uid ([^>]+)>")
+ANY_UID = re.compile(r'(?<=")[0-9a-f-]{36}(?=")')
 
 
 def collection(thing: JsonObject) -> str:
@@ -87,9 +90,12 @@ def write(client: Client, row: list[str]) -> str:
     if row[1].startswith("PATCH"):
         request["with"]["Content-Type"] = "application/merge-patch+json"
     if row[2]:
-        request["body"] = json.loads(row[2])
+        body = UID.sub(lambda found: send(client, "GET", found[1])["metadata"]["uid"], row[2])
+        request["body"] = json.loads(body)
     status, _, answer = client.send(request, {})
-    return str(status) if status < 300 else f"{status} {answer.get('message')}".replace("\n", "\\n")
+    if status < 300:
+        return str(status)
+    return ANY_UID.sub("UID", f"{status} {answer.get('message')}").replace("\n", "\\n")
 
 
 def ask(client: Client, row: list[str]) -> str:
@@ -149,6 +155,11 @@ def record_roles(client: Client, file: Path) -> None:
             for server_made in ["uid", "resourceVersion", "creationTimestamp", "managedFields"]:
                 role["metadata"].pop(server_made, None)
             roles.append({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": kind, **role})
+    # The directory of a later version has only what differs.
+    base = file.parent.parent / file.name
+    if base.exists():
+        known = json.loads(base.read_text())["items"]
+        roles = [role for role in roles if role not in known]
     lines = ",\n".join(json.dumps(role, sort_keys=True) for role in roles)
     file.write_text('{"items": [\n' + lines + "\n]}\n")
 

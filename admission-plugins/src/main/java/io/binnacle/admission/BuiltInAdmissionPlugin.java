@@ -4,6 +4,7 @@ import io.binnacle.admission.antiaffinity.HardAntiAffinityTopology;
 import io.binnacle.admission.certificate.CertificateApproval;
 import io.binnacle.admission.certificate.CertificateSigning;
 import io.binnacle.admission.certificate.CertificateSubjectRestriction;
+import io.binnacle.admission.certificate.ClusterTrustBundleAttest;
 import io.binnacle.admission.claimresize.PersistentVolumeClaimResize;
 import io.binnacle.admission.declaredfeature.NodeDeclaredFeatureValidator;
 import io.binnacle.admission.eventrate.EventRateLimit;
@@ -75,7 +76,10 @@ public final class BuiltInAdmissionPlugin implements Plugin {
             "node-restriction",
             400,
             context ->
-                new NodeRestriction(new TypedReader(context.objects()), context.authorizer())),
+                new NodeRestriction(
+                    new TypedReader(context.objects()),
+                    context.authorizer(),
+                    context.kubernetesFeatures())),
         of("taint-nodes-by-condition", 500, _ -> new TaintNodesByCondition()),
         of("always-pull-images", 550, _ -> new AlwaysPullImages()),
         new Factory<>(
@@ -114,7 +118,7 @@ public final class BuiltInAdmissionPlugin implements Plugin {
         reading("runtime-class", 1_500, RuntimeClassAdmission::new),
         of("certificate-approval", 1_600, CertificateApproval::of),
         of("certificate-signing", 1_700, CertificateSigning::of),
-        inactive("cluster-trust-bundle-attest", 1_800),
+        of("cluster-trust-bundle-attest", 1_800, ClusterTrustBundleAttest::of),
         of("certificate-subject-restriction", 1_900, _ -> new CertificateSubjectRestriction()),
         reading("default-ingress-class", 2_000, DefaultIngressClass::new),
         of("deny-service-external-ips", 2_100, _ -> new DenyServiceExternalIps()),

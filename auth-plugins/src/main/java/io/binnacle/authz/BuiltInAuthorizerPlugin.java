@@ -24,8 +24,8 @@ public final class BuiltInAuthorizerPlugin implements Plugin {
         new Factory<>("abac", AbacAuthorizer.Configuration.class, AbacAuthorizer::of),
         of("always-allow", _ -> new AlwaysAllowAuthorizer()),
         of("always-deny", _ -> new AlwaysDenyAuthorizer()),
-        of("node", context -> new NodeAuthorizer(context.objects())),
-        of("rbac", context -> new RbacAuthorizer(context.objects())),
+        of("node", context -> new NodeAuthorizer(context.objects(), context.kubernetesFeatures())),
+        of("rbac", context -> new RbacAuthorizer(context.objects(), context.kubernetesFeatures())),
         new Factory<>("webhook", WebhookAuthorizer.Configuration.class, WebhookAuthorizer::of));
   }
 

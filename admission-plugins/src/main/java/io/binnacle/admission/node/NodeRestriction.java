@@ -10,6 +10,7 @@ import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 import io.binnacle.views.client.TypedReader;
@@ -20,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The admission plugin NodeRestriction: limits the writes of a kubelet to the Node, Lease, CSINode
-/// and ResourceSlices of its own node, and to the pods on it with their claims and tokens.
-/// Thread-safe.
+/// and ResourceSlices of its own node, and to the pods on it with their claims, tokens and
+/// certificates. Thread-safe.
 public final class NodeRestriction implements ValidatingAdmission {
   private static final String USER_PREFIX = "system:node:";
   private static final String NODES_GROUP = "system:nodes";
@@ -45,10 +46,12 @@ public final class NodeRestriction implements ValidatingAdmission {
 
   private final PodRestriction pods;
   private final TokenRestriction tokens;
+  private final PodCertificateRestriction certificates;
 
-  public NodeRestriction(TypedReader objects, Authorizer authorizer) {
-    this.pods = new PodRestriction(objects);
-    this.tokens = new TokenRestriction(objects, authorizer);
+  public NodeRestriction(TypedReader objects, Authorizer authorizer, KubernetesFeatures features) {
+    this.pods = new PodRestriction(objects, features);
+    this.tokens = new TokenRestriction(objects, authorizer, features);
+    this.certificates = new PodCertificateRestriction(objects, authorizer, features);
   }
 
   @Override
@@ -82,11 +85,9 @@ public final class NodeRestriction implements ValidatingAdmission {
       case "persistentvolumeclaims" -> ClaimStatusRestriction.check(node, request);
       case "serviceaccounts" -> tokens.check(node, request);
       case "leases.coordination.k8s.io" -> checkLease(node, request);
-      case "csinodes.storage.k8s.io" -> checkName(node, request, "CSINode");
+      case "csinodes.storage.k8s.io" -> checkCsiNode(node, request);
       case "resourceslices.resource.k8s.io" -> checkResourceSlice(node, request);
-      // As in kube-apiserver, where the feature is disabled by default.
-      case "podcertificaterequests.certificates.k8s.io" ->
-          throw Refusal.of(request, "PodCertificateRequest feature gate is disabled");
+      case "podcertificaterequests.certificates.k8s.io" -> certificates.check(node, request);
       default -> checkCsr(node, request);
     }
   }
@@ -97,6 +98,14 @@ public final class NodeRestriction implements ValidatingAdmission {
           request, "can only access leases in the \"" + LEASES_NAMESPACE + "\" system namespace");
     }
     checkName(node, request, "node lease");
+  }
+
+  private static void checkCsiNode(String node, AdmissionRequest request) throws Refusal {
+    checkName(node, request, "CSINode");
+    if (request.subresource().equals("status")) {
+      // The gate is always disabled here.
+      throw Refusal.of(request, "CSIVolumeHealth feature gate is disabled");
+    }
   }
 
   private static void checkName(String node, AdmissionRequest request, String description)

@@ -7,6 +7,7 @@ import io.binnacle.admission.AdmissionRequests;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.TypedReader;
 import io.binnacle.views.core.v1.Node;
@@ -17,8 +18,8 @@ import java.util.Optional;
 
 /// Restricts which pods a kubelet may write: it may create only mirror pods, and may change, evict
 /// and delete only pods on its node.
-record PodRestriction(TypedReader objects) {
-  private static final String MIRROR = "kubernetes.io/config.mirror";
+record PodRestriction(TypedReader objects, KubernetesFeatures features) {
+  static final String MIRROR = "kubernetes.io/config.mirror";
 
   void check(String node, AdmissionRequest request) throws Refusal, SpiException {
     switch (request.subresource()) {
@@ -110,7 +111,7 @@ record PodRestriction(TypedReader objects) {
     }
   }
 
-  private static void checkStatus(String node, AdmissionRequest request) throws Refusal {
+  private void checkStatus(String node, AdmissionRequest request) throws Refusal {
     if (request.operation() != Operation.UPDATE) {
       throw Refusal.of(request, "unexpected operation \"" + request.operation() + "\"");
     }
@@ -136,6 +137,13 @@ record PodRestriction(TypedReader objects) {
         .equals(pod.status().extendedResourceClaimStatus())) {
       throw Refusal.of(
           request, "node \"" + node + "\" cannot update extended resource claim status");
+    }
+    if (features.version().isAtLeast(1, 37)
+        && !old.status()
+            .nodeAllocatableResourceClaimStatuses()
+            .equals(pod.status().nodeAllocatableResourceClaimStatuses())) {
+      throw Refusal.of(
+          request, "node \"" + node + "\" cannot update node allocatable resource claim statuses");
     }
   }
 

@@ -35,6 +35,11 @@ final class Refusal extends Exception {
             Optional.of(Status.Details.of(name, "", resource))));
   }
 
+  /// The 500 for a request that disagrees with the server's cache, which may only be behind.
+  static Refusal forNow(String message) {
+    return new Refusal(new Status(500, "", message, Optional.empty()));
+  }
+
   Status status() {
     return status;
   }

@@ -2,12 +2,14 @@ package io.binnacle.admission.node;
 
 import static io.binnacle.admission.AdmissionRequests.object;
 
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.authentication.v1.BoundObjectReference;
 import io.binnacle.views.authentication.v1.TokenRequest;
@@ -24,9 +26,11 @@ final class TokenRestriction {
   private final PodRestriction pods;
   private final PodAudiences audiences;
   private final Authorizer authorizer;
+  private final KubernetesFeatures features;
 
-  TokenRestriction(TypedReader objects, Authorizer authorizer) {
-    this.pods = new PodRestriction(objects);
+  TokenRestriction(TypedReader objects, Authorizer authorizer, KubernetesFeatures features) {
+    this.features = features;
+    this.pods = new PodRestriction(objects, features);
     this.audiences = new PodAudiences(objects);
     this.authorizer = authorizer;
   }
@@ -87,13 +91,16 @@ final class TokenRestriction {
                 request.key().namespace(),
                 request.key().name()));
     if (!(decision instanceof Decision.Allow)) {
+      String denial = request.user().name() + " is not authorized to request tokens for ";
       throw Refusal.of(
           request,
-          "audience \""
-              + audience
-              + "\" not found in pod spec volume, "
-              + request.user().name()
-              + " is not authorized to request tokens for this audience");
+          features.version().isAtLeast(1, 37)
+              ? denial + "audience " + FieldError.quote(audience)
+              : "audience \""
+                  + audience
+                  + "\" not found in pod spec volume, "
+                  + denial
+                  + "this audience");
     }
   }
 }

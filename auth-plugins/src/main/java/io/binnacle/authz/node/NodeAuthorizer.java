@@ -1,5 +1,6 @@
 package io.binnacle.authz.node;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.authz.cache.AuthorizerWatches;
 import io.binnacle.authz.node.RelatedObject.Kind;
 import io.binnacle.spi.Lifecycle;
@@ -11,6 +12,7 @@ import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.authorization.RuleSet;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 import java.util.Optional;
@@ -30,17 +32,21 @@ public final class NodeAuthorizer implements Authorizer, Lifecycle {
       Set.of("get", "create", "update", "patch", "delete");
 
   private final ObjectReader objects;
+  private final KubernetesFeatures features;
   private final NodeRelations relations = new NodeRelations();
   private final AuthorizerWatches watches = new AuthorizerWatches("Node");
 
-  public NodeAuthorizer(ObjectReader objects) {
+  public NodeAuthorizer(ObjectReader objects, KubernetesFeatures features) {
+    this.features = features;
     this.objects = objects;
   }
 
   @Override
   public void start() throws SpiException {
     for (RelationObserver observer : RelationObserver.forAllResources(relations)) {
-      watches.add(objects.follow(observer.resource(), observer));
+      if (features.serves(observer.resource())) {
+        watches.add(objects.follow(observer.resource(), observer));
+      }
     }
   }
 
@@ -101,6 +107,16 @@ public final class NodeAuthorizer implements Authorizer, Lifecycle {
       case "leases.coordination.k8s.io" -> lease(node, access);
       case "csinodes.storage.k8s.io" -> csiNode(node, access);
       case "resourceslices.resource.k8s.io" -> resourceSlice(node, access);
+      case "podcertificaterequests.certificates.k8s.io" ->
+          FeatureGate.POD_CERTIFICATE_REQUEST.isEnabledIn(features)
+              ? podCertificateRequest(node, access)
+              : Decision.noOpinion();
+      case "clustertrustbundles.certificates.k8s.io" ->
+          FeatureGate.CLUSTER_TRUST_BUNDLE.isEnabledIn(features)
+                  && access.subresource().isEmpty()
+                  && READ_VERBS.contains(access.verb())
+              ? ALLOW
+              : Decision.noOpinion();
       case "nodes" -> node(node, access);
       case "pods" -> pod(node, access);
       default -> NodeRules.allows(access) ? ALLOW : Decision.noOpinion();
@@ -178,7 +194,14 @@ public final class NodeAuthorizer implements Authorizer, Lifecycle {
         : noOpinion("can only access node lease with the same name as the requesting node");
   }
 
-  private static Decision csiNode(String node, ResourceAccess access) {
+  private Decision csiNode(String node, ResourceAccess access) {
+    if (features.version().isAtLeast(1, 37) && !access.subresource().isEmpty()) {
+      // The gate is always disabled here.
+      return noOpinion(
+          access.subresource().equals("status")
+              ? "CSINode status access requires CSIVolumeHealth feature"
+              : "cannot authorize CSINode subresources");
+    }
     if (!OWN_OBJECT_VERBS.contains(access.verb())) {
       return noOpinion("can only get, create, update, patch, or delete a CSINode");
     }
@@ -207,6 +230,24 @@ public final class NodeAuthorizer implements Authorizer, Lifecycle {
           noOpinion(
               "only the following verbs are allowed for a ResourceSlice: get, watch, list, create,"
                   + " update, patch, delete, deletecollection");
+    };
+  }
+
+  /// A node may create requests, whose content admission checks, and read its own. It may never
+  /// write the status, or it could issue its own certificates.
+  private Decision podCertificateRequest(String node, ResourceAccess access) {
+    if (!access.subresource().isEmpty()) {
+      return noOpinion("nodes may not access the status subresource of PodCertificateRequests");
+    }
+    return switch (access.verb()) {
+      case "create" -> ALLOW;
+      case "get" -> allowIfRelated(Kind.POD_CERTIFICATE_REQUEST, node, access);
+      case "list", "watch" ->
+          access.selectors().requireField(NODE_NAME_FIELD, node)
+              ? ALLOW
+              : noOpinion(
+                  "can only list/watch podcertificaterequests with nodeName field selector");
+      default -> noOpinion("nodes may not " + access.verb() + " podcertificaterequests");
     };
   }
 

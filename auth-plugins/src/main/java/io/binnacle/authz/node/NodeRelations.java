@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// An index of the objects that are related to each node: those that its pods use, the volumes that
-/// are bound to their claims, and its VolumeAttachments and ResourceSlices. The time of a lookup
+/// are bound to their claims, and the objects whose `spec.nodeName` names it. The time of a lookup
 /// does not depend on the number of pods. Thread-safe.
 final class NodeRelations {
   /// The number of pods and other objects that use an object, by node.
@@ -20,12 +20,12 @@ final class NodeRelations {
   /// The names of the volumes that need a Secret.
   private final Map<RelatedObject, Set<String>> volumesOfSecrets = new ConcurrentHashMap<>();
 
-  /// The node of each pod, VolumeAttachment and ResourceSlice, with the objects that it uses.
+  /// The node of each object that has a `spec.nodeName`, with the objects that it uses.
   private final Map<RelatedObject, Usage> usages = new HashMap<>();
 
   private record Usage(String node, Set<RelatedObject> objects) {}
 
-  /// Sets the node of a pod, VolumeAttachment or ResourceSlice, and the objects that it uses.
+  /// Sets the node of an object that has a `spec.nodeName`, and the objects that it uses.
   ///
   /// @param node empty for none
   synchronized void put(RelatedObject consumer, String node, Set<RelatedObject> objects) {

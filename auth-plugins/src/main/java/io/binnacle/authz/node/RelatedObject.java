@@ -13,6 +13,7 @@ record RelatedObject(Kind kind, String namespace, String name) {
     RESOURCE_CLAIM,
     VOLUME,
     ATTACHMENT,
-    RESOURCE_SLICE
+    RESOURCE_SLICE,
+    POD_CERTIFICATE_REQUEST
   }
 }

@@ -47,7 +47,12 @@ record RelationObserver(
             (key, volume) -> relations.putVolume(key.name(), volume),
             key -> relations.removeVolume(key.name())),
         forObjectsOfNodes(relations, Kind.ATTACHMENT, "storage.k8s.io", "volumeattachments"),
-        forObjectsOfNodes(relations, Kind.RESOURCE_SLICE, "resource.k8s.io", "resourceslices"));
+        forObjectsOfNodes(relations, Kind.RESOURCE_SLICE, "resource.k8s.io", "resourceslices"),
+        forObjectsOfNodes(
+            relations,
+            Kind.POD_CERTIFICATE_REQUEST,
+            "certificates.k8s.io",
+            "podcertificaterequests"));
   }
 
   /// Returns an observer of objects that belong to the node in their `spec.nodeName`.

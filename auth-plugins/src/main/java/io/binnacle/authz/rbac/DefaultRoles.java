@@ -1,20 +1,32 @@
 package io.binnacle.authz.rbac;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.apimachinery.schema.VersionRange;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
-/// Reads the default roles and bindings of Kubernetes 1.36, and those that kubeadm adds, from
+/// Reads the default roles and bindings of Kubernetes, and those that kubeadm adds, from
 /// `roles.txt`, whose first lines describe its format.
 final class DefaultRoles {
   private static final String API_GROUP = "rbac.authorization.k8s.io";
   private static final String AUTO_UPDATE = "rbac.authorization.kubernetes.io/autoupdate";
   private static final String CORE_GROUP = "core";
+  private static final String GATE = "gate=";
+
+  /// More different APIs than this in one process are rare, and only cost time to read again.
+  private static final int MOST_SHARED = 16;
+
+  private static final Map<KubernetesFeatures, List<ObjectValue>> SHARED =
+      Collections.synchronizedMap(new LruMap<>(MOST_SHARED));
 
   private final List<ObjectValue> objects = new ArrayList<>();
   private String kind = "";
@@ -23,23 +35,36 @@ final class DefaultRoles {
 
   private DefaultRoles() {}
 
-  /// Read on first use, and shared by all servers in a process.
-  private static final class Parsed {
-    static final List<ObjectValue> OBJECTS = read();
+  /// Returns the roles and bindings of control planes with these features, which all of them share.
+  static List<ObjectValue> objects(KubernetesFeatures features) {
+    return SHARED.computeIfAbsent(features, DefaultRoles::read);
   }
 
-  static List<ObjectValue> objects() {
-    return Parsed.OBJECTS;
-  }
-
-  private static List<ObjectValue> read() {
+  private static List<ObjectValue> read(KubernetesFeatures features) {
     DefaultRoles parser = new DefaultRoles();
-    JarResource.text(DefaultRoles.class, "roles.txt")
-        .lines()
-        .filter(line -> !line.isBlank() && !line.startsWith("#"))
-        .forEach(parser::parseLine);
+    boolean objectApplies = false;
+    for (String line : JarResource.text(DefaultRoles.class, "roles.txt").lines().toList()) {
+      if (line.isBlank() || line.startsWith("#")) {
+        continue;
+      }
+      String[] parts = line.split(" if ", 2);
+      boolean applies = parts.length == 1 || holds(parts[1], features);
+      if (!line.startsWith(" ")) {
+        objectApplies = applies;
+      }
+      if (applies && objectApplies) {
+        parser.parseLine(parts[0]);
+      }
+    }
     parser.finishObject();
     return List.copyOf(parser.objects);
+  }
+
+  private static boolean holds(String conditions, KubernetesFeatures features) {
+    return VersionRange.includes(conditions, features.version())
+        && Arrays.stream(conditions.split(" ", -1))
+            .filter(word -> word.startsWith(GATE))
+            .allMatch(word -> features.isEnabled(word.substring(GATE.length())));
   }
 
   private void parseLine(String line) {

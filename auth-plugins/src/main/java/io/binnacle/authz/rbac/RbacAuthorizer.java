@@ -13,6 +13,7 @@ import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.authorization.RuleSet;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -37,6 +38,7 @@ public final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObj
   private static final int MAX_REPEATED_NAMES = 10_000;
 
   private final ObjectReader objects;
+  private final KubernetesFeatures features;
 
   /// The rules of Roles and ClusterRoles. The key of a ClusterRole has no namespace.
   private final Map<ObjectKey, List<PolicyRule>> roles = new ConcurrentHashMap<>();
@@ -45,7 +47,8 @@ public final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObj
   private final BindingIndex roleBindings = new BindingIndex();
   private final AuthorizerWatches watches = new AuthorizerWatches("RBAC");
 
-  public RbacAuthorizer(ObjectReader objects) {
+  public RbacAuthorizer(ObjectReader objects, KubernetesFeatures features) {
+    this.features = features;
     this.objects = objects;
   }
 
@@ -176,7 +179,7 @@ public final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObj
 
   @Override
   public List<ObjectValue> bootstrapObjects() {
-    return DefaultRoles.objects();
+    return DefaultRoles.objects(features);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.authorization.Decision;
@@ -55,7 +56,7 @@ class NodeAuthorizerTest {
       throws Exception {
     UserInfo node = UserInfo.of("system:node:n1", "system:nodes");
     Decision decision =
-        new NodeAuthorizer(new NoObjects())
+        new NodeAuthorizer(new NoObjects(), KubernetesRelease.DEFAULT.defaults())
             .authorize(
                 new ResourceAccess(
                     node, "get", group, "v1", resource, "", "kube-node-lease", "n1"));
@@ -65,7 +66,7 @@ class NodeAuthorizerTest {
   @Test
   void kubeletsRetryUntilTheRelationsAreLoaded() throws Exception {
     NoObjects objects = new NoObjects();
-    NodeAuthorizer authorizer = new NodeAuthorizer(objects);
+    NodeAuthorizer authorizer = new NodeAuthorizer(objects, KubernetesRelease.DEFAULT.defaults());
     authorizer.start();
     UserInfo node = UserInfo.of("system:node:n1", "system:nodes");
     assertThatThrownBy(() -> authorizer.authorize(get(node, "configmaps")))

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.ObjectReader.Observer;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;
@@ -26,7 +27,8 @@ class RbacAuthorizerTest {
   private static final String PODS = "verbs=get,list apiGroups= resources=pods";
 
   private final FakeObjects objects = new FakeObjects();
-  private final RbacAuthorizer authorizer = new RbacAuthorizer(objects);
+  private final RbacAuthorizer authorizer =
+      new RbacAuthorizer(objects, KubernetesRelease.DEFAULT.defaults());
 
   @BeforeEach
   void start() throws Exception {
@@ -219,7 +221,7 @@ class RbacAuthorizerTest {
       String subresource,
       boolean allowed)
       throws Exception {
-    DefaultRoles.objects().forEach(objects::put);
+    DefaultRoles.objects(KubernetesRelease.DEFAULT.defaults()).forEach(objects::put);
     UserInfo info = group == null ? UserInfo.of(user) : UserInfo.of(user, group);
     Decision decision =
         authorizer.authorize(

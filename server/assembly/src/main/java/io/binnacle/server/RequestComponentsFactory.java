@@ -213,7 +213,9 @@ final class RequestComponentsFactory {
     return new NodeAuthorization(
         options,
         ConfiguredAuthorizers.start(options, extensions, runtime.fileWatcher(), metrics),
-        choice -> ConfiguredAuthorizers.startMode(choice, extensions, metrics));
+        choice ->
+            ConfiguredAuthorizers.startMode(
+                choice, extensions, metrics, options.kubernetes().features()));
   }
 
   private List<PathHandler> ownPaths(

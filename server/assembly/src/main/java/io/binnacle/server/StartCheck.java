@@ -80,7 +80,8 @@ public final class StartCheck {
                     options.authorizers(),
                     choice -> checked(extensions.create(ExtensionPoint.AUTHORIZATION, choice)),
                     new AuthorizationMetrics(
-                        runtime.metrics().kubernetesMeters(), runtime.clock(), ""))
+                        runtime.metrics().kubernetesMeters(), runtime.clock(), ""),
+                    options.kubernetes().features())
                 .load();
       }
       for (ExtensionChoice choice : options.admission()) {

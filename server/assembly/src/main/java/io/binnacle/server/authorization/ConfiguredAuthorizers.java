@@ -12,6 +12,7 @@ import io.binnacle.options.authorization.AuthorizationConfiguration.Entry;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ public final class ConfiguredAuthorizers {
   private final List<ExtensionChoice> sections;
   private final AuthorizerSource source;
   private final AuthorizationMetrics metrics;
+  private final KubernetesFeatures features;
 
   /// The started authorizers, by their entries in the file.
   private final Map<Entry, Authorizer> started = new HashMap<>();
@@ -48,7 +50,9 @@ public final class ConfiguredAuthorizers {
       Path file,
       List<ExtensionChoice> sections,
       AuthorizerSource source,
-      AuthorizationMetrics metrics) {
+      AuthorizationMetrics metrics,
+      KubernetesFeatures features) {
+    this.features = features;
     this.file = file;
     this.sections = List.copyOf(sections);
     this.source = source;
@@ -61,29 +65,32 @@ public final class ConfiguredAuthorizers {
   public static Supplier<List<Authorizer>> start(
       ServerOptions options, Extensions extensions, FileWatcher files, AuthorizationMetrics metrics)
       throws SpiException {
+    KubernetesFeatures features = options.kubernetes().features();
     AuthorizerSource source = choice -> extensions.start(ExtensionPoint.AUTHORIZATION, choice);
     if (options.authorizationFile().isPresent()) {
       Path file = options.authorizationFile().get();
       ConfiguredAuthorizers configured =
-          new ConfiguredAuthorizers(file, options.authorizers(), source, metrics);
+          new ConfiguredAuthorizers(file, options.authorizers(), source, metrics, features);
       return files.watch(List.of(file), configured::load);
     }
     List<Authorizer> authorizers = new ArrayList<>();
     for (ExtensionChoice choice : options.authorizers()) {
-      authorizers.add(startMode(choice, extensions, metrics));
+      authorizers.add(startMode(choice, extensions, metrics, features));
     }
     return () -> authorizers;
   }
 
   /// Starts one authorizer of `--authorization-mode`.
   public static Authorizer startMode(
-      ExtensionChoice choice, Extensions extensions, AuthorizationMetrics metrics)
+      ExtensionChoice choice,
+      Extensions extensions,
+      AuthorizationMetrics metrics,
+      KubernetesFeatures features)
       throws SpiException {
     String type = AuthorizationConfiguration.typeOf(choice.name());
-    return metrics.withCounters(
-        type,
-        type.toLowerCase(Locale.ROOT),
-        extensions.start(ExtensionPoint.AUTHORIZATION, choice));
+    String name = type.toLowerCase(Locale.ROOT);
+    Authorizer authorizer = extensions.start(ExtensionPoint.AUTHORIZATION, choice);
+    return metrics.withCounters(type, name, NamedAuthorizer.of(name, authorizer, features));
   }
 
   /// Reads the file and returns its authorizers in their order. Those of the last valid file remain
@@ -175,7 +182,8 @@ public final class ConfiguredAuthorizers {
                   section,
                   ExtensionPoint.AUTHORIZATION.key() + "." + entry.plugin(),
                   file.toString()));
-      return metrics.withCounters(entry.type(), entry.name(), authorizer);
+      return metrics.withCounters(
+          entry.type(), entry.name(), NamedAuthorizer.of(entry.name(), authorizer, features));
     } catch (SpiException e) {
       throw entry.webhook().isPresent()
           ? SpiException.misconfigured(path + "." + e.getMessage())

@@ -3,6 +3,7 @@ package io.binnacle.server.authorization;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.metrics.AuthorizationMetrics;
 import io.binnacle.kernel.metrics.Metrics;
@@ -48,7 +49,8 @@ class ConfiguredAuthorizersTest {
           started.add(name);
           return request -> new Decision.Deny(name);
         },
-        new AuthorizationMetrics(metrics.kubernetesMeters(), Clock.systemUTC(), "here"));
+        new AuthorizationMetrics(metrics.kubernetesMeters(), Clock.systemUTC(), "here"),
+        KubernetesRelease.DEFAULT.defaults());
   }
 
   /// @param names webhooks by their names, other authorizers by their types

@@ -6,6 +6,7 @@ import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,11 +20,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// A table of requests with kube-apiserver's answers, in their order. Its form is explained in the
 /// tables' README.md.
 record WriteTable(List<Row> rows) {
   private static final int COLUMNS = 4;
+  private static final Pattern UID = Pattern.compile("<uid ([^>]+)>");
+  private static final Pattern ANY_UID = Pattern.compile("(?<=\")[0-9a-f-]{36}(?=\")");
 
   /// A request, and its answer.
   record Row(String subject, String request, String body, String answer) {}
@@ -48,13 +53,23 @@ record WriteTable(List<Row> rows) {
       X509Certificate administrator =
           (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
       for (Row row : rows) {
-        String answer = answer(server.handle(request(row, administrator)));
+        String answer = answer(server.handle(request(withUids(row, server), administrator)));
         if (!answer.equals(row.answer())) {
           differences.add(row + "\n but here: " + answer);
         }
       }
     }
     return differences;
+  }
+
+  /// Replaces each `<uid PATH>` in the body by the UID of the object at that path.
+  private static Row withUids(Row row, ServerHere server) throws Exception {
+    String body = row.body();
+    for (Matcher found = UID.matcher(row.body()); found.find(); ) {
+      ObjectValue object = server.admin().get(found.group(1)).object();
+      body = body.replace(found.group(), object.text("metadata", "uid").orElseThrow());
+    }
+    return new Row(row.subject(), row.request(), body, row.answer());
   }
 
   private static RawRequest request(Row row, X509Certificate administrator) {
@@ -86,6 +101,8 @@ record WriteTable(List<Row> rows) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     bytes.writeBytes(((Response.Content) response).body().toArray());
     String message = JsonReader.readStored(bytes.toByteArray()).text("message").orElse("");
-    return response.status() + " " + message.replace("\n", "\\n");
+    return response.status()
+        + " "
+        + ANY_UID.matcher(message).replaceAll("UID").replace("\n", "\\n");
   }
 }
