@@ -9,8 +9,10 @@ import io.binnacle.controllers.certificate.CsrCleanerController;
 import io.binnacle.controllers.certificate.CsrSigningController;
 import io.binnacle.controllers.certificate.KubeletServingApprover;
 import io.binnacle.controllers.certificate.KubeletServingSettings;
+import io.binnacle.controllers.certificate.PodCertificateRequestCleaner;
 import io.binnacle.controllers.certificate.SigningSettings;
 import io.binnacle.controllers.certificateauthority.RootCaPublisher;
+import io.binnacle.controllers.certificateauthority.TrustBundlePublisher;
 import io.binnacle.controllers.clusterrole.ClusterRoleAggregationControllerFactory;
 import io.binnacle.controllers.common.BuiltInController;
 import io.binnacle.controllers.cronjob.CronJobController;
@@ -56,6 +58,8 @@ import io.binnacle.controllers.volumeprotection.VolumeAttributesClassProtectionC
 import io.binnacle.controllers.volumeprotection.VolumeProtectionController;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
+import io.binnacle.views.certificates.v1.ClusterTrustBundle;
+import io.binnacle.views.certificates.v1.PodCertificateRequest;
 import java.util.List;
 
 /// Lists the controllers, with the names that Kubernetes gives them, their service accounts and
@@ -204,6 +208,16 @@ public final class ControllersPlugin implements Plugin {
                 RootCaPublisher::of)
             .withAlias("root-ca-cert-publisher")
             .withAccount("root-ca-cert-publisher"),
+        BuiltInController.of(
+                "kube-apiserver-serving-clustertrustbundle-publisher-controller",
+                TrustBundlePublisher.Settings.class,
+                TrustBundlePublisher::of)
+            .withAccount("kube-apiserver-serving-clustertrustbundle-publisher")
+            .onlyIfServed(ClusterTrustBundle.TYPE),
+        BuiltInController.of(
+                "podcertificaterequest-cleaner-controller", PodCertificateRequestCleaner::new)
+            .withAccount("podcertificaterequestcleaner")
+            .onlyIfServed(PodCertificateRequest.TYPE),
         BuiltInController.of(
                 "certificatesigningrequest-approving-controller", CsrApprovingController::new)
             .withAlias("csrapproving")

@@ -216,6 +216,7 @@ public final class TestCluster implements AutoCloseable {
 
   private static final List<String> CLUSTER_SCOPED =
       List.of(
+          "clustertrustbundles",
           "namespaces",
           "nodes",
           "persistentvolumes",

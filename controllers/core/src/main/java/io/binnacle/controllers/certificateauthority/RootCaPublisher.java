@@ -14,8 +14,6 @@ import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.views.core.v1.Namespace;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -51,22 +49,14 @@ public final class RootCaPublisher implements TypedController {
 
   public static RootCaPublisher of(Settings settings, PluginContext context) throws SpiException {
     RootCaPublisher publisher = new RootCaPublisher(context);
-    Path file =
-        settings
-            .rootCaFile()
-            .or(() -> context.serverKeys().map(keys -> keys.resolve("ca.crt")))
-            .orElseThrow(() -> SpiException.misconfigured("root-ca-file: is required"));
-    var _ = context.watchFiles(List.of(file), () -> publisher.load(file));
+    RootCaFile file = RootCaFile.of(settings.rootCaFile(), context);
+    var _ = context.watchFiles(List.of(file.path()), () -> publisher.load(file));
     return publisher;
   }
 
   /// Reads the certificates, and publishes them again in all namespaces.
-  private Map<String, String> load(Path file) throws SpiException {
-    try {
-      data = Map.of("ca.crt", Files.readString(file));
-    } catch (IOException e) {
-      throw SpiException.misconfigured("root-ca-file: cannot read " + file + ": " + e.getMessage());
-    }
+  private Map<String, String> load(RootCaFile file) throws SpiException {
+    data = Map.of("ca.crt", file.read());
     queue.ifPresent(
         reconcileQueue -> namespaces.list().forEach(found -> reconcileQueue.add(found.key())));
     return data;

@@ -51,8 +51,6 @@ final class ControllerSettings {
   /// excludes them.
   private static final Set<String> NOT_IMPLEMENTED =
       Set.of(
-          "kube-apiserver-serving-clustertrustbundle-publisher-controller",
-          "podcertificaterequest-cleaner-controller",
           "podgroup-protection-controller",
           "resourcepoolstatusrequest-controller",
           "selinux-warning-controller",
@@ -256,6 +254,14 @@ final class ControllerSettings {
       return configuration
           .path(Setting.SERVICE_ACCOUNT_SIGNING_KEY_FILE)
           .map(key -> ObjectValue.of("service-account-private-key-file", Value.of(key.toString())))
+          .orElse(ObjectValue.empty());
+    }
+    if (name.equals("kube-apiserver-serving-clustertrustbundle-publisher-controller")) {
+      // kube-controller-manager has one flag for both publishers.
+      return configuration
+          .sections(ExtensionPoint.CONTROLLERS)
+          .at("root-ca-certificate-publisher-controller", "root-ca-file")
+          .map(file -> ObjectValue.of("root-ca-file", file))
           .orElse(ObjectValue.empty());
     }
     return hasRealNodes() ? RealNodeSettings.sectionOf(configuration, name) : ObjectValue.empty();

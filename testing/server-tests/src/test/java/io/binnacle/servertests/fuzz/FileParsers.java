@@ -201,12 +201,11 @@ final class FileParsers {
   private static Object certificateRequest(byte[] input) {
     try {
       Csr request = Csr.parse(input);
+      List<Object> parts =
+          List.of(
+              request.subject().commonName(), request.alternativeNames(), request.signatureError());
       Optional<PublicKey> key = request.decodeKey();
-      return List.of(
-          request.subject().commonName(),
-          request.alternativeNames(),
-          request.signatureError(),
-          key.isPresent() && request.isSignedWith(key.get()));
+      return List.of(parts, key.isPresent() && request.isSignedWith(key.get()));
     } catch (CertificateParsingException malformed) {
       return false;
     }

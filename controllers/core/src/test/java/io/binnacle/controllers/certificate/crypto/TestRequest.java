@@ -16,6 +16,7 @@ import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.ExtensionsGenerator;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -95,6 +96,7 @@ public final class TestRequest {
                     Date.from(end),
                     name,
                     pair.getPublic())
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
                 .build(
                     new JcaContentSignerBuilder(
                             algorithm.equals("EC") ? "SHA256withECDSA" : "SHA256withRSA")
