@@ -7,12 +7,20 @@ on:
         description: The suites of the long tier to run, as a JSON array
         type: string
         required: true
+      kubernetes:
+        description: The Kubernetes version to test, if not the default
+        type: string
+        default: ''
   workflow_dispatch:
     inputs:
       suites:
         description: The suites of the long tier to run, as a JSON array
         type: string
         default: '["etcd", "operations"]'
+      kubernetes:
+        description: The Kubernetes version to test, if not the default
+        type: string
+        default: ''
 
 permissions:
   contents: read
@@ -35,15 +43,16 @@ jobs:
       - uses: ./.github/actions/run-as-root
         env:
           SUITE: ${{ matrix.suite }}
+          KUBERNETES: ${{ inputs.kubernetes }}
         with:
           command: |
             testing/build-tools/install-tools long
-            mvn --batch-mode --no-transfer-progress verify -Plong -Dsuite="$SUITE"
+            mvn --batch-mode --no-transfer-progress verify -Plong -Dsuite="$SUITE" -Dkubernetes="$KUBERNETES"
       - name: Upload test reports
         if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: test-reports-${{ matrix.suite }}
+          name: test-reports-${{ matrix.suite }}${{ inputs.kubernetes }}
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports

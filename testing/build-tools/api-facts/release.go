@@ -14,13 +14,15 @@ import (
 type release struct {
 	version string
 	modules map[string]string
+	// The lines that the release contributes to each table.
+	schemas, resources, gates blocks
 }
 
 func newRelease(version string) *release {
 	if !regexp.MustCompile(`^1\.\d+\.\d+$`).MatchString(version) {
 		log.Fatalf("%q is not a Kubernetes release, such as 1.36.3", version)
 	}
-	return &release{version, map[string]string{}}
+	return &release{version: version, modules: map[string]string{}}
 }
 
 // minor returns the version without the patch number, such as 1.36.
@@ -28,12 +30,16 @@ func (r *release) minor() string {
 	return r.version[:strings.LastIndex(r.version, ".")]
 }
 
+// stagingVersion returns the version of modules such as k8s.io/api, which count from 0.
+func (r *release) stagingVersion() string {
+	return "v0" + strings.TrimPrefix(r.version, "1")
+}
+
 // path returns the place in Go's module cache of a package or file, such as k8s.io/api/core/v1.
 func (r *release) path(name string) string {
 	module, rest, _ := strings.Cut(strings.TrimPrefix(name, "k8s.io/"), "/")
 	if r.modules[module] == "" {
-		// The staging modules count from 0.
-		version := "v0" + strings.TrimPrefix(r.version, "1")
+		version := r.stagingVersion()
 		if module == "kubernetes" {
 			version = "v" + r.version
 		}
@@ -57,11 +63,7 @@ func download(module string) string {
 }
 
 func readJSON(file string, into any) {
-	data, err := os.ReadFile(file)
-	if err == nil {
-		err = json.Unmarshal(data, into)
-	}
-	if err != nil {
+	if err := json.Unmarshal([]byte(readFile(file)), into); err != nil {
 		log.Fatalf("cannot read %s: %v", file, err)
 	}
 }
