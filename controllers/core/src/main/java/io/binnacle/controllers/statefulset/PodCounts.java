@@ -3,6 +3,7 @@ package io.binnacle.controllers.statefulset;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.apps.v1.StatefulSet;
 import io.binnacle.views.apps.v1.StatefulSetStatus;
 import io.binnacle.views.core.v1.Pod;
@@ -14,7 +15,8 @@ import java.util.function.Predicate;
 
 /// Computes the `status` of a StatefulSet, by which `kubectl rollout status` follows a rolling
 /// update.
-record PodCounts(StatefulSetRules rules, Collection<Pod> pods, Instant now) {
+record PodCounts(
+    StatefulSetRules rules, Collection<Pod> pods, KubernetesVersion version, Instant now) {
 
   /// Returns the StatefulSet with its new status; the same as before if nothing has changed.
   ///
@@ -25,7 +27,7 @@ record PodCounts(StatefulSetRules rules, Collection<Pod> pods, Instant now) {
     int ready = count(PodCounts::isReady);
     int updated = countOf(newest);
     boolean isComplete =
-        rules.isRollingUpdate()
+        (rules.isRollingUpdate() || version.isAtLeast(1, 37))
             && updated == rules.replicas()
             && ready == rules.replicas()
             && pods.size() == rules.replicas();
@@ -41,13 +43,17 @@ record PodCounts(StatefulSetRules rules, Collection<Pod> pods, Instant now) {
             .withCurrentRevision(isComplete ? newest : current.name())
             .withUpdateRevision(newest)
             .withCollisionCount(update.collisions());
-    // As in Kubernetes, conditions that other clients have set stay until the status changes.
-    return status.equals(set.status().withConditions(List.of())) ? set : set.withStatus(status);
+    if (status.equals(set.status().withConditions(List.of()))) {
+      return set;
+    }
+    // Earlier versions drop the conditions that other clients have set.
+    return set.withStatus(
+        version.isAtLeast(1, 37) ? status.withConditions(set.status().conditions()) : status);
   }
 
-  /// Returns a StatefulSet whose status no longer counts one pod of the current revision.
-  static StatefulSet withOneLessCurrent(StatefulSet set) {
-    int remaining = Math.max(0, set.status().currentReplicas() - 1);
+  /// Returns a StatefulSet whose status no longer counts some pods of the current revision.
+  static StatefulSet withFewerCurrent(StatefulSet set, int deleted) {
+    int remaining = Math.max(0, set.status().currentReplicas() - deleted);
     return set.withStatus(status -> status.withCurrentReplicas(remaining));
   }
 

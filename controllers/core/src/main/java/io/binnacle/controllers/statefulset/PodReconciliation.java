@@ -4,6 +4,7 @@ import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,13 +29,15 @@ record PodReconciliation(
   /// The maximum number of pods that one reconciliation creates.
   private static final int MAX_CREATIONS = 500;
 
-  /// @return the pod that the rolling update has deleted
-  Optional<Pod> advance() throws SpiException, InterruptedException {
+  /// @return the pods that the rolling update has deleted
+  List<Pod> advance(KubernetesFeatures features) throws SpiException, InterruptedException {
     boolean mayReplace = rules.isOrdered() ? advanceInOrder() : advanceInParallel();
-    Optional<Pod> outdated =
-        mayReplace && rules.isRollingUpdate() ? nextOutdated() : Optional.empty();
-    if (outdated.isPresent()) {
-      control.delete(outdated.get());
+    List<Pod> outdated =
+        mayReplace && rules.isRollingUpdate()
+            ? new OutdatedPods(rules, pods, update.name(), now).next(features)
+            : List.of();
+    for (Pod pod : outdated) {
+      control.delete(pod);
     }
     return outdated;
   }
@@ -135,26 +138,6 @@ record PodReconciliation(
   }
 
   private boolean isAvailable(Pod pod) {
-    return pod.status().phase().equals("Running")
-        && Pods.isAvailable(pod, rules.minReadySeconds(), now)
-        && !pod.isBeingDeleted();
-  }
-
-  /// Returns the last pod with an old template, unless one after it is not available yet.
-  private Optional<Pod> nextOutdated() {
-    for (int ordinal : rules.ordinals().reversed()) {
-      Optional<Pod> pod = pod(ordinal);
-      if (pod.isEmpty() || rules.keepsOldTemplate(ordinal)) {
-        break;
-      }
-      boolean isOutdated = !PodIdentity.revisionOf(pod.get()).equals(update.name());
-      if (isOutdated && !pod.get().isBeingDeleted()) {
-        return pod;
-      }
-      if (!isAvailable(pod.get())) {
-        break;
-      }
-    }
-    return Optional.empty();
+    return rules.isAvailable(pod, now);
   }
 }

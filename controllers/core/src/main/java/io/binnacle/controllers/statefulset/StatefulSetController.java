@@ -13,6 +13,7 @@ import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.apps.v1.StatefulSet;
 import io.binnacle.views.client.Triggers;
@@ -41,6 +42,7 @@ public final class StatefulSetController implements TypedController {
   private final TypedInformer<PersistentVolumeClaim> volumeClaims;
   private final ControllerRefManager<StatefulSet, Pod> refManager;
   private final RevisionHistory<StatefulSet> history;
+  private final KubernetesFeatures features;
   private final Clock clock;
   private final RetryLimit retryLimit = new RetryLimit();
 
@@ -55,6 +57,7 @@ public final class StatefulSetController implements TypedController {
             HASH_LABEL,
             set -> set.spec().template(),
             set -> set.status().collisionCount().orElse(0));
+    this.features = context.kubernetesFeatures();
     this.clock = context.clock();
   }
 
@@ -123,7 +126,7 @@ public final class StatefulSetController implements TypedController {
             .orElse(update.revision());
 
     Instant now = clock.instant();
-    PodCounts counts = new PodCounts(rules, pods.values(), now);
+    PodCounts counts = new PodCounts(rules, pods.values(), features.version(), now);
     StatefulSet updated = counts.update(current, update);
     StatefulSet written = updated.equals(set) ? set : client.updateStatus(updated);
     deleteUnused(rules, revisions, List.of(current, update.revision()), pods, client);
@@ -133,11 +136,15 @@ public final class StatefulSetController implements TypedController {
     if (!set.isBeingDeleted()) {
       StatefulPods control =
           new StatefulPods(client, rules, new VolumeClaims(client, rules, volumeClaims));
-      Optional<Pod> replaced =
-          new PodReconciliation(rules, pods, current, update.revision(), control, now).advance();
-      if (replaced.map(PodIdentity::revisionOf).equals(Optional.of(current.name()))) {
+      List<Pod> replaced =
+          new PodReconciliation(rules, pods, current, update.revision(), control, now)
+              .advance(features);
+      int fewerCurrent =
+          (int)
+              replaced.stream().map(PodIdentity::revisionOf).filter(current.name()::equals).count();
+      if (fewerCurrent > 0) {
         // A pod that disappears at once would otherwise come back with the old template.
-        client.updateStatus(PodCounts.withOneLessCurrent(written));
+        client.updateStatus(PodCounts.withFewerCurrent(written, fewerCurrent));
       }
     }
     return delay.<Result>map(Result.Again::new).orElseGet(Result.Done::new);

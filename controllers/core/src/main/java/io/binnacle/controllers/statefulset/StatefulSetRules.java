@@ -1,7 +1,10 @@
 package io.binnacle.controllers.statefulset;
 
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.views.apps.v1.StatefulSet;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
+import java.time.Instant;
 import java.util.AbstractList;
 import java.util.List;
 
@@ -62,6 +65,22 @@ record StatefulSetRules(StatefulSet set) {
     return lacksPartition
         ? ordinal - firstOrdinal() < set.status().currentReplicas()
         : keepsOldTemplate(ordinal);
+  }
+
+  /// Returns how many pods may be unavailable during a rolling update; at least one.
+  int maxUnavailable() {
+    return set.spec()
+        .updateStrategy()
+        .rollingUpdate()
+        .maxUnavailable()
+        .map(limit -> Math.max(1, limit.scaledDown(replicas())))
+        .orElse(1);
+  }
+
+  boolean isAvailable(Pod pod, Instant now) {
+    return pod.status().phase().equals("Running")
+        && Pods.isAvailable(pod, minReadySeconds(), now)
+        && !pod.isBeingDeleted();
   }
 
   int minReadySeconds() {

@@ -1,0 +1,72 @@
+package io.binnacle.controllers.statefulset;
+
+import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.views.core.v1.Pod;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Chooses the pods that a rolling update deletes next.
+///
+/// @param pods the existing pods by their ordinals
+/// @param revision the name of the revision of the present template
+record OutdatedPods(StatefulSetRules rules, Map<Integer, Pod> pods, String revision, Instant now) {
+  /// Returns the pods, the one with the highest ordinal first.
+  List<Pod> next(KubernetesFeatures features) {
+    if (!FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET.isEnabledIn(features)) {
+      return nextInOrder().stream().toList();
+    }
+    List<Pod> outdated =
+        pods.entrySet().stream()
+            .filter(pod -> rules.contains(pod.getKey()) && !rules.keepsOldTemplate(pod.getKey()))
+            .sorted(Map.Entry.<Integer, Pod>comparingByKey().reversed())
+            .map(Map.Entry::getValue)
+            .filter(this::needsReplacement)
+            .toList();
+    long budget = Math.max(0, rules.maxUnavailable() - unavailableCount());
+    if (!features.version().isAtLeast(1, 37)) {
+      return outdated.stream().limit(budget).toList();
+    }
+    // Replacing a pod that is unavailable anyway costs nothing, and may repair it.
+    return Stream.concat(
+            outdated.stream().filter(pod -> !isAvailable(pod)),
+            outdated.stream().filter(this::isAvailable).limit(budget))
+        .toList();
+  }
+
+  /// Counts the missing pods too, and those below the partition.
+  private long unavailableCount() {
+    return rules.replicas()
+        - pods.entrySet().stream()
+            .filter(pod -> rules.contains(pod.getKey()) && isAvailable(pod.getValue()))
+            .count();
+  }
+
+  /// Returns the last pod with an old template, unless one after it is not available yet.
+  private Optional<Pod> nextInOrder() {
+    for (int ordinal : rules.ordinals().reversed()) {
+      Optional<Pod> pod = Optional.ofNullable(pods.get(ordinal));
+      if (pod.isEmpty() || rules.keepsOldTemplate(ordinal)) {
+        break;
+      }
+      if (needsReplacement(pod.get())) {
+        return pod;
+      }
+      if (!isAvailable(pod.get())) {
+        break;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean needsReplacement(Pod pod) {
+    return !PodIdentity.revisionOf(pod).equals(revision) && !pod.isBeingDeleted();
+  }
+
+  private boolean isAvailable(Pod pod) {
+    return rules.isAvailable(pod, now);
+  }
+}
