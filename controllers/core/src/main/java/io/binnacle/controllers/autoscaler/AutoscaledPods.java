@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.pod.PodsByLabel;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
@@ -23,9 +24,11 @@ import java.util.stream.Collectors;
 /// Thread-safe.
 final class AutoscaledPods {
   private final PodsByLabel pods;
+  private final KubernetesVersion version;
   private final Map<ObjectKey, LabelSelector> selectors = new ConcurrentHashMap<>();
 
-  AutoscaledPods(TypedInformer<Pod> pods) {
+  AutoscaledPods(TypedInformer<Pod> pods, KubernetesVersion version) {
+    this.version = version;
     this.pods = new PodsByLabel(pods);
   }
 
@@ -73,14 +76,19 @@ final class AutoscaledPods {
             .toList();
     if (autoscalers.size() > 1) {
       String message =
-          "pods by selector %s are controlled by multiple HPAs: [%s]"
-              .formatted(
-                  selector,
-                  autoscalers.stream().map(ObjectKey::toString).collect(Collectors.joining(" ")));
+          version.isAtLeast(1, 37)
+              ? "pods by selector %s are controlled by more than one HPA (e.g. %s)"
+                  .formatted(selector, goList(autoscalers.subList(0, 2)))
+              : "pods by selector %s are controlled by multiple HPAs: %s"
+                  .formatted(selector, goList(autoscalers));
       status.setCondition("ScalingActive", FALSE, "AmbiguousSelector", message);
       throw recordFailure(autoscaler, "AmbiguousSelector", message, client);
     }
     return found;
+  }
+
+  private static String goList(List<ObjectKey> keys) {
+    return keys.stream().map(ObjectKey::toString).collect(Collectors.joining(" ", "[", "]"));
   }
 
   private static SpiException recordFailure(

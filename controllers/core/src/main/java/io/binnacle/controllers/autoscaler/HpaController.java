@@ -26,6 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// since no events report their changes.
 public final class HpaController implements TypedController {
 
+  private static final String BELOW_MINIMUM = "Current number of replicas below Spec.MinReplicas";
+
   private final HpaSettings settings;
   private final PluginContext context;
   private final TypedInformer<HorizontalPodAutoscaler> autoscalers;
@@ -37,7 +39,9 @@ public final class HpaController implements TypedController {
     this.settings = settings;
     this.context = context;
     this.autoscalers = TypedInformer.of(context, HorizontalPodAutoscaler.TYPE);
-    this.pods = new AutoscaledPods(TypedInformer.of(context, Pod.TYPE));
+    this.pods =
+        new AutoscaledPods(
+            TypedInformer.of(context, Pod.TYPE), context.kubernetesFeatures().version());
   }
 
   /// The controller's own changes of the status must not start the next round immediately.
@@ -62,7 +66,7 @@ public final class HpaController implements TypedController {
     }
     HorizontalPodAutoscaler autoscaler = found.get().withTypeMeta();
     Instant now = context.clock().instant();
-    StatusDraft status = new StatusDraft(autoscaler, now);
+    StatusDraft status = new StatusDraft(autoscaler, context.kubernetesFeatures(), now);
     scale(autoscaler, status, now, client);
     if (!status.result().equals(autoscaler)) {
       write(status.result(), client);
@@ -110,19 +114,13 @@ public final class HpaController implements TypedController {
     int minimum = autoscaler.spec().minReplicas().orElse(1);
     int maximum = autoscaler.spec().maxReplicas();
     Rescaling rescaling = new Rescaling(autoscaler, target, history, status, now);
-    if (current == 0) {
-      status.setCondition(
-          "ScalingActive",
-          FALSE,
-          "ScalingDisabled",
-          "scaling is disabled since the replica count of the target is zero");
-      status.finish(0, Optional.of(0), List.of());
+    if (current == 0 && !status.hasScaledToZero()) {
+      status.finishPaused();
     } else if (current > maximum) {
       rescaling.resize(
           maximum, "Current number of replicas above Spec.MaxReplicas", List.of(), client);
-    } else if (current < minimum) {
-      rescaling.resize(
-          minimum, "Current number of replicas below Spec.MinReplicas", List.of(), client);
+    } else if (current > 0 && current < minimum) {
+      rescaling.resize(minimum, BELOW_MINIMUM, List.of(), client);
     } else {
       scaleByMetrics(rescaling, minimum, served, client);
     }
@@ -145,6 +143,7 @@ public final class HpaController implements TypedController {
                   autoscaler, current, settings.horizontalPodAutoscalerTolerance()),
               served,
               settings,
+              context.kubernetesFeatures().version(),
               rescaling.now());
       summary = MetricSummary.of(autoscaler, evaluation, current, rescaling.status(), client);
     } catch (SpiException e) {
@@ -168,7 +167,8 @@ public final class HpaController implements TypedController {
     String reason =
         best.replicas() > current
             ? best.description() + " above target"
-            : "All metrics below target";
-    rescaling.resize(desired, reason, summary.statuses(), client);
+            : current == 0 ? BELOW_MINIMUM : "All metrics below target";
+    // The minimum may have been raised while the workload had no replicas.
+    rescaling.resize(Math.max(desired, minimum), reason, summary.statuses(), client);
   }
 }

@@ -7,6 +7,7 @@ import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.View;
@@ -39,6 +40,7 @@ record MetricEvaluation(
     ReplicaCalculation calculation,
     List<ApiResource> served,
     HpaSettings settings,
+    KubernetesVersion version,
     Instant now) {
   private static final String NO_PODS =
       "no pods returned by selector while calculating replica count";
@@ -197,7 +199,13 @@ record MetricEvaluation(
       GroupVersionResource resource = ScaleTarget.resourceOf(described, served, apis.client());
       return apis.objectMetric(source.metric().name(), resource, name, query);
     } catch (SpiException e) {
-      // Kubernetes has the parts of this message in the wrong order.
+      if (version.isAtLeast(1, 37)) {
+        throw MetricFailure.of(
+            "unable to get metric %s on %s %s/%s"
+                .formatted(source.metric().name(), described.kind(), apis.namespace(), name),
+            e);
+      }
+      // Earlier versions have the parts of this message in the wrong order.
       throw MetricFailure.of(
           "unable to get metric %s: %s on %s %s/%s"
               .formatted(
@@ -259,7 +267,9 @@ record MetricEvaluation(
   private MetricProposal proposeByTotal(
       String type, ObjectMetricSource source, long value, long total, String description)
       throws SpiException {
-    if (pods.isEmpty() && !calculation.isTolerated((double) value / total)) {
+    if (calculation.current() > 0
+        && pods.isEmpty()
+        && !calculation.isTolerated((double) value / total)) {
       throw MetricFailure.of("unable to calculate ready pods: " + NO_PODS);
     }
     int ready =

@@ -80,7 +80,8 @@ record ReplicaCalculation(int current, double downTolerance, double upTolerance)
   /// @param target the target for the total
   /// @param ready how many pods are ready
   int byValue(long value, long target, int ready) {
-    return byRatio((double) value / target, ready);
+    double ratio = (double) value / target;
+    return current == 0 ? (int) Math.ceil(ratio) : byRatio(ratio, ready);
   }
 
   /// Returns the number of replicas for a metric whose target is an average for each pod.

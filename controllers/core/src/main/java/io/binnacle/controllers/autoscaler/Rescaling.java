@@ -50,6 +50,7 @@ record Rescaling(
         TRUE,
         "SucceededRescale",
         "the HPA controller was able to update the target scale to " + desired);
+    status.recordRescale(desired);
     history.change(current, desired, now);
     status.finish(current, Optional.of(desired), metrics);
   }

@@ -1,6 +1,8 @@
 package io.binnacle.controllers.autoscaler;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
 import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscalerStatus;
@@ -11,16 +13,58 @@ import java.util.Optional;
 
 /// Builds the new status of an autoscaler. Confined to one thread.
 final class StatusDraft {
+  private static final String SCALED_TO_ZERO = "ScaledToZero";
+
+  private final KubernetesFeatures features;
   private final Instant now;
   private HorizontalPodAutoscaler autoscaler;
 
-  StatusDraft(HorizontalPodAutoscaler autoscaler, Instant now) {
+  StatusDraft(HorizontalPodAutoscaler autoscaler, KubernetesFeatures features, Instant now) {
+    this.features = features;
     this.autoscaler = autoscaler;
     this.now = now;
   }
 
   void setCondition(String type, String status, String reason, String message) {
     autoscaler = Conditions.with(autoscaler, Conditions.of(type, status, reason, message), now);
+  }
+
+  /// Whether the autoscaler has scaled its workload to zero. A user who does so pauses it instead.
+  boolean hasScaledToZero() {
+    return FeatureGate.HPA_SCALE_TO_ZERO.isEnabledIn(features)
+        && Conditions.isTrue(autoscaler, SCALED_TO_ZERO);
+  }
+
+  /// Records the number of replicas that the autoscaler has set.
+  void recordRescale(int replicas) {
+    if (!FeatureGate.HPA_SCALE_TO_ZERO.isEnabledIn(features)) {
+      autoscaler = Conditions.without(autoscaler, SCALED_TO_ZERO);
+    } else if (replicas == 0) {
+      setCondition(
+          SCALED_TO_ZERO,
+          Conditions.TRUE,
+          "ScaledToZero",
+          "the HPA controller scaled the workload to zero");
+    } else {
+      setCondition(
+          SCALED_TO_ZERO,
+          Conditions.FALSE,
+          "NotScaledToZero",
+          "the HPA controller did not scale the workload to zero");
+    }
+  }
+
+  /// Completes the status for a workload that has no replicas and must not get any.
+  void finishPaused() {
+    setCondition(
+        "ScalingActive",
+        Conditions.FALSE,
+        "ScalingDisabled",
+        "scaling is disabled since the replica count of the target is zero");
+    if (!FeatureGate.HPA_SCALE_TO_ZERO.isEnabledIn(features)) {
+      autoscaler = Conditions.without(autoscaler, SCALED_TO_ZERO);
+    }
+    finish(0, Optional.of(0), List.of());
   }
 
   /// Sets everything but the conditions.
@@ -32,6 +76,9 @@ final class StatusDraft {
     boolean isScaled = desired.orElse(current) != current;
     HorizontalPodAutoscalerStatus status =
         new HorizontalPodAutoscalerStatus()
+            .withObservedGeneration(
+                Optional.of(autoscaler.metadata().generation())
+                    .filter(_ -> FeatureGate.HPA_GENERATION.isEnabledIn(features)))
             .withLastScaleTime(isScaled ? Optional.of(now) : before.lastScaleTime())
             .withCurrentReplicas(current)
             .withDesiredReplicas(desired.orElse(before.desiredReplicas()))

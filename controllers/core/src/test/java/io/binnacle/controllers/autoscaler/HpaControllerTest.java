@@ -3,6 +3,7 @@ package io.binnacle.controllers.autoscaler;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.kinds.meta.Conditions;
@@ -38,7 +39,7 @@ class HpaControllerTest {
       new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
   private static final GroupVersionResource POD_METRICS =
       new GroupVersionResource("metrics.k8s.io", "v1beta1", "pods");
-  private static final GroupVersionResource QUEUES =
+  static final GroupVersionResource QUEUES =
       new GroupVersionResource("external.metrics.k8s.io", "v1beta1", "queues");
 
   private static final Duration SYNC_PERIOD = Duration.ofSeconds(10);
@@ -58,11 +59,11 @@ class HpaControllerTest {
                     horizontal-pod-autoscaler-sync-period: 10s
                     horizontal-pod-autoscaler-downscale-stabilization: 20s
                     """)));
-    serve(POD_METRICS, "PodMetrics");
-    serve(QUEUES, "ExternalMetricValue");
+    serve(cluster, POD_METRICS, "PodMetrics");
+    serve(cluster, QUEUES, "ExternalMetricValue");
   }
 
-  private static void serve(GroupVersionResource resource, String kind) {
+  static void serve(TestCluster cluster, GroupVersionResource resource, String kind) {
     String name = resource.qualifiedResource();
     var _ =
         cluster.create(
@@ -94,7 +95,7 @@ class HpaControllerTest {
     cluster.close();
   }
 
-  private static void createDeployment(String name, int replicas) {
+  static void createDeployment(TestCluster cluster, String name, int replicas) {
     var _ =
         cluster.create(
             DEPLOYMENTS,
@@ -146,7 +147,7 @@ class HpaControllerTest {
 
   @Test
   void followsTheUsageOfPods() {
-    createDeployment("web", 1);
+    createDeployment(cluster, "web", 1);
     var _ =
         cluster.create(
             PODS,
@@ -196,7 +197,7 @@ class HpaControllerTest {
 
   @Test
   void followsExternalMetrics() {
-    createDeployment("worker", 2);
+    createDeployment(cluster, "worker", 2);
     createAutoscaler(
         "worker",
         "{type: External, external: {metric: {name: queues}, target: {type: AverageValue,"
@@ -215,19 +216,20 @@ class HpaControllerTest {
 
   @Test
   void keepsWithinItsBounds() {
-    createDeployment("big", 20);
+    createDeployment(cluster, "big", 20);
     createAutoscaler("big", "");
     eventually("there are ten replicas", () -> replicas("big").equals(Optional.of(10L)));
     createAutoscaler("gone", "");
     eventually("there is no workload", () -> hasReason("gone", "AbleToScale", "FailedGetScale"));
-    createDeployment("idle", 0);
+    createDeployment(cluster, "idle", 0);
     createAutoscaler("idle", "");
     eventually(
         "a workload that is switched off stays so",
         () -> hasReason("idle", "ScalingActive", "ScalingDisabled"));
     assertThat(replicas("idle")).contains(0L);
     HorizontalPodAutoscaler idle = HorizontalPodAutoscaler.of(cluster.get(AUTOSCALERS, "idle"));
-    StatusDraft nextRound = new StatusDraft(idle, Instant.EPOCH);
+    StatusDraft nextRound =
+        new StatusDraft(idle, KubernetesRelease.DEFAULT.defaults(), Instant.EPOCH);
     nextRound.finish(0, Optional.of(0), List.of());
     assertThat(nextRound.result()).as("the next round writes nothing").isEqualTo(idle);
   }
@@ -249,7 +251,7 @@ class HpaControllerTest {
 
   @Test
   void reportsThatNoCustomMetricsApiIsRegistered() {
-    createDeployment("custom", 1);
+    createDeployment(cluster, "custom", 1);
     createAutoscaler(
         "custom",
         """

@@ -3,6 +3,7 @@ package io.binnacle.controllers.autoscaler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.FakeApi;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
@@ -72,6 +73,7 @@ class MetricEvaluationTest {
         new ReplicaCalculation(2, 0.1, 0.1),
         List.of(),
         new HpaSettings(period, period, 0.1, period, period),
+        KubernetesRelease.DEFAULT.version(),
         Instant.EPOCH);
   }
 
@@ -165,7 +167,8 @@ class MetricEvaluationTest {
                     json.withAt(Value.of("none"), type.toLowerCase(Locale.ROOT), "metric", "name"));
     HorizontalPodAutoscaler autoscaler =
         new HorizontalPodAutoscaler().withSpec(spec -> spec.withMetrics(List.of(metric)));
-    StatusDraft status = new StatusDraft(autoscaler, Instant.EPOCH);
+    StatusDraft status =
+        new StatusDraft(autoscaler, KubernetesRelease.DEFAULT.defaults(), Instant.EPOCH);
 
     assertThat(
             MetricSummary.of(

@@ -2,6 +2,7 @@ package io.binnacle.controllers.autoscaler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
@@ -23,7 +24,7 @@ class ScalingBehaviorTest {
     HorizontalPodAutoscaler autoscaler =
         HorizontalPodAutoscaler.of(
             TestCluster.parse("spec: {maxReplicas: 20%s}".formatted(behavior)));
-    StatusDraft status = new StatusDraft(autoscaler, now);
+    StatusDraft status = new StatusDraft(autoscaler, KubernetesRelease.DEFAULT.defaults(), now);
     int decided =
         new ScalingBehavior(autoscaler.spec(), 2, WINDOW, history, now)
             .decide(current, recommended, status);
