@@ -1,5 +1,6 @@
 package io.binnacle.controllers.nodelifecycle;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.pod.PodsByNode;
@@ -33,8 +34,6 @@ import java.util.Optional;
 /// Heartbeats are only recorded. Every few seconds a pass over all nodes in memory finds those that
 /// have been silent for too long or whose taints are out of date, and only these are reconciled.
 public final class NodeLifecycleController implements TypedController {
-
-  private static final String LEASE_NAMESPACE = "kube-node-lease";
 
   /// The key of the pass over all nodes. No node can have this name.
   private static final ObjectKey ALL_NODES = new ObjectKey("", "(all nodes)");
@@ -72,8 +71,14 @@ public final class NodeLifecycleController implements TypedController {
     this.clock = context.clock();
     this.heartbeats = new Heartbeats(settings);
     this.evictions = new ZoneEvictions(settings);
+    NodeLeases leases =
+        new NodeLeases(
+            TypedInformer.of(context, Lease.TYPE)::get,
+            FeatureGate.NODE_CONTROLLER_LEASE_CIRCUIT_BREAKER.isEnabledIn(
+                context.kubernetesFeatures()));
     this.updates =
-        new NodeUpdates(settings, heartbeats, evictions, new PodsByNode(pods), context.clock());
+        new NodeUpdates(
+            settings, heartbeats, leases, evictions, new PodsByNode(pods), context.clock());
   }
 
   @Override
@@ -96,15 +101,10 @@ public final class NodeLifecycleController implements TypedController {
 
   private Collection<ObjectKey> leaseChanged(Optional<Lease> before, Optional<Lease> after) {
     after
-        .filter(lease -> lease.namespace().equals(LEASE_NAMESPACE))
-        .filter(lease -> !renewal(before).equals(renewal(after)))
+        .filter(lease -> lease.namespace().equals(NodeLeases.NAMESPACE))
+        .filter(lease -> !NodeLeases.renewal(before).equals(NodeLeases.renewal(after)))
         .ifPresent(lease -> heartbeats.note(lease.name()));
     return List.of();
-  }
-
-  /// Times that are only compared stay text.
-  private static Optional<String> renewal(Optional<Lease> lease) {
-    return lease.flatMap(present -> present.spec().json().text("renewTime"));
   }
 
   private Collection<ObjectKey> nodeChanged(Optional<Node> before, Optional<Node> after) {

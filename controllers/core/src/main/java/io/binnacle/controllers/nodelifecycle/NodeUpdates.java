@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class NodeUpdates {
   private final NodeLifecycleSettings settings;
   private final Heartbeats heartbeats;
+  private final NodeLeases leases;
   private final ZoneEvictions evictions;
   private final PodsByNode pods;
   private final Clock clock;
@@ -37,11 +38,13 @@ final class NodeUpdates {
   NodeUpdates(
       NodeLifecycleSettings settings,
       Heartbeats heartbeats,
+      NodeLeases leases,
       ZoneEvictions evictions,
       PodsByNode pods,
       Clock clock) {
     this.settings = settings;
     this.heartbeats = heartbeats;
+    this.leases = leases;
     this.evictions = evictions;
     this.pods = pods;
     this.clock = clock;
@@ -98,6 +101,10 @@ final class NodeUpdates {
   private Node withUnknownConditions(Node node, TypedClient client) throws SpiException {
     Node unknown = UnknownConditions.of(node, clock.instant());
     if (unknown.equals(node)) {
+      return node;
+    }
+    if (leases.hasUnseenRenewal(node.name(), client)) {
+      heartbeats.note(node.name());
       return node;
     }
     if (Nodes.isReady(node)) {

@@ -14,6 +14,8 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.views.AnyObject;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.coordination.v1.Lease;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.meta.v1.Condition;
@@ -168,6 +170,23 @@ class NodeLifecycleControllerTest {
     post("dead", "True");
     pass(Duration.ofSeconds(10), "live", "dead");
     assertThat(taints("dead")).as("when it answers again").isEmpty();
+  }
+
+  @Test
+  void findsAHeartbeatThatALaggingInformerLacks() throws Exception {
+    TypedClient client = new TypedClient(cluster.client());
+    renew("lagging");
+    Optional<Lease> seen = client.fetch(Lease.TYPE, new ObjectKey("kube-node-lease", "lagging"));
+    NodeLeases leases = new NodeLeases(_ -> seen, /* isVerified= */ true);
+    assertThat(leases.hasUnseenRenewal("lagging", client)).isFalse();
+    assertThat(leases.hasUnseenRenewal("without-lease", client)).isFalse();
+
+    pass(Duration.ofSeconds(20), "lagging");
+
+    assertThat(leases.hasUnseenRenewal("lagging", client)).isTrue();
+    assertThat(
+            new NodeLeases(_ -> seen, /* isVerified= */ false).hasUnseenRenewal("lagging", client))
+        .isFalse();
   }
 
   @Test
