@@ -60,7 +60,7 @@ public final class ApiAggregator implements AggregatedApiFinder {
         new FallbackMetricsApi(
             apiServices,
             servesHollowMetrics,
-            new HollowMetricsApi(client, catalog.get().schemas(), time.clock()));
+            HollowMetricsApi.of(catalog.get(), client, time.clock()));
     this.remoteApis = new RemoteApiCatalog(apiServices, metricsApi::discovered);
     this.connections = new ServerConnections(identity, services, certificates);
     this.proxy =

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,12 +21,13 @@ final class RemoteApiCatalog implements Supplier<RemoteApis> {
           .thenComparing(RemoteApiService::name);
 
   private final ApiServiceInformer apiServices;
-  private final Supplier<Optional<RemoteVersion>> fallback;
+  private final Supplier<List<RemoteVersion>> fallback;
   private final Map<String, ApiDocuments> documents = new ConcurrentHashMap<>();
   private volatile RemoteApis current = RemoteApis.NONE;
 
-  /// @param fallback returns an API without an APIService; called after each change of APIServices
-  RemoteApiCatalog(ApiServiceInformer apiServices, Supplier<Optional<RemoteVersion>> fallback) {
+  /// @param fallback returns the APIs without an APIService; called after each change of
+  ///   APIServices
+  RemoteApiCatalog(ApiServiceInformer apiServices, Supplier<List<RemoteVersion>> fallback) {
     this.fallback = fallback;
     this.apiServices = apiServices;
     apiServices.onChange(this::update);

@@ -1,8 +1,10 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.views.core.v1.DaemonEndpoint;
@@ -25,9 +27,11 @@ import java.util.function.Function;
 /// Builds the Node objects of hollow nodes and updates their status, as a kubelet does.
 ///
 /// @param kubelets returns the address of the kubelet of a node, by the name of the node
-record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress> kubelets) {
+record HollowNode(
+    HollowNodesSettings settings,
+    KubernetesFeatures features,
+    Function<String, KubeletAddress> kubelets) {
 
-  private static final String VERSION = "v1.36.3";
   private static final Duration REPORT_INTERVAL = Duration.ofMinutes(5);
 
   private static final Map<String, String> CAPACITY =
@@ -152,7 +156,8 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
     return conditions;
   }
 
-  private static NodeSystemInfo nodeInfo(String name) {
+  private NodeSystemInfo nodeInfo(String name) {
+    String version = features.version().tag();
     String id = Sha256.hex(name);
     String uuid = id.replaceFirst("^(.{8})(.{4})(.{4})(.{4})(.{12}).*$", "$1-$2-$3-$4-$5");
     return new NodeSystemInfo()
@@ -161,9 +166,12 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
         .withBootID(uuid)
         .withKernelVersion("6.12.0")
         .withOsImage("Binnacle hollow node")
-        .withContainerRuntimeVersion("hollow://" + VERSION.substring(1))
-        .withKubeletVersion(VERSION)
+        .withContainerRuntimeVersion("hollow://" + version.substring(1))
+        .withKubeletVersion(version)
         .withKubeProxyVersion("")
+        .withRunningInUserNamespace(
+            Optional.of(false)
+                .filter(_ -> FeatureGate.KUBELET_IN_USER_NAMESPACE.isEnabledIn(features)))
         .withOperatingSystem("linux")
         .withArchitecture("amd64");
   }

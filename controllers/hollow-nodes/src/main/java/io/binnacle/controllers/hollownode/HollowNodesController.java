@@ -82,7 +82,9 @@ final class HollowNodesController
         new Processes(
             settings.runCommands(), objects, pod -> queue.ifPresent(keys -> keys.add(pod)));
     this.cluster = new InformerCluster(nodes, allPods, processes);
-    this.hollowNode = new HollowNode(settings, node -> ports.orElseThrow().of(node));
+    this.hollowNode =
+        new HollowNode(
+            settings, context.kubernetesFeatures(), node -> ports.orElseThrow().of(node));
     this.leases = new NodeLeases(nodes, clock);
     this.pods =
         new HollowPods(

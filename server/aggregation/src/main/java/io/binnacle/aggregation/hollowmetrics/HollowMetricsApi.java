@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.SchemaSet;
 import io.binnacle.apimachinery.selector.FieldSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -25,27 +26,51 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Serves `metrics.k8s.io/v1beta1` for hollow nodes and their pods, in place of metrics-server,
-/// which cannot run on a hollow node. Requests are already authorized. Thread-safe.
+/// Serves `metrics.k8s.io` for hollow nodes and their pods, in place of metrics-server, which
+/// cannot run on a hollow node. Requests are already authorized. Thread-safe.
 public final class HollowMetricsApi implements ApiServer {
   public static final String GROUP = "metrics.k8s.io";
-  public static final String VERSION = "v1beta1";
-  public static final String PATH = "/apis/" + GROUP + "/" + VERSION;
 
   private static final String NAME = "metadata.name";
   private static final String NAMESPACE = "metadata.namespace";
 
+  private final String version;
+  private final String root;
   private final ObjectReader objects;
   private final SchemaSet schemas;
   private final Clock clock;
   private final ComputedRendering rendering;
 
-  /// @param schemas the built-in schemas
-  public HollowMetricsApi(ObjectReader objects, SchemaSet schemas, Clock clock) {
+  private HollowMetricsApi(String version, ObjectReader objects, SchemaSet schemas, Clock clock) {
+    this.version = version;
+    this.root = "/apis/" + GROUP + "/" + version;
     this.objects = objects;
     this.schemas = schemas;
     this.clock = clock;
     this.rendering = new ComputedRendering(schemas, clock);
+  }
+
+  /// Returns an instance for each version of the API, the preferred one first. They have the same
+  /// fields.
+  public static List<HollowMetricsApi> of(
+      ResourceCatalog catalog, ObjectReader objects, Clock clock) {
+    List<String> versions =
+        catalog.features().version().isAtLeast(1, 37)
+            ? List.of("v1", "v1beta1")
+            : List.of("v1beta1");
+    return versions.stream()
+        .map(version -> new HollowMetricsApi(version, objects, catalog.schemas(), clock))
+        .toList();
+  }
+
+  public String version() {
+    return version;
+  }
+
+  /// Returns whether a path belongs to this version.
+  public boolean serves(String path) {
+    return path.startsWith(root)
+        && (path.length() == root.length() || path.charAt(root.length()) == '/');
   }
 
   /// Returns the resources as an `APIResourceList` has them.
@@ -68,11 +93,11 @@ public final class HollowMetricsApi implements ApiServer {
     }
   }
 
-  private static ObjectValue resourceList() {
+  private ObjectValue resourceList() {
     return ObjectValue.builder()
         .put("kind", "APIResourceList")
         .put("apiVersion", "v1")
-        .put("groupVersion", GROUP + "/" + VERSION)
+        .put("groupVersion", GROUP + "/" + version)
         .put("resources", new ListValue(resources()))
         .build();
   }
@@ -84,7 +109,7 @@ public final class HollowMetricsApi implements ApiServer {
             .orElseThrow(ApiErrors::resourceNotServed);
     if (info.verb() == Verb.LIST) {
       return rendering.list(
-          request, kind.type(schemas), metrics(kind, info, selection(request.query())));
+          request, kind.type(version, schemas), metrics(kind, info, selection(request.query())));
     }
     if (info.verb() != Verb.GET) {
       throw ApiErrors.methodNotSupported(info.resource(), info.verbWord());
@@ -92,9 +117,9 @@ public final class HollowMetricsApi implements ApiServer {
     List<ObjectValue> found =
         metrics(kind, info, object -> object.hasTextAt(info.name(), "metadata", "name"));
     if (found.isEmpty()) {
-      throw kind.notFound(new ObjectKey(info.namespace(), info.name()));
+      throw kind.notFound(version, new ObjectKey(info.namespace(), info.name()));
     }
-    return rendering.object(request, kind.type(schemas), found.getFirst());
+    return rendering.object(request, kind.type(version, schemas), found.getFirst());
   }
 
   private static boolean hasRoute(MetricsKind kind, ResourceInfo info) {

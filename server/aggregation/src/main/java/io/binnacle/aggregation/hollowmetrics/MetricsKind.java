@@ -66,15 +66,14 @@ enum MetricsKind {
         .build();
   }
 
-  ApiException notFound(ObjectKey key) {
+  ApiException notFound(String version, ObjectKey key) {
     return ApiErrors.notFound(
-        new GroupVersionResource(
-            HollowMetricsApi.GROUP, HollowMetricsApi.VERSION, kind.toLowerCase(Locale.ROOT)),
+        new GroupVersionResource(HollowMetricsApi.GROUP, version, kind.toLowerCase(Locale.ROOT)),
         isNamespaced ? key.namespace() + "/" + key.name() : key.name());
   }
 
   /// @param builtIn the schemas with that of the metadata
-  ComputedRendering.Type type(SchemaSet builtIn) {
+  ComputedRendering.Type type(String version, SchemaSet builtIn) {
     List<Column> columns =
         List.of(
             new Column("Name", "string", "name", 0, "Name of the resource"),
@@ -82,7 +81,7 @@ enum MetricsKind {
             new Column("memory", "string", "quantity", 0, ""),
             new Column("Window", "string", "duration", 0, ""));
     return new ComputedRendering.Type(
-        new GroupVersionKind(HollowMetricsApi.GROUP, HollowMetricsApi.VERSION, kind),
+        new GroupVersionKind(HollowMetricsApi.GROUP, version, kind),
         schema(builtIn),
         new TablePrinter(columns, this::cells));
   }

@@ -4,6 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kernel.exchange.ClientConnection;
@@ -12,6 +13,7 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
@@ -35,6 +37,20 @@ class HollowMetricsTest {
       new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
   private static final String API = "/apis/metrics.k8s.io/v1beta1";
   private static final String JSON = "application/json";
+
+  private static final ObjectValue METRICS_SERVER =
+      TestCluster.parse(
+          """
+          apiVersion: apiregistration.k8s.io/v1
+          kind: APIService
+          metadata: {name: v1beta1.metrics.k8s.io}
+          spec:
+            group: metrics.k8s.io
+            version: v1beta1
+            groupPriorityMinimum: 100
+            versionPriority: 100
+            service: {name: metrics-server, namespace: kube-system}
+          """);
 
   @TempDir static Path directory;
   private static TestCluster cluster;
@@ -80,8 +96,12 @@ class HollowMetricsTest {
   }
 
   private static Response send(String method, String target, String accept) {
+    return send(cluster, method, target, accept);
+  }
+
+  private static Response send(TestCluster server, String method, String target, String accept) {
     String[] parts = target.split("\\?", 2);
-    return cluster.handle(
+    return server.handle(
         new RawRequest(
             method,
             parts[0],
@@ -182,27 +202,44 @@ class HollowMetricsTest {
   }
 
   @Test
+  void newerKubernetesPrefersTheStableVersion(@TempDir Path other) throws Exception {
+    String stable = "/apis/metrics.k8s.io/v1";
+    assertThat(send("GET", stable, JSON).status()).isEqualTo(404);
+    try (TestCluster newer =
+        TestCluster.start(
+            other,
+            KubernetesRelease.of("1.37").defaults(),
+            Map.of(
+                "hollow-nodes", TestCluster.parse("{count: 1}"),
+                "hollow-metrics-controller", ObjectValue.empty()))) {
+      eventually("the node exists", () -> newer.list(NODES).size() == 1);
+      ControllerClient client = newer.client();
+
+      assertThat(newer.list(NODES).getFirst().text("status", "nodeInfo", "kubeletVersion"))
+          .contains("v1.37.2");
+      assertThat(client.fetchPath(List.of("apis", "metrics.k8s.io"), Map.of()).objects("versions"))
+          .extracting(version -> version.text("version").orElseThrow())
+          .containsExactly("v1", "v1beta1");
+      assertThat(
+              client
+                  .fetchPath(List.of("apis", "metrics.k8s.io", "v1", "nodes"), Map.of())
+                  .text("apiVersion"))
+          .contains("metrics.k8s.io/v1");
+
+      var _ = client.create(API_SERVICES, "", METRICS_SERVER);
+      eventually("both have yielded", () -> send(newer, "GET", stable, JSON).status() == 404);
+    }
+  }
+
+  @Test
   void yieldsWhileAnApiServiceExists() throws Exception {
     assertThat(get(API, JSON).objects("resources")).hasSize(2);
-    ObjectValue apiService =
-        TestCluster.parse(
-            """
-            apiVersion: apiregistration.k8s.io/v1
-            kind: APIService
-            metadata: {name: v1beta1.metrics.k8s.io}
-            spec:
-              group: metrics.k8s.io
-              version: v1beta1
-              groupPriorityMinimum: 100
-              versionPriority: 100
-              service: {name: metrics-server, namespace: kube-system}
-            """);
 
-    var _ = cluster.client().create(API_SERVICES, "", apiService);
+    var _ = cluster.client().create(API_SERVICES, "", METRICS_SERVER);
     eventually("it has yielded", () -> send("GET", API + "/nodes", JSON).status() == 503);
     eventually("discovery follows", () -> discoveredVersion().hasTextAt("Stale", "freshness"));
 
-    cluster.client().delete(API_SERVICES, AnyObject.of(apiService).key(), ObjectValue.empty());
+    cluster.client().delete(API_SERVICES, AnyObject.of(METRICS_SERVER).key(), ObjectValue.empty());
     eventually("it is back", () -> send("GET", API + "/nodes", JSON).status() == 200);
     eventually("discovery follows", () -> discoveredVersion().objects("resources").size() == 2);
   }
