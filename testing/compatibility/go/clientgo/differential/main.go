@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 )
 
 var (
@@ -19,6 +20,7 @@ var (
 	referenceFile = flag.String("reference", "", "kubeconfig of the cluster with Kubernetes' controllers")
 	firstSeed     = flag.Uint64("seed", 1, "seed of the first scenario; the next ones count up from it")
 	count         = flag.Uint64("count", 100, "number of seeds")
+	duration      = flag.Duration("duration", 24*time.Hour, "time after which no more scenarios start")
 	only          = flag.String("only", ".*", "regular expression for the grammars to use")
 	parallel      = flag.Int("parallel", 48, "scenarios that run at the same time")
 	shrinking     = flag.Bool("shrink", true, "shrink the first scenario that shows each difference")
@@ -64,7 +66,8 @@ func runRandom(clusters *pair, grammars []grammar, results *report) {
 			}
 		})
 	}
-	for i := range *count {
+	end := time.Now().Add(*duration)
+	for i := uint64(0); i < *count && time.Now().Before(end); i++ {
 		seeds <- *firstSeed + i
 	}
 	close(seeds)

@@ -21,6 +21,7 @@ setup:
           - {type: RollingUpdate}
           - {type: OnDelete, rollingUpdate: null}
           - {type: RollingUpdate, rollingUpdate: {partition: !maybe [0, 1, 2, 9]}}
+          - {type: RollingUpdate, rollingUpdate: {partition: !rarely [1], maxUnavailable: &budget !any [2, 3, 10%, 70%]}}
         persistentVolumeClaimRetentionPolicy: !maybe
           - &retention {whenDeleted: !maybe [Delete, Delete, Retain], whenScaled: !maybe [Delete, Delete, Retain]}
         volumeClaimTemplates: !rarely
@@ -46,6 +47,7 @@ changes:
     with:
       spec: !any
         - {updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: !any [0, 1, 2]}}}
+        - {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: *budget}}}
         - {updateStrategy: {type: !any [OnDelete, RollingUpdate], rollingUpdate: null}}
         - {persistentVolumeClaimRetentionPolicy: *retention}
         - {ordinals: {start: !any [0, 1, 2]}}

@@ -68,6 +68,7 @@ class DifferentialIT {
               "-reference=" + reference.kubeconfig(),
               "-seed=" + run.seed(DifferentialIT.class),
               "-count=" + SCENARIOS,
+              "-duration=" + run.duration(ENDS_WITHIN, ENDS_WITHIN).toSeconds() + "s",
               "-only=" + run.only());
       ProcessResult result = ProcessResult.of(command, folder, Map.of(), "", ENDS_WITHIN);
       System.out.print(result.out());
