@@ -45,6 +45,7 @@ public final class ObjectStore implements AutoCloseable {
   private static final int INTERNAL_ERROR = 500;
 
   private final Store store;
+  private final OutdatedValues outdatedValues;
   private final HistoricalReads history;
   private final ObjectCommitter committer;
 
@@ -65,16 +66,18 @@ public final class ObjectStore implements AutoCloseable {
       Collection<StoredResource> resources,
       StorageMetrics metrics,
       ServerTime time) {
-    this(backend, resources, new RecentChanges(), metrics, time);
+    this(backend, resources, new RecentChanges(), OutdatedValues.NONE, metrics, time);
   }
 
   public ObjectStore(
       StorageBackend backend,
       Collection<StoredResource> resources,
       RecentChanges recentChanges,
+      OutdatedValues outdatedValues,
       StorageMetrics metrics,
       ServerTime time) {
     this.store = backend.store();
+    this.outdatedValues = outdatedValues;
     PendingWrites pending = new PendingWrites();
     WatchTimer timer = new WatchTimer(time);
 
@@ -434,6 +437,13 @@ public final class ObjectStore implements AutoCloseable {
   /// Returns whether writing an object back as it is served would change what is stored. This is
   /// how clients migrate objects to another storage version, and make defaults permanent.
   public boolean isOutdated(ResourceDefinition resource, ObjectVersion object, Deadline deadline) {
+    try {
+      if (outdatedValues.contains(StorageKeys.key(resource, object.key()), newest(deadline))) {
+        return true;
+      }
+    } catch (StorageException e) {
+      throw StorageErrors.translate(e);
+    }
     if (!object.mayBeOutdated()) {
       return false;
     }
@@ -579,11 +589,7 @@ public final class ObjectStore implements AutoCloseable {
       ResourceDefinition resource, ObjectKey key, Deadline deadline) {
     long began = System.nanoTime();
     try {
-      ReadResult result =
-          store.read(
-              StorageKeys.key(resource, key),
-              new ReadOptions(
-                  Consistency.LINEARIZABLE, OptionalLong.empty(), StoreTimeouts.forRead(deadline)));
+      ReadResult result = store.read(StorageKeys.key(resource, key), newest(deadline));
       metrics.of(resource.address()).recordRequest("get", System.nanoTime() - began);
       RequestTrace.spent(Latency.STORE, began);
       RequestTrace.completed("read from the store");
@@ -680,5 +686,10 @@ public final class ObjectStore implements AutoCloseable {
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }
+  }
+
+  private static ReadOptions newest(Deadline deadline) {
+    return new ReadOptions(
+        Consistency.LINEARIZABLE, OptionalLong.empty(), StoreTimeouts.forRead(deadline));
   }
 }

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.audit.AuditOptions;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.options.EncryptionOptions;
+import io.binnacle.options.ServerOptions;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.TestHttp;
 import java.io.IOException;
@@ -50,11 +51,13 @@ final class MemberServer implements AutoCloseable {
       EncryptionOptions encryption,
       AuditOptions audit)
       throws Exception {
+    this(member, SharedStorePlugin.options(directory, member, controllers, encryption, audit));
+  }
+
+  MemberServer(StoreMember member, ServerOptions options) throws Exception {
+    Path directory = options.dataDirectory();
     this.member = member;
-    this.server =
-        BinnacleServer.begin(
-            SharedStorePlugin.options(directory, member, controllers, encryption, audit),
-            SharedStorePlugin.registry(directory));
+    this.server = BinnacleServer.begin(options, SharedStorePlugin.registry(directory));
     this.client =
         TestHttp.builder(TestHttp.tls(Files.readAllBytes(directory.resolve("pki/ca.crt"))))
             .version(HttpClient.Version.HTTP_1_1)

@@ -96,6 +96,12 @@ public final class Encryption {
         });
   }
 
+  /// Whether a rule applies to a key, so that its value may be encrypted.
+  boolean hasRule(Bytes key) {
+    return !isOff()
+        && resources.of(key).filter(name -> cipher(name) != IdentityCipher.INSTANCE).isPresent();
+  }
+
   /// Returns the value to store.
   ///
   /// @throws ApiException when it cannot be encrypted now

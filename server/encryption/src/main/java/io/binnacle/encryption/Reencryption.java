@@ -88,6 +88,20 @@ public final class Reencryption {
     return new Pass(rewritten, isComplete);
   }
 
+  /// Returns whether one object is not encrypted as the current configuration says. Reads the store
+  /// only if its resource has a rule.
+  public boolean isOutdated(Bytes key, ReadOptions options) throws StorageException {
+    Encryption current = encryption.get();
+    Optional<Entry> entry =
+        current.hasRule(key) ? store.read(key, options).entry() : Optional.empty();
+    try {
+      return entry.isPresent() && current.outdatedValue(entry.get()).isPresent();
+    } catch (SpiException undecryptable) {
+      // The caller has the plain value from a cache, so it can still replace the lost key.
+      return true;
+    }
+  }
+
   /// @return whether the object was still the same
   private boolean write(Entry entry, Bytes value) throws StorageException {
     Bytes encrypted = encryption.get().encrypt(entry.key(), value);

@@ -18,7 +18,6 @@ import io.binnacle.kernel.registry.ObjectFilter;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
-import io.binnacle.kernel.registry.RecentChanges;
 import io.binnacle.kernel.registry.RegistryFixture;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.registry.StoredResource;
@@ -103,7 +102,6 @@ class UnreadableObjectsTest {
             List.of(
                 new StoredResource(MAPS, StorageConversion.none()),
                 new StoredResource(OTHERS, StorageConversion.none())),
-            new RecentChanges(),
             new StorageMetrics(new MetricRegistry()),
             ServerTime.system());
     store.start();
@@ -197,7 +195,6 @@ class UnreadableObjectsTest {
           new ObjectStore(
               new WrappedBackend(backend, new EncryptedStore(backend.store(), newer::get)),
               List.of(new StoredResource(MAPS, StorageConversion.none())),
-              new RecentChanges(),
               new StorageMetrics(new MetricRegistry()),
               ServerTime.system());
       try (other) {

@@ -26,6 +26,7 @@ import io.binnacle.kernel.engine.ResourceEngine;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.RecentChanges;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.extension.Extensions;
@@ -68,6 +69,8 @@ public record StoreLoader(
         new ObjectStore(
             forObjects,
             options.kubernetes().storedResources(options.resources().eventTtl()),
+            new RecentChanges(),
+            services.maintenance().outdatedValues(options.kubernetes().features().version()),
             runtime.metrics().storage(),
             runtime.time());
     runtime.lifecycle().closeAt(ShutdownStage.WATCHES, objects::endWatches);

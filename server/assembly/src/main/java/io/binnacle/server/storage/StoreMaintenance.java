@@ -21,10 +21,12 @@ import io.binnacle.encryption.EncryptedStore;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.Reencryption;
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.registry.OutdatedValues;
 import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
@@ -97,6 +99,14 @@ public final class StoreMaintenance {
         new WrappedBackend(storage, new EncryptedStore(storage.store(), encryption));
     return new WrappedBackend(
         encrypted, new FencedStore(new QuotaStore(encrypted, quota, System::nanoTime)));
+  }
+
+  /// Returns the objects that a write without changes encrypts again, as storage version migrations
+  /// need after a key rotation.
+  OutdatedValues outdatedValues(KubernetesVersion version) {
+    return version.isAtLeast(1, 37)
+        ? new Reencryption(storage.store(), encryption)::isOutdated
+        : OutdatedValues.NONE;
   }
 
   /// Returns the handler of the paths for operators, such as backups.
