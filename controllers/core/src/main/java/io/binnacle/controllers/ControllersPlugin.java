@@ -46,6 +46,7 @@ import io.binnacle.controllers.serviceaccount.DefaultAccountController;
 import io.binnacle.controllers.serviceaccount.LegacyTokenCleaner;
 import io.binnacle.controllers.serviceaccount.TokenControllerFactory;
 import io.binnacle.controllers.statefulset.StatefulSetController;
+import io.binnacle.controllers.storagemigration.StorageVersionMigrator;
 import io.binnacle.controllers.tainteviction.DeviceTaintEvictionController;
 import io.binnacle.controllers.tainteviction.TaintEvictionController;
 import io.binnacle.controllers.ttlafterfinished.TtlAfterFinishedController;
@@ -60,6 +61,7 @@ import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.views.certificates.v1.ClusterTrustBundle;
 import io.binnacle.views.certificates.v1.PodCertificateRequest;
+import io.binnacle.views.storagemigration.v1.StorageVersionMigration;
 import java.util.List;
 
 /// Lists the controllers, with the names that Kubernetes gives them, their service accounts and
@@ -114,6 +116,9 @@ public final class ControllersPlugin implements Plugin {
             .withEventComponent("resource_claim"),
         BuiltInController.of(
             "device-taint-eviction-controller", DeviceTaintEvictionController::new),
+        BuiltInController.of("storage-version-migrator-controller", StorageVersionMigrator::new)
+            .withAlias("svm")
+            .onlyIfServed(StorageVersionMigration.TYPE),
         // Nodes
         BuiltInController.of(
                 "node-lifecycle-controller",

@@ -1,25 +1,21 @@
 package io.binnacle.discovery;
 
-import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.apimachinery.schema.StorageVersionHash;
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.discovery.DiscoveredGroups.DiscoveredVersion;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
-import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 
 /// Makes the documents of unaggregated discovery at `/api`, `/apis` and below, with one list of
 /// resources for each group and version.
 final class UnaggregatedDiscovery {
-  private static final int HASH_BYTES = 8;
 
   private UnaggregatedDiscovery() {}
 
@@ -112,15 +108,9 @@ final class UnaggregatedDiscovery {
       entry.put("categories", TextLists.of(resource.categories()));
     }
     if (resource.isStored()) {
-      entry.put("storageVersionHash", storageVersionHash(served.storageKind()));
+      entry.put("storageVersionHash", StorageVersionHash.of(served.storageKind()));
     }
     return entry.build();
-  }
-
-  /// Returns the first bytes of the SHA-256 hash of a kind, in base64.
-  private static String storageVersionHash(GroupVersionKind kind) {
-    String stored = kind.group() + "/" + kind.version() + "/" + kind.kind();
-    return Base64.getEncoder().encodeToString(Arrays.copyOf(Sha256.of(stored), HASH_BYTES));
   }
 
   private static ObjectValue subresource(

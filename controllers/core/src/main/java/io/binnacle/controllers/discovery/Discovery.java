@@ -79,6 +79,14 @@ public record Discovery(ControllerClient client) {
         .anyMatch(entry -> entry.hasTextAt(resource.resource() + "/" + subresource, "name"));
   }
 
+  /// Returns the `storageVersionHash` of a resource; empty if it has none.
+  public Optional<String> storageVersionHash(GroupVersionResource resource) throws ApiFailure {
+    return entriesOf(resource.group(), resource.version()).stream()
+        .filter(entry -> entry.hasTextAt(resource.resource(), "name"))
+        .flatMap(entry -> entry.text("storageVersionHash").stream())
+        .findFirst();
+  }
+
   private List<ObjectValue> entriesOf(String group, String version) throws ApiFailure {
     List<String> path = group.isEmpty() ? List.of("api", version) : List.of("apis", group, version);
     return client.fetchPath(path, Map.of()).objects("resources");

@@ -54,7 +54,6 @@ final class ControllerSettings {
           "podgroup-protection-controller",
           "resourcepoolstatusrequest-controller",
           "selinux-warning-controller",
-          "storage-version-migrator-controller",
           "storageversion-garbage-collector-controller");
 
   private final Configuration configuration;
