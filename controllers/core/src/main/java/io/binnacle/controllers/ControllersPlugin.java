@@ -258,6 +258,7 @@ public final class ControllersPlugin implements Plugin {
         BuiltInController.optional(
             "addon-controller",
             AddonSettings.class,
-            (settings, _) -> new AddonController(settings)));
+            (settings, context) ->
+                new AddonController(settings, context.kubernetesFeatures().version())));
   }
 }

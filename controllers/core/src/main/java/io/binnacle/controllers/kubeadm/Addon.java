@@ -5,7 +5,9 @@ import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.patch.MergePatch;
 import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.controllers.common.manifest.Manifests;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -34,16 +36,17 @@ enum Addon {
     return settings.addons().contains(settingName);
   }
 
-  List<Manifest> manifests(AddonSettings settings) {
+  List<Manifest> manifests(AddonSettings settings, KubernetesVersion version) {
     Map<String, String> variables =
         switch (this) {
-          case KUBE_PROXY -> kubeProxyVariables(settings);
-          case COREDNS -> coreDnsVariables(settings);
+          case KUBE_PROXY -> kubeProxyVariables(settings, version);
+          case COREDNS -> coreDnsVariables(settings, version);
         };
     return Manifest.load(Addon.class, settingName + ".yaml", variables);
   }
 
-  private static Map<String, String> kubeProxyVariables(AddonSettings settings) {
+  private static Map<String, String> kubeProxyVariables(
+      AddonSettings settings, KubernetesVersion version) {
     ClusterConfiguration cluster = settings.cluster();
     ObjectValue kubeconfig =
         Manifests.loadOne(
@@ -57,18 +60,23 @@ enum Addon {
                 cluster.dnsAddress().isIpv4() ? "0.0.0.0" : "::",
                 "podSubnet",
                 cluster.podSubnet()));
+    if (version.isAtLeast(1, 37)) {
+      // This kube-proxy warns without a mode, since its default is going to change.
+      defaults = defaults.with("mode", Value.of("iptables"));
+    }
     ObjectValue configuration =
         MergePatch.apply(defaults, settings.kubeProxy().orElse(ObjectValue.empty()));
     return Map.of(
-        "image", cluster.kubeProxyImage(),
+        "image", cluster.kubeProxyImage(version),
         "kubeconfig", YamlWriter.text(kubeconfig),
         "configuration", YamlWriter.text(configuration));
   }
 
-  private static Map<String, String> coreDnsVariables(AddonSettings settings) {
+  private static Map<String, String> coreDnsVariables(
+      AddonSettings settings, KubernetesVersion version) {
     ClusterConfiguration cluster = settings.cluster();
     return Map.of(
-        "image", cluster.coreDnsImage(),
+        "image", cluster.coreDnsImage(version),
         "dnsAddress", cluster.dnsAddress().toString(),
         "corefile", settings.corefile().orElseGet(() -> JarResource.text(Addon.class, "Corefile")));
   }

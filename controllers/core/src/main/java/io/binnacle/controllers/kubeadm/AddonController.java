@@ -9,6 +9,7 @@ import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -17,21 +18,23 @@ import java.util.stream.Stream;
 
 /// Installs the enabled add-ons, and uninstalls the others.
 ///
-/// The pod templates depend only on the image repository. Servers may differ in other settings,
-/// such as the default control plane endpoint, and a failover must not replace pods.
+/// The pod templates depend only on the image repository and the cluster's version. Servers may
+/// differ in other settings, such as the default control plane endpoint, and a failover must not
+/// replace pods.
 public final class AddonController implements Controller, RoleOwner {
   private final List<Manifest> enabled;
   private final List<Manifest> disabled;
 
-  public AddonController(AddonSettings settings) {
-    this.enabled = manifests(settings, /* isEnabled= */ true);
-    this.disabled = manifests(settings, /* isEnabled= */ false);
+  public AddonController(AddonSettings settings, KubernetesVersion version) {
+    this.enabled = manifests(settings, version, /* isEnabled= */ true);
+    this.disabled = manifests(settings, version, /* isEnabled= */ false);
   }
 
-  private static List<Manifest> manifests(AddonSettings settings, boolean isEnabled) {
+  private static List<Manifest> manifests(
+      AddonSettings settings, KubernetesVersion version, boolean isEnabled) {
     return Stream.of(Addon.values())
         .filter(addon -> addon.isEnabled(settings) == isEnabled)
-        .flatMap(addon -> addon.manifests(settings).stream())
+        .flatMap(addon -> addon.manifests(settings, version).stream())
         .toList();
   }
 

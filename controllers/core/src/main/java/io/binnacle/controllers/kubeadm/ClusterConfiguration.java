@@ -3,7 +3,10 @@ package io.binnacle.controllers.kubeadm;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.name.ImageRepository;
+import io.binnacle.apimachinery.schema.VersionRange;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +25,6 @@ record ClusterConfiguration(
 
   static final String DEFAULT_SERVICE_RANGE = "10.96.0.0/16";
   static final String DEFAULT_REPOSITORY = "registry.k8s.io";
-  static final String KUBERNETES_VERSION = "v1.36.3";
-  private static final String COREDNS_VERSION = "v1.14.2";
   private static final int DEFAULT_PORT = 6443;
 
   /// The fewest host bits with which a range has a tenth address.
@@ -98,13 +99,22 @@ record ClusterConfiguration(
         network.isIpv4(), network.bits().add(BigInteger.TEN), IpAddress.Form.PLAIN);
   }
 
-  String kubeProxyImage() {
-    return imageRepository + "/kube-proxy:" + KUBERNETES_VERSION;
+  String kubeProxyImage(KubernetesVersion version) {
+    return imageRepository + "/kube-proxy:" + version.tag();
   }
 
   /// As in kubeadm, only the default repository has CoreDNS in a directory of its own.
-  String coreDnsImage() {
+  String coreDnsImage(KubernetesVersion version) {
     String directory = imageRepository.equals(DEFAULT_REPOSITORY) ? "/coredns" : "";
-    return imageRepository + directory + "/coredns:" + COREDNS_VERSION;
+    return imageRepository + directory + "/coredns:" + coreDnsTag(version);
+  }
+
+  private static String coreDnsTag(KubernetesVersion version) {
+    return JarResource.text(ClusterConfiguration.class, "coredns-versions.txt")
+        .lines()
+        .filter(line -> !line.startsWith("#") && VersionRange.includes(line, version))
+        .map(line -> line.split(" ", -1)[0])
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.apimachinery.patch.MergePatch;
 import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.controllers.common.manifest.Manifests;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -14,8 +15,8 @@ import java.util.Map;
 final class JoinManifests {
   private JoinManifests() {}
 
-  /// Returns the objects that depend only on the settings.
-  static List<Manifest> of(KubeadmSettings settings) {
+  /// Returns the objects that depend only on the settings and the version.
+  static List<Manifest> of(KubeadmSettings settings, KubernetesVersion version) {
     ClusterConfiguration cluster = settings.cluster();
     ObjectValue kubelet =
         MergePatch.apply(
@@ -27,7 +28,7 @@ final class JoinManifests {
         load(
             "cluster-configuration.yaml",
             Map.of(
-                "version", ClusterConfiguration.KUBERNETES_VERSION,
+                "version", version.tag(),
                 "endpoint", cluster.endpoint(),
                 "imageRepository", cluster.imageRepository(),
                 "dnsDomain", kubelet.text("clusterDomain").orElse(""),

@@ -11,6 +11,7 @@ import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
@@ -38,8 +39,8 @@ public final class KubeadmController implements Controller, RoleOwner {
   private volatile String caBundle = "";
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
-  private KubeadmController(KubeadmSettings settings) {
-    List<Manifest> all = JoinManifests.of(settings);
+  private KubeadmController(KubeadmSettings settings, KubernetesVersion version) {
+    List<Manifest> all = JoinManifests.of(settings, version);
     this.cluster = settings.cluster();
     this.approvalBindings =
         all.stream().filter(each -> APPROVAL_BINDINGS.contains(each.key())).toList();
@@ -50,7 +51,8 @@ public final class KubeadmController implements Controller, RoleOwner {
   /// edit.
   public static KubeadmController of(KubeadmSettings settings, PluginContext context)
       throws SpiException {
-    KubeadmController controller = new KubeadmController(settings);
+    KubeadmController controller =
+        new KubeadmController(settings, context.kubernetesFeatures().version());
     Path file =
         settings
             .rootCaFile()

@@ -5,6 +5,7 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.spi.controller.Patch;
@@ -67,7 +68,7 @@ class KubeadmControllersTest {
     KubeadmSettings settings =
         new KubeadmSettings(
             "api", Optional.empty(), "10.96.0.0/16", "r.io", Optional.empty(), Optional.empty());
-    for (Manifest manifest : JoinManifests.of(settings)) {
+    for (Manifest manifest : JoinManifests.of(settings, KubernetesRelease.DEFAULT.version())) {
       String resource = manifest.object().text("kind").orElseThrow().toLowerCase(Locale.ROOT) + "s";
       GroupVersionResource type =
           resource.contains("role")
@@ -151,7 +152,8 @@ class KubeadmControllersTest {
             List.of(),
             Optional.empty(),
             Optional.empty());
-    for (Manifest manifest : Addon.KUBE_PROXY.manifests(settings)) {
+    for (Manifest manifest :
+        Addon.KUBE_PROXY.manifests(settings, KubernetesRelease.DEFAULT.version())) {
       manifest.apply(cluster.client());
     }
 

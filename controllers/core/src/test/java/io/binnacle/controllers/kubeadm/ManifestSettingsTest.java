@@ -4,7 +4,9 @@ import static io.binnacle.controllers.cluster.TestCluster.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.common.manifest.Manifest;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ManifestSettingsTest {
+  private static final KubernetesVersion NEWEST = KubernetesRelease.of("1.37").version();
   private static final String RANGE = "10.96.0.0/16";
   private static final String REGISTRY = "registry.k8s.io";
 
@@ -49,15 +52,36 @@ class ManifestSettingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "registry.k8s.io, registry.k8s.io/coredns/coredns:v1.14.2",
-    "mirror:5000/k8s, mirror:5000/k8s/coredns:v1.14.2"
+    "1.36, registry.k8s.io, v1.36.3, registry.k8s.io/coredns/coredns:v1.14.2",
+    "1.36, mirror:5000/k8s, v1.36.3, mirror:5000/k8s/coredns:v1.14.2",
+    "1.37, registry.k8s.io, v1.37.2, registry.k8s.io/coredns/coredns:v1.14.6"
   })
-  void namesImagesAsKubeadmDoes(String repository, String coreDns) {
+  void namesImagesAsKubeadmDoes(String release, String repository, String tag, String coreDns) {
+    KubernetesVersion version = KubernetesRelease.of(release).version();
     ClusterConfiguration cluster =
         ClusterConfiguration.parse("api", Optional.empty(), RANGE, repository);
 
-    assertThat(cluster.coreDnsImage()).isEqualTo(coreDns);
-    assertThat(cluster.kubeProxyImage()).isEqualTo(repository + "/kube-proxy:v1.36.3");
+    assertThat(cluster.coreDnsImage(version)).isEqualTo(coreDns);
+    assertThat(cluster.kubeProxyImage(version)).isEqualTo(repository + "/kube-proxy:" + tag);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.36,", "1.37, iptables"})
+  void setsTheProxyModeWhereKubeadmDoes(String release, String mode) {
+    AddonSettings settings =
+        new AddonSettings(
+            "api",
+            Optional.empty(),
+            RANGE,
+            REGISTRY,
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
+    List<Manifest> manifests =
+        Addon.KUBE_PROXY.manifests(settings, KubernetesRelease.of(release).version());
+
+    assertThat(parse(data(manifests, "config.conf")).text("mode"))
+        .isEqualTo(Optional.ofNullable(mode));
   }
 
   @Test
@@ -70,8 +94,11 @@ class ManifestSettingsTest {
                 RANGE,
                 REGISTRY,
                 Optional.of(parse("{maxPods: 50, authentication: {webhook: {cacheTTL: 1s}}}")),
-                Optional.empty()));
+                Optional.empty()),
+            NEWEST);
 
+    assertThat(parse(data(manifests, "ClusterConfiguration")).text("kubernetesVersion"))
+        .contains("v1.37.2");
     ObjectValue kubelet = parse(data(manifests, "kubelet"));
     assertThat(kubelet.integer("maxPods")).contains(50L);
     assertThat(kubelet.object("authentication", "webhook"))
@@ -92,11 +119,11 @@ class ManifestSettingsTest {
             Optional.of(parse("mode: nftables")),
             Optional.of("$custom"));
 
-    ObjectValue proxy = parse(data(Addon.KUBE_PROXY.manifests(settings), "config.conf"));
+    ObjectValue proxy = parse(data(Addon.KUBE_PROXY.manifests(settings, NEWEST), "config.conf"));
     assertThat(proxy.text("bindAddress")).contains("::");
     assertThat(proxy.text("clusterCIDR")).contains("fd01::/48,10.244.0.0/16");
     assertThat(proxy.text("mode")).contains("nftables");
-    List<Manifest> dns = Addon.COREDNS.manifests(settings);
+    List<Manifest> dns = Addon.COREDNS.manifests(settings, NEWEST);
     assertThat(data(dns, "Corefile")).isEqualTo("$custom");
     assertThat(dns.getLast().object().text("spec", "clusterIP")).contains("fd02::a");
   }
