@@ -50,6 +50,8 @@ import io.binnacle.server.storage.GatedStore;
 import io.binnacle.server.storage.StorageComponents;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.audit.AuditSink;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.tls.ClientCertificates;
 import java.net.URI;
 import java.util.EnumSet;
@@ -134,9 +136,7 @@ final class RequestComponentsFactory {
             new EndpointServiceResolver(api.client(), runtime.random()),
             CertificateDefectReporter.ofAggregatedApis(runtime.metrics().kubernetesMeters()),
             runtime.featureMetrics().aggregation(),
-            () ->
-                options.controllers().inCluster(store.defaults()).stream()
-                    .anyMatch(choice -> choice.name().equals(ControllerOptions.HOLLOW_METRICS)),
+            this::servesHollowMetrics,
             runtime.time());
 
     AdmissionChain admission =
@@ -194,6 +194,15 @@ final class RequestComponentsFactory {
         nodes,
         admission,
         aggregation);
+  }
+
+  /// The metrics would show Nodes and Pods that clients must not see if their APIs are disabled.
+  private boolean servesHollowMetrics() {
+    KubernetesFeatures features = options.kubernetes().features();
+    return features.serves(GroupVersionResource.core("nodes"))
+        && features.serves(GroupVersionResource.core("pods"))
+        && options.controllers().inCluster(store.defaults()).stream()
+            .anyMatch(choice -> choice.name().equals(ControllerOptions.HOLLOW_METRICS));
   }
 
   private Optional<AuditLog> openAuditLog() throws SpiException {

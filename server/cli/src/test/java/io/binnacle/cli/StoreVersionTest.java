@@ -27,7 +27,8 @@ class StoreVersionTest {
     }
     ServerHere.run("restore", backup, "--data-dir", restored.toString());
 
-    try (ServerHere server = ServerHere.start(restored, "--kubernetes-version", "1.36")) {
+    // Only 1.37 has this gate, and nothing in the directory shows the version yet.
+    try (ServerHere server = ServerHere.start(restored, "--feature-gates", "HPAGeneration=false")) {
       assertThat(minorVersion(server)).isEqualTo("37");
     }
     assertThat(restored.resolve("kubernetes-version")).hasContent("1.37\n");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kernel.exchange.ClientConnection;
@@ -15,6 +16,7 @@ import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.core.v1.Pod;
@@ -23,6 +25,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -281,6 +284,16 @@ class HollowMetricsTest {
         assertThat(get("/api/v1/nodes/" + node + "/proxy/metrics", JSON).text("message"))
             .contains("address not allowed");
       }
+    }
+  }
+
+  @Test
+  void isNotServedIfPodsAreDisabled(@TempDir Path other) throws Exception {
+    KubernetesFeatures features =
+        KubernetesSelection.of(Optional.empty(), List.of(), List.of("v1/pods=false"))
+            .resolve(KubernetesRelease.DEFAULT, _ -> {});
+    try (TestCluster server = TestCluster.start(other, features, "hollow-metrics-controller")) {
+      assertThat(send(server, "GET", API + "/pods", JSON).status()).isEqualTo(404);
     }
   }
 }
