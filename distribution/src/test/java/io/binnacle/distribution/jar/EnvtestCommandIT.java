@@ -197,13 +197,13 @@ class EnvtestCommandIT {
 
   @Test
   void controlPlanesOfOneHostServeDifferentVersions() throws Exception {
-    String bundles = "/apis/certificates.k8s.io/v1/clustertrustbundles";
+    String rules = "/apis/resource.k8s.io/v1/devicetaintrules";
     Program newer =
         apiServer(directory, etcd(), "--emulated-version=1.37", "--feature-gates=A=true");
     Program usual = apiServer(directory, etcd());
 
-    assertThat(status(newer.awaitHealthy("/readyz").url() + bundles)).isEqualTo(200);
-    assertThat(status(usual.awaitHealthy("/readyz").url() + bundles)).isEqualTo(404);
+    assertThat(status(newer.awaitHealthy("/readyz").url() + rules)).isEqualTo(200);
+    assertThat(status(usual.awaitHealthy("/readyz").url() + rules)).isEqualTo(404);
   }
 
   @Test

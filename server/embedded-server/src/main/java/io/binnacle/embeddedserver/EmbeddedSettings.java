@@ -11,6 +11,7 @@ import io.binnacle.settings.Setting;
 import io.binnacle.settings.flags.SettingFlags;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.EtcdSettings;
+import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.spi.ErrorKind;
@@ -22,6 +23,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The settings of a control plane within another program: the flags of `binnacle dev`, read as the
 /// command line reads them. The environment variables of the program are ignored.
@@ -30,6 +33,8 @@ import java.util.Optional;
 /// @param plugins the plugins that the options name; closed with the settings
 public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
     implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedSettings.class);
+
   /// The settings whose defaults differ from those of `binnacle dev`.
   private static final Map<String, String> DEFAULTS =
       Map.of(
@@ -58,6 +63,9 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
     } else {
       ErrorStreamLogging.setDefaultLevel(QUIET);
     }
+    KubernetesSettings.check(
+        configuration,
+        warning -> LOG.atWarn().addKeyValue("warning", warning).log("a flag is ignored"));
     PluginRegistry plugins = PluginFolder.load(configuration, environment);
     try {
       EnabledExtensions.checkSections(configuration, plugins);

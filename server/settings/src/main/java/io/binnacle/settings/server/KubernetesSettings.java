@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.apimachinery.features.KubernetesSelection.Items;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.manifests.StartupManifests;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
@@ -46,27 +47,13 @@ public final class KubernetesSettings {
         new FlagProblems(source, isLenient(configuration), warnings));
   }
 
-  /// Fails before anything is written if the gates and APIs fit no version that a store can record.
+  /// Reports what cannot be honored, before anything is written.
   public static void check(Configuration configuration, Consumer<String> warnings)
       throws SpiException {
-    KubernetesRelease specified =
-        release(configuration, warnings).orElse(KubernetesRelease.DEFAULT);
-    KubernetesSelection selection = of(configuration);
-    try {
-      var _ = selection.resolve(specified, _ -> {});
-    } catch (SpiException e) {
-      if (KubernetesRelease.ALL.stream().noneMatch(other -> fits(selection, other))) {
-        throw e;
-      }
-    }
-  }
-
-  private static boolean fits(KubernetesSelection selection, KubernetesRelease release) {
-    try {
-      var _ = selection.resolve(release, _ -> {});
-      return true;
-    } catch (SpiException _) {
-      return false;
+    var _ = release(configuration, warnings);
+    // Otherwise, startup need not wait here until another thread has loaded the kinds.
+    if (configuration.isSet(Setting.FEATURE_GATES) || configuration.isSet(Setting.RUNTIME_CONFIG)) {
+      var _ = ExpectedVersion.choose(configuration, StartupManifests.NONE);
     }
   }
 

@@ -27,11 +27,12 @@ import org.slf4j.LoggerFactory;
 public final class SettingsRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(SettingsRecorder.class);
 
-  /// The settings that a restored server must not inherit.
+  /// The settings that a restored server must not inherit. It gets its version from the store.
   private static final Set<Setting<?>> OMITTED =
       Set.of(
           Setting.DATA_DIR,
           Setting.EPHEMERAL,
+          Setting.KUBERNETES_VERSION,
           Setting.KUBECONFIG,
           Setting.CONTEXT,
           Setting.INIT,

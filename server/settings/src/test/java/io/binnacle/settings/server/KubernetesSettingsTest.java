@@ -105,13 +105,20 @@ class KubernetesSettingsTest {
   }
 
   @Test
-  void theCheckLeavesToTheServerWhatDependsOnTheStoresVersion() throws SpiException {
-    KubernetesSettings.check(configuration("--feature-gates=HPAGeneration=false"), warnings::add);
+  void theCheckRejectsAGateThatANewClusterLacks() throws SpiException {
+    Configuration configuration =
+        configuration("--data-dir=" + directory, "--feature-gates=HPAGeneration=false");
 
-    assertThat(warnings).isEmpty();
-    assertThatThrownBy(
-            () -> KubernetesSettings.check(configuration("--feature-gates=A=true"), warnings::add))
-        .hasMessageContaining("unrecognized feature gate: A");
+    assertThatThrownBy(() -> KubernetesSettings.check(configuration, warnings::add))
+        .hasMessageContaining("unrecognized feature gate: HPAGeneration");
+  }
+
+  @Test
+  void aRestoredServerDoesNotInheritTheVersion() throws SpiException {
+    assertThat(
+            SettingsRecorder.settings(
+                configuration("--kubernetes-version=go.mod", "--feature-gates=A=true")))
+        .containsOnlyKeys("feature-gates");
   }
 
   /// A semicolon stands for the end of a line.
