@@ -125,8 +125,9 @@ public record KindDefinition(
   /// @return all errors
   public List<FieldError> withDeclaredErrors(
       List<FieldError> errors, ObjectValue object, Optional<ObjectValue> old) {
-    // Declared rules only repeat other rules, so they accept what those accept.
-    if (errors.isEmpty() || !features.version().isAtLeast(1, 37)) {
+    // Most declared rules only repeat other rules, so they accept what those accept.
+    if ((errors.isEmpty() && !rules.hasStricterDeclaredRules())
+        || !features.version().isAtLeast(1, 37)) {
       return errors;
     }
     List<FieldError> declared = new ArrayList<>();

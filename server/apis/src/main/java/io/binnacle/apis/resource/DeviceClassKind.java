@@ -7,7 +7,6 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.kernel.strategy.KindTraits;
 
 /// The kind DeviceClass of `resource.k8s.io/v1`.
@@ -19,7 +18,7 @@ public final class DeviceClassKind {
         .traits(KindTraits.plain().withGeneration("spec").withDeletedObjectReturned())
         .nameRule(ObjectNameRule.DECLARED_SUBDOMAIN)
         .metadataChecks("", AS_NEW, AS_CHANGED)
-        .rules(new TaggedRules(new DeviceClassRules(), DeviceTags::checkClass))
+        .rules(new DeviceClassRules())
         .table(DeviceClassKind.class, o -> row(o.name(), o.age()));
   }
 }

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// Validates DeviceClasses, as `ValidateDeviceClass` of Kubernetes 1.36 does.
 final class DeviceClassRules implements KindRules {
@@ -21,6 +22,11 @@ final class DeviceClassRules implements KindRules {
     } else {
       validateCreate(object);
     }
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    DeviceTags.checkClass(object, old);
   }
 
   private static void checkAllButSelectors(ValidatedField spec) {

@@ -10,21 +10,21 @@ import static io.binnacle.apis.resource.ResourceClaimStatusRules.MAX_BINDING_CON
 import static io.binnacle.apis.resource.ResourceClaimStatusRules.MAX_CONSUMERS;
 import static io.binnacle.apis.resource.ResourceClaimStatusRules.MAX_RESULTS;
 import static io.binnacle.apis.resource.ResourceSliceRules.EFFECTS;
-import static io.binnacle.apis.validation.TagRules.checkImmutable;
-import static io.binnacle.apis.validation.TagRules.checkList;
-import static io.binnacle.apis.validation.TagRules.checkUniqueList;
-import static io.binnacle.apis.validation.TagRules.isNewOrChanged;
+import static io.binnacle.apis.validation.DeclaredRules.checkImmutable;
+import static io.binnacle.apis.validation.DeclaredRules.checkList;
+import static io.binnacle.apis.validation.DeclaredRules.checkUniqueList;
+import static io.binnacle.apis.validation.DeclaredRules.isNewOrChanged;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import io.binnacle.apis.validation.TagRules;
+import io.binnacle.apis.validation.DeclaredRules;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The declarative validation of the kinds in `resource.k8s.io/v1`: see
-/// [io.binnacle.apis.validation.TaggedRules].
+/// The declarative validation of the kinds in `resource.k8s.io/v1`.
 final class DeviceTags {
 
   private static final List<String> ATTRIBUTE_VALUES =
@@ -32,7 +32,7 @@ final class DeviceTags {
 
   private DeviceTags() {}
 
-  static void checkClass(ValidatedField object, Optional<ValidatedField> old) {
+  static void checkClass(ValidatedField object, Optional<ObjectValue> old) {
     ValidatedField spec = object.field("spec");
     if (isNewOrChanged(object, old, "spec")) {
       spec.field("selectors").requireMaxSize(MAX_SELECTORS);
@@ -41,13 +41,13 @@ final class DeviceTags {
     }
   }
 
-  static void checkTemplate(ValidatedField object, Optional<ValidatedField> old) {
+  static void checkTemplate(ValidatedField object, Optional<ObjectValue> old) {
     if (isNewOrChanged(object, old, "spec", "spec")) {
       checkDevices(object.field("spec", "spec", "devices"));
     }
   }
 
-  static void checkClaim(ValidatedField object, Optional<ValidatedField> old) {
+  static void checkClaim(ValidatedField object, Optional<ObjectValue> old) {
     if (old.isEmpty()) {
       checkDevices(object.field("spec", "devices"));
       return;
@@ -55,7 +55,7 @@ final class DeviceTags {
     checkImmutable(object, old, "spec");
     ValidatedField status = object.field("status");
     ValidatedField allocation = status.field("allocation");
-    ValidatedField before = old.get().field("status", "allocation");
+    ValidatedField before = object.other(old.get()).field("status", "allocation");
     if (!before.isPresent()) {
       checkAllocation(allocation.field("devices"));
     } else if (allocation.isPresent() && isNewOrChanged(object, old, "status", "allocation")) {
@@ -71,7 +71,7 @@ final class DeviceTags {
     }
   }
 
-  static void checkSlice(ValidatedField object, Optional<ValidatedField> old) {
+  static void checkSlice(ValidatedField object, Optional<ObjectValue> old) {
     ValidatedField spec = object.field("spec");
     if (isNewOrChanged(object, old, "spec", "devices")) {
       spec.field("devices").items().forEach(DeviceTags::checkDevice);
@@ -81,7 +81,7 @@ final class DeviceTags {
     }
   }
 
-  static void checkTaintRule(ValidatedField object, Optional<ValidatedField> old) {
+  static void checkTaintRule(ValidatedField object, Optional<ObjectValue> old) {
     if (isNewOrChanged(object, old, "spec", "taint", "effect")) {
       object.field("spec", "taint", "effect").checkRequiredEnum(EFFECTS);
     }
@@ -139,7 +139,7 @@ final class DeviceTags {
 
   private static void checkOpaque(ValidatedField configuration) {
     if (configuration.field("opaque").isPresent()) {
-      TagRules.checkDriverName(configuration.field("opaque", "driver"));
+      DeclaredRules.checkDriverName(configuration.field("opaque", "driver"));
     }
   }
 
@@ -152,7 +152,7 @@ final class DeviceTags {
         devices.field("results"),
         MAX_RESULTS,
         result -> {
-          TagRules.checkDriverName(result.field("driver"));
+          DeclaredRules.checkDriverName(result.field("driver"));
           DeviceFormats.checkPool(result.field("pool"));
           checkTolerations(result);
           checkBindingConditions(result);
@@ -182,7 +182,7 @@ final class DeviceTags {
     ValidatedField attributes = device.field("attributes");
     attributes
         .keys()
-        .forEach(name -> TagRules.checkUnion(attributes.entry(name), ATTRIBUTE_VALUES));
+        .forEach(name -> DeclaredRules.checkUnion(attributes.entry(name), ATTRIBUTE_VALUES));
     checkCounterSets(device.field("consumesCounters"), DeviceRules.MAX_CONSUMPTIONS, "counterSet");
     device.field("taints").items().forEach(t -> t.field("effect").checkRequiredEnum(EFFECTS));
     checkBindingConditions(device);

@@ -5,7 +5,6 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
@@ -26,7 +25,7 @@ public final class DeviceTaintRuleKind {
                 .withGeneration("spec")
                 .withResourceVersionRequired())
         .strategy(DeviceTaintRuleStrategy::new)
-        .rules(new TaggedRules(new DeviceTaintRuleRules(), DeviceTags::checkTaintRule))
+        .rules(new DeviceTaintRuleRules())
         .table(DeviceTaintRuleKind.class, DeviceTaintRuleKind::cells);
   }
 

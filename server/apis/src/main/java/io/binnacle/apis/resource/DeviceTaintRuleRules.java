@@ -6,6 +6,7 @@ import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.validation.ConditionRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// Validates DeviceTaintRules, as upstream's `ValidateDeviceTaintRule` does. [DeviceTags] validates
 /// the effect.
@@ -31,5 +32,15 @@ final class DeviceTaintRuleRules implements KindRules {
     ValidatedField conditions = object.field("status", "conditions");
     ConditionRules.check(conditions);
     conditions.requireMaxSize(MAX_CONDITIONS);
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    DeviceTags.checkTaintRule(object, old);
+  }
+
+  @Override
+  public boolean hasStricterDeclaredRules() {
+    return true;
   }
 }

@@ -11,7 +11,6 @@ import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
@@ -53,7 +52,7 @@ public final class ResourceClaimKind {
             GatedFields.of(
                 "DRAOptionalNodeOperations",
                 "status.allocation.devices.results.*.skipNodeOperations"))
-        .rules(new TaggedRules(new ResourceClaimRules(), DeviceTags::checkClaim))
+        .rules(new ResourceClaimRules())
         .table(ResourceClaimKind.class, ResourceClaimKind::cells);
   }
 

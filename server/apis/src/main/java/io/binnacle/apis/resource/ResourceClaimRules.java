@@ -3,6 +3,7 @@ package io.binnacle.apis.resource;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// Validates ResourceClaims, as `ValidateResourceClaim`, `ValidateResourceClaimUpdate` and
 /// `ValidateResourceClaimStatusUpdate` of Kubernetes 1.36 do.
@@ -24,5 +25,15 @@ final class ResourceClaimRules implements KindRules {
   @Override
   public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
     ResourceClaimStatusRules.check(object, object.other(old).field("status"));
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    DeviceTags.checkClaim(object, old);
+  }
+
+  @Override
+  public boolean hasStricterDeclaredRules() {
+    return true;
   }
 }

@@ -6,7 +6,6 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.kernel.strategy.KindTraits;
 import java.util.List;
 
@@ -24,7 +23,7 @@ public final class ResourceClaimTemplateKind {
                     traits, cluster, List.of("spec", "spec", "devices", "requests")))
         .metadataChecks("", AS_NEW, AS_CHANGED)
         .gatedFields(ResourceClaimKind.DERIVED_ATTRIBUTES.below("spec.spec"))
-        .rules(new TaggedRules(new ResourceClaimTemplateRules(), DeviceTags::checkTemplate))
+        .rules(new ResourceClaimTemplateRules())
         .table(ResourceClaimTemplateKind.class, o -> row(o.name(), o.age()));
   }
 }

@@ -5,6 +5,7 @@ import io.binnacle.apis.core.podspec.TemplateMetadataRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.Optional;
 
 /// Validates ResourceClaimTemplates, as `ValidateResourceClaimTemplate` of Kubernetes 1.36 does.
 final class ResourceClaimTemplateRules implements KindRules {
@@ -25,5 +26,15 @@ final class ResourceClaimTemplateRules implements KindRules {
       Value claim = GoResourceClaim.claimSpec(spec.field("spec"));
       spec.withValue(shown.put("Spec", claim).build()).reportInvalid("field is immutable");
     }
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    DeviceTags.checkTemplate(object, old);
+  }
+
+  @Override
+  public boolean hasStricterDeclaredRules() {
+    return true;
   }
 }

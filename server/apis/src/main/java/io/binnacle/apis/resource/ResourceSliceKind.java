@@ -10,7 +10,6 @@ import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -47,7 +46,7 @@ public final class ResourceSliceKind {
                 "spec.devices.*.attributes.*.ints",
                 "spec.devices.*.attributes.*.strings",
                 "spec.devices.*.attributes.*.versions"))
-        .rules(new TaggedRules(new ResourceSliceRules(), DeviceTags::checkSlice))
+        .rules(new ResourceSliceRules())
         .warnings(KindWarnings.onCreateAndUpdate(ResourceSliceKind::checkResourceSlice))
         .storage(StorageTraits.indexedBy("spec.nodeName"))
         .fieldLabels(

@@ -11,6 +11,7 @@ import io.binnacle.apis.validation.NodeSelectorRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -33,6 +34,11 @@ final class ResourceSliceRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     check(object.field("spec"), old.object("spec").orElse(ObjectValue.empty()));
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    DeviceTags.checkSlice(object, old);
   }
 
   private static void check(ValidatedField spec, ObjectValue old) {

@@ -7,7 +7,6 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.apis.warning.NodeLabelWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -26,7 +25,7 @@ public final class StorageClassKind {
             constant("storage.v1.StorageClass", "reclaimPolicy", "Delete"),
             constant("storage.v1.StorageClass", "volumeBindingMode", "Immediate"))
         .metadataChecks("", AS_NEW, AS_CHANGED)
-        .rules(new TaggedRules(new StorageClassRules(), StorageClassRules::checkTags))
+        .rules(new StorageClassRules())
         .warnings(KindWarnings.onCreateAndUpdate(StorageClassKind::checkStorageClass))
         .table(StorageClassKind.class, new StorageClassCells(features.version().isAtLeast(1, 37)));
   }

@@ -3,9 +3,9 @@ package io.binnacle.apis.storage;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.DeclaredRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
-import io.binnacle.apis.validation.TagRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -52,11 +52,12 @@ final class StorageClassRules implements KindRules {
     }
   }
 
-  static void checkTags(ValidatedField object, Optional<ValidatedField> old) {
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
     object.field("provisioner").requireNonEmpty();
     for (String member :
         List.of("provisioner", "parameters", "reclaimPolicy", "volumeBindingMode")) {
-      TagRules.checkImmutable(object, old, member);
+      DeclaredRules.checkImmutable(object, old, member);
     }
   }
 

@@ -6,7 +6,6 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.validation.TaggedRules;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
@@ -28,7 +27,7 @@ public final class VolumeAttachmentKind {
                 .withDeletedObjectReturned())
         .metadataChecks("", AS_NEW)
         .metadataChecks("status", AS_NEW)
-        .rules(new TaggedRules(new VolumeAttachmentRules(), VolumeAttachmentRules::checkTags))
+        .rules(new VolumeAttachmentRules())
         .table(VolumeAttachmentKind.class, VolumeAttachmentKind::cells);
   }
 

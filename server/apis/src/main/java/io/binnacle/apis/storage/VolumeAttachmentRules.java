@@ -6,9 +6,9 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.core.volume.GoPersistentVolumeSpec;
 import io.binnacle.apis.core.volume.PersistentVolumeRules;
+import io.binnacle.apis.validation.DeclaredRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.TagRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
@@ -45,11 +45,12 @@ final class VolumeAttachmentRules implements KindRules {
     validateUpdate(object, old);
   }
 
-  static void checkTags(ValidatedField object, Optional<ValidatedField> old) {
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
     if (old.isEmpty()) {
-      TagRules.checkDriverName(object.field("spec", "attacher"));
+      DeclaredRules.checkDriverName(object.field("spec", "attacher"));
     }
-    TagRules.checkImmutable(object, old, "spec");
+    DeclaredRules.checkImmutable(object, old, "spec");
   }
 
   private static ObjectValue goStruct(ValidatedField spec) {

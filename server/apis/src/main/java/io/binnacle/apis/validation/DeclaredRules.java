@@ -1,17 +1,24 @@
 package io.binnacle.apis.validation;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// The rules that upstream declares by tags on its API types, for [KindRules#validateDeclared].
 /// They repeat rules of the kind with more general messages. Pure.
 public final class DeclaredRules {
+  private static final int LONGEST_DRIVER_NAME = 63;
+
   private DeclaredRules() {}
 
   /// Checks that a number is not below a limit; an absent one is fine.
@@ -40,16 +47,90 @@ public final class DeclaredRules {
     return isPresent && !isChanged;
   }
 
+  /// Returns whether declared rules apply to a field: they do not to a value that an update keeps.
+  public static boolean isNewOrChanged(
+      ValidatedField object, Optional<ObjectValue> old, String... path) {
+    return old.isEmpty()
+        || !KindTraits.semanticDeepEqual(object.field(path).value(), old.get().at(path));
+  }
+
+  /// Checks that an update does not change a field, which may be absent.
+  public static void checkImmutable(
+      ValidatedField object, Optional<ObjectValue> old, String... path) {
+    if (old.isPresent() && isNewOrChanged(object, old, path)) {
+      object.field(path).reportInvalid("field is immutable", "null");
+    }
+  }
+
+  /// Checks the length of a list, and the items of one that is not too long.
+  public static void checkList(
+      ValidatedField list, int maxItems, Consumer<ValidatedField> itemRule) {
+    if (list.size() > maxItems) {
+      list.reportTooMany(maxItems);
+    } else {
+      list.items().forEach(itemRule);
+    }
+  }
+
+  /// Does the same as [#checkList] for a list whose items differ in a key. An error prints the
+  /// whole item.
+  public static void checkUniqueList(
+      ValidatedField list,
+      int maxItems,
+      Function<ValidatedField, ?> key,
+      Consumer<ValidatedField> itemRule) {
+    if (list.size() <= maxItems) {
+      Set<Object> seen = new HashSet<>();
+      list.items().stream()
+          .filter(item -> !seen.add(key.apply(item)))
+          .forEach(ValidatedField::reportDuplicate);
+    }
+    checkList(list, maxItems, itemRule);
+  }
+
+  /// Checks the name of a CSI or DRA driver.
+  public static void checkDriverName(ValidatedField name) {
+    name.checkRequired(NameRules::declaredCaselessSubdomain);
+    if (name.text().codePointCount(0, name.text().length()) > LONGEST_DRIVER_NAME) {
+      name.report(
+          FieldError.withoutValue(
+              FieldError.Type.TOO_LONG,
+              name.path(),
+              "may not be more than " + LONGEST_DRIVER_NAME + " characters"));
+    }
+  }
+
+  /// Checks that exactly one of the members of a union is set.
+  public static void checkUnion(ValidatedField union, List<String> members) {
+    List<String> set = members.stream().filter(member -> union.field(member).isPresent()).toList();
+    String all = "`" + String.join("`, `", members) + "`";
+    if (set.isEmpty()) {
+      union.reportInvalid("must specify one of: " + all, ValidatedField.NO_VALUE);
+    } else if (set.size() > 1) {
+      union.reportInvalid(
+          "must specify exactly one of: " + all,
+          FieldError.quote("{" + String.join(", ", set) + "}"));
+    }
+  }
+
   /// Returns all errors of an object. Those of declared rules come last, and replace the other
-  /// errors that report the same problem.
+  /// errors that report the same problem. One whose words no other error has is a reworded rule,
+  /// and replaces all other errors of its type on its field.
   public static List<FieldError> merge(List<FieldError> others, List<FieldError> declared) {
     if (declared.isEmpty()) {
       return others;
     }
-    Set<Problem> problems = new HashSet<>();
-    declared.forEach(error -> problems.add(Problem.of(error)));
+    Set<Problem> known = others.stream().map(Problem::of).collect(Collectors.toSet());
+    Set<Problem> replaced =
+        declared.stream()
+            .map(Problem::of)
+            .map(problem -> known.contains(problem) ? problem : problem.ofAnyRule())
+            .collect(Collectors.toSet());
     List<FieldError> errors = new ArrayList<>(others);
-    errors.removeIf(error -> problems.contains(Problem.of(error)));
+    errors.removeIf(
+        error ->
+            replaced.contains(Problem.of(error))
+                || replaced.contains(Problem.of(error).ofAnyRule()));
     errors.addAll(declared);
     return errors;
   }
@@ -64,6 +145,10 @@ public final class DeclaredRules {
               ? body.substring(body.lastIndexOf(": ") + 1).replace(" characters", " bytes")
               : "";
       return new Problem(error.type(), error.path(), rule);
+    }
+
+    Problem ofAnyRule() {
+      return new Problem(type, path, "");
     }
   }
 }

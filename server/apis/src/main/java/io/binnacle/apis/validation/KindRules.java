@@ -22,6 +22,11 @@ public interface KindRules {
   /// @param old the stored object; empty on creation
   default void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {}
 
+  /// Whether [#validateDeclared] can reject an object that all other rules accept.
+  default boolean hasStricterDeclaredRules() {
+    return false;
+  }
+
   /// Validates a change through a subresource, except `scale`, which is validated as an update of
   /// the object itself.
   default void validateSubresourceUpdate(
